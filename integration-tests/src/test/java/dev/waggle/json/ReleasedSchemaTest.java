@@ -66,7 +66,11 @@ class ReleasedSchemaTest {
    * read what holds one, and a manager stops at such an entry of the log.
    */
   private static final Map<String, String> NEVER_MET =
-      Map.of("ManagerMessage.LaterLife", "answers agents that say which life they follow");
+      Map.of(
+          "ManagerMessage.LaterLife",
+          "answers agents that say which life they follow",
+          "ManagerMessage.Networks",
+          "goes to agents that report on networks");
 
   private final List<String> troubles = new ArrayList<>();
   private final Set<List<String>> seen = new HashSet<>();

@@ -1,5 +1,6 @@
 package dev.waggle.dispatch;
 
+import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.NodeDescription;
@@ -59,16 +60,28 @@ public sealed interface AgentMessage {
    * @param beside other nodes of which the engine has containers, in the order of their ids
    * @param remark what the operator is to know though the node can take tasks; empty for nothing,
    *     and from older versions
+   * @param network empty from older versions, and until the agent has looked at its host
    */
   record Heartbeat(
       long sequence,
       Optional<Fence> refused,
       Optional<String> notReady,
       List<NodeId> beside,
-      Optional<String> remark)
+      Optional<String> remark,
+      Optional<NetworkReport> network)
       implements AgentMessage {
     public Heartbeat {
       beside = Copies.of(beside);
+    }
+
+    /** One that says nothing of networks. */
+    public Heartbeat(
+        long sequence,
+        Optional<Fence> refused,
+        Optional<String> notReady,
+        List<NodeId> beside,
+        Optional<String> remark) {
+      this(sequence, refused, notReady, beside, remark, Optional.empty());
     }
 
     /** One without a remark. */

@@ -1,5 +1,6 @@
 package dev.waggle.dispatch;
 
+import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.spec.Role;
@@ -28,6 +29,20 @@ public sealed interface ManagerMessage {
 
   /** A later one. */
   record Incremental(AssignmentChange change) implements ManagerMessage {}
+
+  /**
+   * The network table: first the whole, then changes. Sent only in a session whose heartbeats
+   * report on networks.
+   *
+   * @param whole whether {@code put} takes the place of all that the node holds
+   * @param removed ids of rows
+   */
+  record Networks(Fence fence, boolean whole, NetworkTable put, List<String> removed)
+      implements ManagerMessage {
+    public Networks {
+      removed = Copies.of(removed);
+    }
+  }
 
   /** Sent every second on a stream that has nothing else to say. */
   record KeepAlive(long sequence) implements ManagerMessage {}

@@ -1,0 +1,55 @@
+package dev.waggle.agent.core.network;
+
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.model.id.NetworkId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Puts the network table into effect on this host, in one of the forms. Calls block and come from
+ * one thread.
+ */
+public interface DataPlane {
+  /**
+   * What came of a site.
+   *
+   * @param unready networks that no task can join now, each with the reason
+   * @param troubles whatever else does not work, each with what to do about it
+   * @param guests containers on its networks that are no tasks
+   */
+  record Result(Map<NetworkId, String> unready, List<String> troubles, List<MemberRow> guests) {
+    public Result {
+      unready = Map.copyOf(unready);
+      troubles = List.copyOf(troubles);
+      guests = List.copyOf(guests);
+    }
+  }
+
+  NetworkForm form();
+
+  /**
+   * What this host lacks to carry any network, and what to type; empty if nothing. Changes nothing.
+   */
+  Optional<String> lack();
+
+  /** This node's public key for encrypted networks; empty if it has no tunnel. */
+  Optional<String> tunnelKey();
+
+  /**
+   * Makes the host what the site says. A site without networks takes away all that was made for its
+   * swarm, and costs next to nothing where nothing was.
+   *
+   * @param repair whether to look at the host and mend it; else what was done before is taken to be
+   *     there
+   * @throws NetworkFailure if the site is not in effect; it is applied again soon
+   */
+  Result apply(Site site, boolean repair);
+
+  /** Tells, on any thread, that it is time to apply the site again. */
+  void watch(Runnable changed);
+
+  /** The agent ends. What works without it stays. */
+  void close();
+}

@@ -1,0 +1,21 @@
+package dev.waggle.agent.core.network;
+
+import dev.waggle.model.id.NetworkId;
+
+/** Names of the devices of a network on a host; the kernel allows 15 characters. */
+public final class Devices {
+  public static final String BRIDGES = "wb-";
+  public static final String VXLANS = "wx-";
+
+  private static final int OF_ID = 12;
+
+  private Devices() {}
+
+  public static String bridge(NetworkId network) {
+    return BRIDGES + network.value().substring(0, OF_ID);
+  }
+
+  public static String vxlan(NetworkId network) {
+    return VXLANS + network.value().substring(0, OF_ID);
+  }
+}

@@ -1,0 +1,9 @@
+package dev.waggle.dispatch.network;
+
+/** How a node carries overlay networks. */
+public enum NetworkForm {
+  /** Bridges, VXLAN and nftables: networks span machines. */
+  MESH,
+  /** The small form: ordinary networks of one engine that all nodes share, and no privilege. */
+  LOCAL
+}

@@ -1,0 +1,38 @@
+package dev.waggle.dispatch.network;
+
+import dev.waggle.model.meta.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a node says of networks with each heartbeat. An agent that sends one can read the table.
+ *
+ * @param form empty if it cannot carry networks
+ * @param lack why it cannot, and what to type; empty if it can
+ * @param address of its data path
+ * @param mtu of the link that has this address, in bytes
+ * @param used subnets that its host has or routes for other ends than this swarm's networks
+ * @param tunnelKey its public WireGuard key; empty if it cannot carry encrypted networks
+ * @param guests containers on attachable networks that are no tasks
+ * @param troubles what does not work now, each with what to do about it
+ * @param applied index of the fence of the newest table that is in effect on its host; 0 for none
+ */
+@RecordBuilder
+public record NetworkReport(
+    Optional<NetworkForm> form,
+    Optional<String> lack,
+    String address,
+    int mtu,
+    List<String> used,
+    Optional<String> tunnelKey,
+    List<MemberRow> guests,
+    List<String> troubles,
+    long applied)
+    implements NetworkReportBuilder.With {
+  public NetworkReport {
+    used = Copies.of(used);
+    guests = Copies.of(guests);
+    troubles = Copies.of(troubles);
+  }
+}

@@ -1,0 +1,27 @@
+package dev.waggle.model.net;
+
+/** Labels and options by which managers, agents and users speak of overlay networks. */
+public final class OverlayLabels {
+  /** The driver of networks that span nodes. */
+  public static final String DRIVER = "overlay";
+
+  /** On an engine's network that stands for one of the swarm: the id of that one. */
+  public static final String NETWORK = "dev.waggle.network";
+
+  /** On such a network: the id of the swarm. */
+  public static final String SWARM = "dev.waggle.swarm";
+
+  /** On such a network: its name in the swarm, which may be taken on the engine. */
+  public static final String NAME = "dev.waggle.network.name";
+
+  /** On such a network: {@code mesh} or {@code local}. */
+  public static final String FORM = "dev.waggle.network.form";
+
+  /** On such a network, as {@code true}: containers that are no tasks may join it. */
+  public static final String ATTACHABLE = "dev.waggle.network.attachable";
+
+  /** On a service, as {@code node}: its tasks see the asked node in place of the client. */
+  public static final String CLIENT_ADDRESS = "dev.waggle.client-address";
+
+  private OverlayLabels() {}
+}

@@ -1,0 +1,68 @@
+package dev.waggle.model.net;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/**
+ * IPv4 addresses that begin alike, such as {@code 10.0.1.0/24}.
+ *
+ * @param first the lowest address; bits beyond the prefix are dropped
+ * @param length of the prefix, 0 to 32
+ */
+public record Subnet(long first, int length) implements Comparable<Subnet> {
+  private static final Pattern LENGTH = Pattern.compile("[12]?[0-9]|3[0-2]");
+
+  public Subnet {
+    if (length < 0 || length > 32) {
+      throw new IllegalArgumentException("no length of a prefix: " + length);
+    }
+    first &= -(1L << (32 - length));
+  }
+
+  /** From CIDR form; empty for any other text. */
+  public static Optional<Subnet> parse(String cidr) {
+    int slash = cidr.indexOf('/');
+    String length = cidr.substring(slash + 1);
+    OptionalLong address = Ipv4.parse(Ipv4.withoutLength(cidr));
+    return slash > 0 && address.isPresent() && LENGTH.matcher(length).matches()
+        ? Optional.of(new Subnet(address.getAsLong(), Integer.parseInt(length)))
+        : Optional.empty();
+  }
+
+  /**
+   * @throws IllegalArgumentException if the text is not in CIDR form
+   */
+  public static Subnet of(String cidr) {
+    return parse(cidr).orElseThrow(() -> new IllegalArgumentException("no IPv4 subnet: " + cidr));
+  }
+
+  /** How many addresses it has, the first and the last included. */
+  public long size() {
+    return 1L << (32 - length);
+  }
+
+  public long last() {
+    return first + size() - 1;
+  }
+
+  public boolean contains(long address) {
+    return first <= address && address <= last();
+  }
+
+  public boolean overlaps(Subnet other) {
+    return first <= other.last() && other.first <= last();
+  }
+
+  @Override
+  public int compareTo(Subnet other) {
+    return first == other.first
+        ? Integer.compare(length, other.length)
+        : Long.compare(first, other.first);
+  }
+
+  @Override
+  public String toString() {
+    return Ipv4.text(first) + "/" + length;
+  }
+}
