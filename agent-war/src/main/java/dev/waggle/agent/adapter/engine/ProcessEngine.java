@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine;
 
 import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
@@ -45,6 +46,9 @@ public final class ProcessEngine implements Engine {
   private final Path tasks;
   private final Path supervise;
   private final Path launch;
+  private final Path attach;
+  private final List<String> enter;
+  private final HostLinks links;
   private final String bootId;
   private final Map<TaskId, BooleanSupplier> running = ProcessWatch.noTasks();
 
@@ -56,18 +60,33 @@ public final class ProcessEngine implements Engine {
    * @throws EngineFailure if this host cannot run processes so
    */
   public ProcessEngine(Path tasks, String bootId) {
+    this(tasks, bootId, List.of());
+  }
+
+  /**
+   * @param enter runs the command that follows it in the host's network; empty for this JVM's
+   */
+  ProcessEngine(Path tasks, String bootId, List<String> enter) {
+    this.enter = List.copyOf(enter);
+    this.links = new HostLinks(enter);
     this.tasks = tasks;
     this.bootId = bootId;
     try {
       Files.createDirectories(tasks);
       this.supervise = script("supervise.sh");
       this.launch = script("launch.sh");
+      this.attach = script("attach.sh");
     } catch (IOException e) {
       throw EngineFailure.fatal("making " + tasks + ": " + e.getMessage(), e);
     }
     if (ProcStat.of(ProcessHandle.current().pid()).isEmpty()) {
       throw EngineFailure.fatal("the process runtime needs Linux with /proc");
     }
+  }
+
+  /** The bridges that its tasks join; making them needs root. */
+  public Bridges bridges() {
+    return new ProcessBridges(links);
   }
 
   @Override
@@ -110,7 +129,14 @@ public final class ProcessEngine implements Engine {
       throw EngineFailure.fatal("starting container failed: No such container: " + ref.task());
     }
     if (!directory.isStarted()) {
-      List<String> command = new ProcessLaunch(task, HostFacts.hostname()).command();
+      List<String> command = new ArrayList<>();
+      if (!ProcessNetworks.overlays(task).isEmpty()) {
+        command.add(attach.toString());
+        command.addAll(ProcessNetworks.arguments(task));
+      }
+      command.add(launch.toString());
+      command.addAll(new ProcessLaunch(task, HostFacts.hostname()).command());
+      directory.notePorts(ProcessRules.hostPorts(task));
       directory.noteBoot(bootId);
       spawn(directory, command);
       awaitBegin(directory);
@@ -131,12 +157,13 @@ public final class ProcessEngine implements Engine {
     boolean alive = isAlive(directory);
     Optional<Integer> exit = directory.exitCode(); // after the look: it is written before the end
     if (exit.isPresent()) {
-      return Optional.of(ContainerView.exited(id, exit.get()));
+      return Optional.of(ContainerView.exited(id, exit.get()).withError(directory.networkError()));
     }
     if (alive) {
       running.put(ref.task(), () -> hasEnded(directory));
       return Optional.of(
-          ContainerView.running(id, directory.process().map(ProcStat::pid).orElse(0L)));
+          ContainerView.running(id, directory.process().map(ProcStat::pid).orElse(0L))
+              .withPorts(directory.ports()));
     }
     String why =
         directory.isOfBoot(bootId) ? "its supervisor was killed" : "the machine was restarted";
@@ -164,6 +191,9 @@ public final class ProcessEngine implements Engine {
   public void remove(TaskRef ref, StopRule rule) {
     if (inspect(ref).isPresent()) {
       stop(ref, rule);
+      if (directory(ref).hasJoinedNetworks()) {
+        ProcessNetworks.unlink(ref.task(), links);
+      }
       directory(ref).delete();
     }
     running.remove(ref.task());
@@ -237,10 +267,10 @@ public final class ProcessEngine implements Engine {
   }
 
   private void spawn(TaskDirectory directory, Collection<String> command) {
-    List<String> line = new ArrayList<>(List.of("setsid", "sh", supervise.toString()));
+    List<String> line = new ArrayList<>(enter);
+    line.addAll(List.of("setsid", "sh", supervise.toString()));
     line.add(directory.path().toString());
     line.add(Long.toString(OUTPUT_LIMIT_BYTES));
-    line.add(launch.toString());
     line.addAll(command);
     ProcessBuilder builder = new ProcessBuilder(line);
     builder.environment().clear();

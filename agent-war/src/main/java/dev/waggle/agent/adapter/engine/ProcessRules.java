@@ -5,7 +5,9 @@ import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.DnsConfig;
 import dev.waggle.model.spec.Healthcheck;
 import dev.waggle.model.spec.Limit;
+import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.Privileges;
+import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.spec.ResourceRequirements;
 import dev.waggle.model.spec.TaskSpec;
 import java.util.ArrayList;
@@ -44,9 +46,41 @@ final class ProcessRules {
     if (!refused.isEmpty()) {
       throw EngineFailure.fatal("process runtime has no " + String.join(", no ", refused));
     }
+    task.ports().forEach(port -> requirePort(port, !ProcessNetworks.overlays(task).isEmpty()));
     for (String variable : container(task).env().orElse(List.of())) {
       requireName(variable.split("=", 2)[0]);
     }
+  }
+
+  static List<PortConfig> hostPorts(AssignedTask task) {
+    return task.ports().stream().filter(ProcessRules::isOfHost).toList();
+  }
+
+  private static boolean isOfHost(PortConfig port) {
+    return port.publishModeOrDefault() == PublishMode.HOST;
+  }
+
+  /** Nothing forwards a port of the host: it only says that the process listens there itself. */
+  private static void requirePort(PortConfig port, boolean inNamespace) {
+    long target = port.targetPortOrZero();
+    if (inNamespace && isOfHost(port)) {
+      throw EngineFailure.fatal(
+          "a process on an overlay network cannot listen on its host: leave out mode=host for port "
+              + target);
+    }
+    if (!inNamespace && (!isOfHost(port) || port.publishedPortOrZero() != target)) {
+      throw EngineFailure.fatal(
+          "a process listens on its host itself: use --publish mode=host,published="
+              + target
+              + ",target="
+              + target);
+    }
+  }
+
+  private static long namedOverlays(AssignedTask task) {
+    return ProcessNetworks.overlays(task).stream()
+        .filter(overlay -> !overlay.network().spec().isIngress())
+        .count();
   }
 
   private static TaskSpec spec(AssignedTask task) {
@@ -58,8 +92,7 @@ final class ProcessRules {
     List<String> names = new ArrayList<>();
     note(names, "mounts", !c.mountsOrEmpty().isEmpty());
     note(names, "limits", spec(task).resources().filter(ProcessRules::limits).isPresent());
-    note(names, "networks", !spec(task).networksOrEmpty().isEmpty());
-    note(names, "published ports", !task.ports().isEmpty());
+    note(names, "networks but overlays", spec(task).networksOrEmpty().size() > namedOverlays(task));
     note(names, "health checks", c.healthcheck().filter(ProcessRules::checks).isPresent());
     note(names, "secrets", !c.secretsOrEmpty().isEmpty());
     note(names, "configs", !c.configsOrEmpty().isEmpty());

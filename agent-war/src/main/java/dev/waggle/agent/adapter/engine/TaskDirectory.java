@@ -3,6 +3,9 @@ package dev.waggle.agent.adapter.engine;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.PublishMode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -15,7 +18,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +35,8 @@ final class TaskDirectory {
   private static final String BOOT = "boot";
   private static final String SIGNAL = "stop-signal";
   private static final String ENVIRONMENT = "env";
+  private static final String PORTS = "ports";
+  private static final Pattern PORT = Pattern.compile("([0-9]{1,5})/(tcp|udp|sctp)");
   private static final String EXIT = "exit";
 
   /** More than a supervisor needs from its first act to its second. */
@@ -87,6 +95,49 @@ final class TaskDirectory {
     } catch (IOException e) {
       throw EngineFailure.temporary("writing to " + path + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Notes the ports of the host on which the task listens itself. */
+  void notePorts(List<PortConfig> ports) {
+    if (ports.isEmpty()) {
+      return;
+    }
+    try {
+      write(
+          PORTS,
+          ports.stream()
+              .map(port -> port.targetPortOrZero() + "/" + port.protocolOrDefault().apiName())
+              .collect(Collectors.joining(" ")));
+    } catch (IOException e) {
+      throw EngineFailure.temporary("writing to " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  List<PortConfig> ports() {
+    return PORT.matcher(read(path.resolve(PORTS)).orElse(""))
+        .results()
+        .map(
+            port -> {
+              Optional<Long> number = Optional.of(Long.valueOf(port.group(1)));
+              return new PortConfig(
+                  Optional.empty(),
+                  Optional.of(port.group(2)),
+                  number,
+                  number,
+                  Optional.of(PublishMode.HOST.apiName()),
+                  Extra.NONE);
+            })
+        .toList();
+  }
+
+  boolean hasJoinedNetworks() {
+    return Files.exists(path.resolve("started").resolve("resolv.conf"));
+  }
+
+  /** Why a task that has ended never got its networks. */
+  Optional<String> networkError() {
+    return read(path.resolve("started").resolve("error"))
+        .map(said -> "joining its networks: " + said.lines().findFirst().orElse("broken off"));
   }
 
   boolean isOfBoot(String bootId) {

@@ -9,7 +9,9 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
@@ -68,6 +70,28 @@ class ProcessEngineTest extends EngineContractTest {
     assertThatThrownBy(() -> engine().accept(task))
         .isInstanceOf(EngineFailure.class)
         .hasMessage("process runtime has no mounts");
+  }
+
+  static PortConfig port(String mode, long published, long target) {
+    return new PortConfig(
+        Optional.empty(),
+        Optional.of("tcp"),
+        Optional.of(target),
+        Optional.of(published),
+        Optional.of(mode),
+        Extra.NONE);
+  }
+
+  @Test
+  void without_a_network_a_port_is_the_hosts_with_equal_numbers() {
+    AssignedTask task = task(shell("exec sleep 100"));
+    for (PortConfig port : List.of(port("host", 80, 8080), port("ingress", 8080, 8080))) {
+      assertThatThrownBy(() -> engine().accept(task.withPorts(List.of(port))))
+          .isInstanceOf(EngineFailure.Fatal.class)
+          .hasMessageEndingWith("use --publish mode=host,published=8080,target=8080");
+    }
+    List<PortConfig> own = List.of(port("host", 8080, 8080));
+    assertThat(view(started(task.withPorts(own))).ports()).isEqualTo(own);
   }
 
   @Test
