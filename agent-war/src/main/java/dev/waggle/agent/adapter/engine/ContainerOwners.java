@@ -25,6 +25,11 @@ final class ContainerOwners {
     return Optional.ofNullable(ids.get(task));
   }
 
+  /** Whether this is the id of some task's container. */
+  boolean isKnown(String container) {
+    return ids.containsValue(container);
+  }
+
   /** The container was made for the task, or found to be the task's. */
   void know(TaskRef task, String container) {
     ids.put(task, container);

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /** From a task to what the engine is asked to make. */
 final class ContainerSpecTranslator {
-  private static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "none", "bridge");
+  static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "none", "bridge");
 
   private final AssignedTask assigned;
   private final TaskSpec spec;
@@ -52,6 +52,10 @@ final class ContainerSpecTranslator {
       throw EngineFailure.fatal("dockerexec: image required");
     }
     container.mountsOrEmpty().forEach(MountTranslator::accept);
+  }
+
+  /** Throws a fatal failure unless every host has the task's networks by itself. */
+  void acceptPredefinedNetworks() {
     for (String network : networks()) {
       if (!PREDEFINED_NETWORKS.contains(network)) {
         throw EngineFailure.fatal("network " + network + " cannot be reached from this node");

@@ -9,9 +9,11 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.transport.DockerHttpClient;
 import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.SharedSocket;
@@ -47,12 +49,14 @@ public final class DockerEngine implements Engine, AutoCloseable {
   /** For changes: each takes as long as it takes, and who asked for it may give it up. */
   private final DockerClient patient;
 
+  private final NetworkRequests patientRequests;
   private final ImagePuller images;
   private final MemoryFiles files;
 
   private final ContainerOwners owners;
   private volatile boolean tellsPull;
   private volatile Optional<SocketMounts> sockets = Optional.empty();
+  private volatile Optional<TaskNetworks> networks = Optional.empty();
 
   /** Made by this process and never asked to start: what the engine would show is known. */
   private final Set<TaskRef> unstarted = ConcurrentHashMap.newKeySet();
@@ -84,7 +88,9 @@ public final class DockerEngine implements Engine, AutoCloseable {
     this.quick = clients.connection(Optional.of(QUICK));
     this.questions = new EngineQuestions(quick);
     this.owners = new ContainerOwners(questions);
-    this.patient = clients.client(Optional.empty());
+    DockerHttpClient unlimited = clients.connection(Optional.empty());
+    this.patient = clients.client(unlimited);
+    this.patientRequests = new NetworkRequests(unlimited, clients.mapper());
     this.images =
         new ImagePuller(
             patient, questions, "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
@@ -101,6 +107,25 @@ public final class DockerEngine implements Engine, AutoCloseable {
     return this;
   }
 
+  /** From now on tasks may have networks of the swarm, which this node carries in that form. */
+  public DockerEngine networked(NetworkForm form) {
+    networks = Optional.of(new TaskNetworks(form, questions, patientRequests));
+    return this;
+  }
+
+  /**
+   * The engine's side of overlay networks, a new one with each call. Connects when first used.
+   *
+   * @throws IllegalStateException before {@link #networked}
+   */
+  public Bridges bridges() {
+    return new EngineBridges(
+        networks.orElseThrow(() -> new IllegalStateException("the engine is not networked")).form(),
+        questions,
+        new NetworkRequests(quick, clients.mapper()),
+        new NetworkWatch(patient, owners));
+  }
+
   @Override
   public EngineFacts describe() {
     JsonNode info = questions.info();
@@ -110,7 +135,11 @@ public final class DockerEngine implements Engine, AutoCloseable {
 
   @Override
   public void accept(AssignedTask task) {
-    new ContainerSpecTranslator(task).accept();
+    ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
+    translator.accept();
+    if (networksOf(task).isEmpty()) {
+      translator.acceptPredefinedNetworks();
+    }
   }
 
   @Override
@@ -120,7 +149,11 @@ public final class DockerEngine implements Engine, AutoCloseable {
 
   @Override
   public ContainerView create(AssignedTask task) {
-    return asked("", () -> made(task, TaskRef.of(task)));
+    try {
+      return made(task, TaskRef.of(task));
+    } catch (RuntimeException e) {
+      throw TaskNetworks.judged(task, EngineAnswers.failure("", e));
+    }
   }
 
   @Override
@@ -135,14 +168,16 @@ public final class DockerEngine implements Engine, AutoCloseable {
     files.write(ref, contents);
     starting.add(ref.task());
     try {
-      if (!withTheEngines.remove(ref)) {
+      networksOf(task).ifPresent(own -> own.connect(task, found.id()));
+      if (!withTheEngines.contains(ref)) {
         sockets.ifPresent(own -> own.link(task, patient, found.id()));
       }
       patient.startContainerCmd(found.id()).exec();
     } catch (NotModifiedException e) {
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
     } catch (RuntimeException e) {
-      return runningAllTheSame(ref, EngineAnswers.failure("starting container failed: ", e));
+      EngineFailure refused = EngineAnswers.failure("starting container failed: ", e);
+      return runningAllTheSame(ref, TaskNetworks.judged(task, refused));
     }
     return inspect(ref).orElseThrow(() -> missing(task));
   }
@@ -186,6 +221,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
     if (after.filter(view -> view.phase() == Phase.RUNNING).isPresent()) {
       throw EngineFailure.temporary("container " + found.get().id() + " does not stop");
     }
+    networks.ifPresent(TaskNetworks::release);
     return after;
   }
 
@@ -201,6 +237,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                   return view;
                 }));
     files.remove(task);
+    networks.ifPresent(TaskNetworks::release);
     owners.forget(task);
     starting.remove(task.task());
     unstarted.remove(task);
@@ -258,6 +295,10 @@ public final class DockerEngine implements Engine, AutoCloseable {
     patient.close();
   }
 
+  private Optional<TaskNetworks> networksOf(AssignedTask task) {
+    return networks.filter(any -> TaskNetworks.areNeededBy(task));
+  }
+
   private ContainerView made(AssignedTask task, TaskRef ref) {
     Optional<SocketMounts> own = sockets.filter(shared -> shared.isAskedBy(task));
     try {
@@ -283,7 +324,10 @@ public final class DockerEngine implements Engine, AutoCloseable {
     CreateContainerCmd request = request(translator, files.reserve(ref, needed));
     own.ifPresent(shared -> shared.swap(task, request));
     try {
-      String id = request.exec().getId();
+      String id =
+          networksOf(task)
+              .map(on -> on.create(task, request))
+              .orElseGet(() -> request.exec().getId());
       owners.know(ref, id);
       unstarted.add(ref);
       return ContainerView.created(id);

@@ -82,12 +82,18 @@ final class EngineAnswers {
    * that there is none: those from 29.7 on do.
    */
   static boolean tellsPull(String version) {
+    return isAtLeast(version, 29, 7);
+  }
+
+  /** False for a version that does not begin with numbers. */
+  static boolean isAtLeast(String version, int wantedMajor, int wantedMinor) {
     Matcher numbers = VERSION.matcher(version);
     if (!numbers.lookingAt()) {
       return false;
     }
     int major = Integer.parseInt(numbers.group(1));
-    return major > 29 || major == 29 && Integer.parseInt(numbers.group(2)) >= 7;
+    return major > wantedMajor
+        || (major == wantedMajor && Integer.parseInt(numbers.group(2)) >= wantedMinor);
   }
 
   static String id(JsonNode container) {

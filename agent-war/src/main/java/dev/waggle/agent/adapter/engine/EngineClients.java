@@ -1,5 +1,6 @@
 package dev.waggle.agent.adapter.engine;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
@@ -63,21 +64,20 @@ final class EngineClients {
     return new EngineClients(config, limit -> engine);
   }
 
-  /**
-   * Connects when first used.
-   *
-   * @param limit how long an answer may take to begin; empty: forever
-   */
-  DockerClient client(Optional<Duration> limit) {
-    return client(connection(limit));
-  }
-
   /** Over a connection that others may use, too; closing the client closes it. */
   DockerClient client(DockerHttpClient connection) {
     return DockerClientImpl.getInstance(config, connection);
   }
 
-  /** Connects when first used. */
+  ObjectMapper mapper() {
+    return config.getObjectMapper();
+  }
+
+  /**
+   * Connects when first used.
+   *
+   * @param limit how long an answer may take to begin; empty: forever
+   */
   DockerHttpClient connection(Optional<Duration> limit) {
     return transport.apply(limit);
   }

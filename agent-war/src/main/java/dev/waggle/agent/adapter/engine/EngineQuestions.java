@@ -57,10 +57,22 @@ final class EngineQuestions {
    */
   List<JsonNode> containers(List<String> labels) {
     String filters = JSON.valueToTree(Map.of("label", labels)).toString();
+    return list("containers", "/containers/json", "all=true&filters=" + filters);
+  }
+
+  List<JsonNode> runningContainers() {
+    return list("containers", "/containers/json", "");
+  }
+
+  List<EngineNetwork> networks() {
+    return list("networks", "/networks", "").stream().map(EngineNetwork::new).toList();
+  }
+
+  private List<JsonNode> list(String what, String path, String query) {
     List<JsonNode> listed = new ArrayList<>();
-    ask("/containers/json", "all=true&filters=" + filters)
+    ask(path, query)
         .filter(JsonNode::isArray)
-        .orElseThrow(() -> EngineFailure.unclear("the engine does not list its containers"))
+        .orElseThrow(() -> EngineFailure.unclear("the engine does not list its " + what))
         .forEach(listed::add);
     return listed;
   }

@@ -11,26 +11,30 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Listens to what an engine tells of the containers of a node. */
+/** Listens to what an engine tells. */
 final class EventWatch extends ResultCallback.Adapter<Event> {
   private static final String START = "start";
 
   /** What may change a task without this node's doing. */
   static final String[] TELLING = {START, "die", "oom", "destroy", "health_status"};
 
-  private final Set<TaskId> starting;
-  private final Consumer<TaskId> changed;
+  private final Consumer<Event> heard;
   private final Runnable broken;
   private final AtomicBoolean over = new AtomicBoolean();
   private volatile boolean ended;
 
   /**
+   * Of the containers of a node.
+   *
    * @param starting tasks whose containers the node has had started: what the engine tells of that
    *     is known, and taken out here
    */
   EventWatch(Set<TaskId> starting, Consumer<TaskId> changed, Runnable broken) {
-    this.starting = starting;
-    this.changed = changed;
+    this(event -> tellTask(event, starting, changed), broken);
+  }
+
+  EventWatch(Consumer<Event> heard, Runnable broken) {
+    this.heard = heard;
     this.broken = broken;
   }
 
@@ -45,6 +49,10 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
 
   @Override
   public void onNext(Event event) {
+    heard.accept(event);
+  }
+
+  private static void tellTask(Event event, Set<TaskId> starting, Consumer<TaskId> changed) {
     if (event.getActor() != null && event.getActor().getAttributes() != null) {
       Optional.ofNullable(event.getActor().getAttributes().get(ContainerName.TASK_LABEL))
           .filter(Ids::isWellFormed)

@@ -83,7 +83,8 @@ class EngineClientsTest {
 
   @Test
   void a_played_engine_has_no_image_and_gets_it() throws Exception {
-    try (DockerClient client = EngineClients.of(NOWHERE, dir).played().client(Optional.empty())) {
+    EngineClients played = EngineClients.of(NOWHERE, dir).played();
+    try (DockerClient client = played.client(played.connection(Optional.empty()))) {
       assertThatThrownBy(() -> client.inspectImageCmd("none").exec())
           .isInstanceOf(NotFoundException.class)
           .hasMessageContaining("No such image");

@@ -1,0 +1,74 @@
+package dev.waggle.agent.adapter.engine;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.Event;
+import com.github.dockerjava.api.model.EventActor;
+import dev.waggle.model.net.OverlayLabels;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/** Tells when an engine makes or removes a network, and when a guest comes or goes. */
+final class NetworkWatch {
+  private static final String CONTAINER = "container";
+
+  private final DockerClient engine;
+  private final ContainerOwners owners;
+  private final AtomicBoolean listening = new AtomicBoolean();
+  private volatile Optional<Runnable> listener = Optional.empty();
+  private volatile Optional<EventWatch> stream = Optional.empty();
+  private volatile Set<String> attachable = Set.of();
+
+  NetworkWatch(DockerClient engine, ContainerOwners owners) {
+    this.engine = engine;
+    this.owners = owners;
+  }
+
+  void tell(Runnable changed) {
+    listener = Optional.of(changed);
+  }
+
+  /** These are the engine's networks now. */
+  void follow(List<EngineNetwork> all) {
+    attachable =
+        all.stream()
+            .filter(network -> network.label(OverlayLabels.ATTACHABLE).equals("true"))
+            .map(EngineNetwork::id)
+            .collect(Collectors.toSet());
+  }
+
+  /** Begins to listen unless it does. The engine repeats what happens until it answers. */
+  void resume() {
+    if (listener.isPresent() && listening.compareAndSet(false, true)) {
+      Instant now = Instant.now();
+      stream =
+          Optional.of(
+              engine
+                  .eventsCmd()
+                  .withSince(
+                      String.format(Locale.ROOT, "%d.%09d", now.getEpochSecond(), now.getNano()))
+                  .withEventTypeFilter("network")
+                  .withEventFilter("create", "destroy", "connect", "disconnect")
+                  .exec(new EventWatch(this::heard, () -> listening.set(false))));
+    }
+  }
+
+  void end() {
+    listener = Optional.empty();
+    stream.ifPresent(EventWatch::end);
+    listening.set(false);
+  }
+
+  private void heard(Event event) {
+    Optional<EventActor> network = Optional.ofNullable(event.getActor());
+    Optional<String> container = network.map(EventActor::getAttributes).map(a -> a.get(CONTAINER));
+    boolean open = network.map(EventActor::getId).filter(attachable::contains).isPresent();
+    if (container.isEmpty() || (open && !owners.isKnown(container.get()))) {
+      listener.ifPresent(Runnable::run);
+    }
+  }
+}
