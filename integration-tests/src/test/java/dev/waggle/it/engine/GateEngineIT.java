@@ -9,6 +9,7 @@ import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.GateConfig;
 import dev.waggle.manager.adapter.gate.GateSecret;
 import dev.waggle.manager.adapter.gate.LeaderView;
+import dev.waggle.manager.core.engine.Leader;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -61,7 +62,8 @@ class GateEngineIT {
                 (node, session, beat, answer) -> {},
                 Optional::empty,
                 Optional::empty,
-                shown -> Certificates.Worth.VALID),
+                shown -> Certificates.Worth.VALID,
+                () -> Optional.of("ours")),
             GateSecret.random());
     Path socket = dir.resolve("waggle.sock");
     gate.openLocal(socket).toCompletableFuture().get(60, TimeUnit.SECONDS);

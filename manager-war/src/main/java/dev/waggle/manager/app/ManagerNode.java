@@ -72,7 +72,8 @@ final class ManagerNode implements AutoCloseable {
                 membership.current()::heartbeat,
                 membership::serverTls,
                 membership::clientTls,
-                membership::worth),
+                membership::worth,
+                membership::swarmId),
             secret);
   }
 

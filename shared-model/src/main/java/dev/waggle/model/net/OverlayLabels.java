@@ -20,6 +20,9 @@ public final class OverlayLabels {
   /** On such a network, as {@code true}: containers that are no tasks may join it. */
   public static final String ATTACHABLE = "dev.waggle.network.attachable";
 
+  /** On such a network, as {@code true}: it carries the published ports. */
+  public static final String INGRESS = "dev.waggle.network.ingress";
+
   /** On a service, as {@code node}: its tasks see the asked node in place of the client. */
   public static final String CLIENT_ADDRESS = "dev.waggle.client-address";
 

@@ -17,10 +17,19 @@ import org.jspecify.annotations.Nullable;
  * exchange at a time. Touched by the client connection's event loop only.
  */
 final class BackHandler extends ChannelInboundHandlerAdapter {
+  /** Who gets the answer. */
+  interface Receiver {
+    /** Takes a part over; gives the write that the next read waits for, if there is one. */
+    @Nullable ChannelFuture answer(HttpObject part);
+
+    /** The connection broke. */
+    void failed(Throwable cause);
+  }
+
   private final Target target;
   private String ownNodeId = "";
   private @Nullable Channel channel;
-  private @Nullable Exchange exchange;
+  private @Nullable Receiver exchange;
   private @Nullable ChannelFuture lastAnswerWrite;
 
   BackHandler(Target target) {
@@ -62,7 +71,7 @@ final class BackHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Sends a request's head; the answer goes to the exchange until it says {@link #release}. */
-  void begin(Exchange newExchange, HttpRequest head) {
+  void begin(Receiver newExchange, HttpRequest head) {
     exchange = newExchange;
     // The last client may have left without its answer: nothing waits for that.
     lastAnswerWrite = null;
@@ -98,7 +107,7 @@ final class BackHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object msg) {
-    Exchange current = exchange;
+    Receiver current = exchange;
     if (current == null) {
       // Nobody asked: the other side is out of step, and so would be the next answer.
       ReferenceCountUtil.release(msg);
@@ -144,7 +153,7 @@ final class BackHandler extends ChannelInboundHandlerAdapter {
   }
 
   private void fail(ChannelHandlerContext ctx, Throwable cause) {
-    Exchange current = exchange;
+    Receiver current = exchange;
     exchange = null;
     ctx.close();
     if (current != null) {

@@ -1,5 +1,9 @@
 package dev.waggle.manager.adapter.gate;
 
+import static dev.waggle.manager.adapter.gate.Tree.list;
+import static dev.waggle.manager.adapter.gate.Tree.object;
+import static dev.waggle.manager.adapter.gate.Tree.text;
+
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.SharedSocket;
@@ -7,7 +11,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,14 +59,6 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
             && mounts.targets().contains(SharedSocket.INSIDE)
         ? List.of(links.split(","))
         : List.of();
-  }
-
-  private static Map<String, @Nullable Object> object(@Nullable Object value) {
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    if (value instanceof Map<?, ?> map) {
-      map.forEach((key, field) -> fields.put(String.valueOf(key), field));
-    }
-    return fields;
   }
 
   /** The mounts of a container, in both forms that a request can have them. */
@@ -141,14 +136,6 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     private static Map<String, Object> mount(Path source, String target) {
       return Map.of(
           "Type", "bind", "Source", source.toString(), "Target", target, "ReadOnly", true);
-    }
-
-    private static List<?> list(@Nullable Object value) {
-      return value instanceof List<?> list ? list : List.of();
-    }
-
-    private static String text(@Nullable Object object, String name) {
-      return object(object).get(name) instanceof String text ? text : "";
     }
 
     /** Of {@code source:target:options}. */

@@ -19,7 +19,6 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * refused from each of those before sent; back from sent to dialing or searching as {@link Tries}
  * allows.
  */
-final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course {
+final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHandler.Receiver {
   private static final DockerAnswer UNKNOWN = DockerAnswer.error(500, Undecided.DEADLINE.message());
 
   private static final String NO_MANAGER =
@@ -105,7 +104,9 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course {
 
   private void startAtEngine() {
     Optional<Path> socket = shared.config().engine().socket();
-    if (shared.containers().get() != null && ContainerRequest.isOne(request) && !requestEnded) {
+    if ((shared.containers().get() != null || socket.isPresent() && sources().swarm().isPresent())
+        && ContainerRequest.isOne(request)
+        && !requestEnded) {
       startInSwarm(new Route.AtEngine()); // its whole body is looked at first
       return;
     }
@@ -164,22 +165,57 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course {
     }
   }
 
-  private void makeContainer() {
-    SharedSocket socket = Objects.requireNonNull(shared.containers().get());
-    ContainerRequest.of(outgoing.unsent(), socket)
+  private NetworkSources sources() {
+    return new SideCalls(shared, front.loop(), caller, offered());
+  }
+
+  private void goOn(Onward onward) {
+    if (finished) {
+      return;
+    }
+    if (onward instanceof Onward.Answered own) {
+      finishWith(own.answer());
+    } else if (onward instanceof Onward.ToLeader to) {
+      request.setUri(to.target());
+      send(new Route.AtLeader(true));
+    } else if (onward instanceof Onward.ToEngine to) {
+      request.setUri(to.target());
+      sendToEngine(to.body());
+    }
+  }
+
+  private void sendToEngine(byte[] whole) {
+    SharedSocket socket = shared.containers().get();
+    if (socket != null && ContainerRequest.isOne(request)) {
+      Optional<ContainerRequest> own = ContainerRequest.of(whole, socket);
+      if (own.isPresent()) {
+        new ContainerMaking(front.loop(), socket, this::finishWith).make(request.uri(), own.get());
+        return;
+      }
+    }
+    outgoing.replace(whole);
+    if (HttpUtil.isContentLengthSet(request)) {
+      HttpUtil.setContentLength(request, whole.length);
+    }
+    toEngine = true;
+    shared
+        .config()
+        .engine()
+        .socket()
         .ifPresentOrElse(
-            own ->
-                new ContainerMaking(front.loop(), socket, this::finishWith)
-                    .make(request.uri(), own),
-            () -> {
-              toEngine = true;
-              ask(new Target.Engine(socket.engine()));
-            });
+            engine -> ask(new Target.Engine(engine)),
+            () -> finishWith(WithoutEngine.answer(request.method().name(), request.uri())));
   }
 
   private void send(Route route) {
     if (route instanceof Route.AtEngine) {
-      makeContainer();
+      new GuestRequest(sources()).create(request.uri(), outgoing.unsent()).thenAccept(this::goOn);
+      return;
+    }
+    if (route instanceof Route.ByNetwork by) {
+      new NetworkRequest(sources(), request.uri(), outgoing.unsent())
+          .decide(request.method().name(), by.path())
+          .thenAccept(this::goOn);
       return;
     }
     LeaderView leaders = shared.config().leaders();
@@ -377,8 +413,8 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course {
     }
   }
 
-  /** Takes a part of the answer; gives the write that the next read waits for, if there is one. */
-  @Nullable ChannelFuture answer(HttpObject part) {
+  @Override
+  public @Nullable ChannelFuture answer(HttpObject part) {
     if (search != null
         && GateHeaders.isUndecided(part)
         && askNextLeader(search, GateHeaders.missedBody(part))) {

@@ -17,6 +17,7 @@ import javax.net.ssl.SSLContext;
  *     against; empty before the node has one
  * @param clientTls the same for connections to the leader
  * @param certificates what those are worth that clients show
+ * @param swarm the id of this node's swarm; empty outside of one
  */
 public record GateConfig(
     Supplier<Integer> serverPort,
@@ -26,4 +27,5 @@ public record GateConfig(
     Heartbeats heartbeats,
     Supplier<Optional<SSLContext>> serverTls,
     Supplier<Optional<SSLContext>> clientTls,
-    Certificates certificates) {}
+    Certificates certificates,
+    Supplier<Optional<String>> swarm) {}

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpContent;
@@ -65,6 +66,12 @@ final class OutgoingBody {
       at += length;
     }
     return bytes;
+  }
+
+  /** Puts these bytes in the place of a whole body of which nothing was sent. */
+  void replace(byte[] bytes) {
+    release();
+    unsent.add(new DefaultLastHttpContent(Unpooled.wrappedBuffer(bytes)));
   }
 
   /** Writes all that came, without a flush. */

@@ -1,5 +1,7 @@
 package dev.waggle.manager.adapter.gate;
 
+import java.util.List;
+
 /** Where a request may go. */
 sealed interface Route {
 
@@ -15,6 +17,13 @@ sealed interface Route {
 
   /** To the host's container engine. */
   record AtEngine() implements Route {}
+
+  /**
+   * To the engine, the leader or both, by the networks that it names.
+   *
+   * @param path the segments after {@code networks}
+   */
+  record ByNetwork(List<String> path) implements Route {}
 
   /** Nowhere: the answer that the gate gives itself. */
   record Refused(int status, String message) implements Route {}

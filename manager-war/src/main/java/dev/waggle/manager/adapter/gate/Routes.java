@@ -43,6 +43,8 @@ final class Routes {
     AT_LEADER_ONCE,
     /** Here; at the leader only if the caller asks for it, because it cannot reach the leader. */
     HERE_OR_RELAYED,
+    /** At the leader; for a local caller merged with what the engine has. */
+    WITH_ENGINE,
     AT_ENGINE
   }
 
@@ -51,19 +53,13 @@ final class Routes {
    *
    * @param method may be "*"
    * @param path its segments, beginning with which is enough if {@code below}
-   * @param parameter must be in the query, unless it is empty
    */
-  private record Row(
-      String method, List<String> path, boolean below, String parameter, Open open, Served served) {
+  private record Row(String method, List<String> path, boolean below, Open open, Served served) {
     private static final String BELOW = "**";
 
-    Row(String method, String path, Open open, Served served) {
-      this(method, path, "", open, served);
-    }
-
     /** A path that ends in "/**" means itself and all below. */
-    Row(String method, String path, String parameter, Open open, Served served) {
-      this(method, segments(path), path.endsWith(BELOW), parameter, open, served);
+    Row(String method, String path, Open open, Served served) {
+      this(method, segments(path), path.endsWith(BELOW), open, served);
     }
 
     private static List<String> segments(String path) {
@@ -72,10 +68,8 @@ final class Routes {
           .toList();
     }
 
-    boolean fits(String askedMethod, List<String> asked, List<String> parameters) {
-      return (method.equals("*") || method.equals(askedMethod))
-          && (parameter.isEmpty() || parameters.contains(parameter))
-          && fits(asked);
+    boolean fits(String askedMethod, List<String> asked) {
+      return (method.equals("*") || method.equals(askedMethod)) && fits(asked);
     }
 
     private boolean fits(List<String> asked) {
@@ -101,8 +95,7 @@ final class Routes {
           new Row("*", "tasks/**", Open.MANAGERS, Served.AT_LEADER),
           new Row("*", "secrets/**", Open.MANAGERS, Served.AT_LEADER),
           new Row("*", "configs/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("GET", "networks", Open.LOCAL, Served.AT_ENGINE), // which knows no scope there
-          new Row("GET", "networks/**", "scope=swarm", Open.MANAGERS, Served.AT_LEADER),
+          new Row("*", "networks/**", Open.MANAGERS, Served.WITH_ENGINE),
           new Row("GET", Paths.ROOT, Open.ANYONE, Served.HERE),
           new Row("POST", Paths.JOIN, Open.ANYONE, Served.AT_LEADER_ONCE),
           new Row("*", Paths.RENEW, Open.AWAITED_NODES, Served.AT_LEADER_ONCE),
@@ -137,24 +130,22 @@ final class Routes {
     } catch (RequestPath.MalformedTarget e) {
       return new Route.Refused(400, String.valueOf(e.getMessage()));
     }
-    List<String> parameters = parameters(target);
+
     for (Row row : TABLE) {
-      if (row.fits(method, path.segments(), parameters)) {
+      if (row.fits(method, path.segments())) {
+        if (row.served() == Served.WITH_ENGINE && caller instanceof Caller.Local) {
+          return new Route.ByNetwork(path.segments().subList(1, path.segments().size()));
+        }
         return row.open().to(caller) ? served(row, method, wish) : refused(row, caller);
       }
     }
     throw new AssertionError("the last row fits every path: " + target);
   }
 
-  private static List<String> parameters(String target) {
-    int query = target.indexOf('?');
-    return query < 0 ? List.of() : List.of(target.substring(query + 1).split("&"));
-  }
-
   private static Route served(Row row, String method, Wish wish) {
     return switch (row.served()) {
       case HERE -> new Route.Here();
-      case AT_LEADER ->
+      case AT_LEADER, WITH_ENGINE ->
           wish == Wish.STALE_READ && method.equals("GET")
               ? new Route.Here()
               : new Route.AtLeader(true);

@@ -1,61 +1,124 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.network.NetworkUsers;
+import dev.waggle.manager.core.network.PredefinedNetworks;
+import dev.waggle.manager.core.query.NetworkList;
+import dev.waggle.manager.core.query.PruneFilter;
 import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.api.NetworkInspect;
-import dev.waggle.model.api.NetworkIpam;
-import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.Network;
-import dev.waggle.model.spec.ConfigFrom;
-import dev.waggle.model.spec.Driver;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.spec.NetworkSpec;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** {@code /networks} of the swarm's own; those of a machine are its engine's. */
+/** {@code /networks} of the swarm's own. The gate merges them with those of the host's engine. */
 @RestResource
 @Path("/networks")
 public class NetworksResource {
   private final Proposals proposals;
+  private final SwarmMembership membership;
 
   @Inject
-  public NetworksResource(Proposals proposals) {
+  public NetworksResource(Proposals proposals, SwarmMembership membership) {
     this.proposals = proposals;
+    this.membership = membership;
+  }
+
+  @GET
+  public List<NetworkInspect> list(
+      @Context ContainerRequestContext request,
+      @QueryParam("filters") @DefaultValue("") String filters) {
+    return listed(proposals.read(), FilterParameter.parse(filters), ApiVersionFilter.of(request));
+  }
+
+  static List<NetworkInspect> listed(
+      ClusterState state, Map<String, List<String>> filters, ApiVersion version) {
+    List<NetworkInspect> all =
+        state.networks().stream()
+            .filter(network -> !PredefinedNetworks.isPredefined(network))
+            .map(network -> NetworkForms.shown(network, version))
+            .toList();
+    NetworkUsers users = new NetworkUsers(state);
+    return NetworkList.of(
+            all,
+            filters,
+            shown ->
+                state.networks().get(new NetworkId(shown.id())).flatMap(users::whyNeeded).isEmpty())
+        .orThrow();
   }
 
   @GET
   @Path("{id}")
   public NetworkInspect inspect(
-      @PathParam("id") String id, @QueryParam("verbose") @DefaultValue("") String verbose) {
+      @Context ContainerRequestContext request,
+      @PathParam("id") String id,
+      @QueryParam("verbose") @DefaultValue("") String verbose) {
     QueryFlag.strict("verbose", verbose);
-    return shown(References.network(proposals.read(), id).orThrow());
+    return NetworkForms.shown(
+        References.network(proposals.read(), id).orThrow(), ApiVersionFilter.of(request));
   }
 
-  /** As an engine shows a network of the swarm on which it has no container. */
-  static NetworkInspect shown(Network network) {
-    return new NetworkInspect(
-        network.name(),
-        network.id().value(),
-        network.createdAt(),
-        "swarm",
-        network.driverState().flatMap(Driver::name).orElse(""),
-        Optional.empty(),
-        network.spec().ipv6Enabled().orElse(false),
-        new NetworkIpam(Optional.of(""), Optional.empty(), Optional.of(List.of()), Extra.NONE),
-        network.spec().isInternal(),
-        network.spec().isAttachable(),
-        network.spec().isIngress(),
-        new ConfigFrom(Optional.of(""), Extra.NONE),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(network.spec().labelsOrEmpty()),
-        Optional.empty(),
-        Extra.NONE);
+  @POST
+  @Path("create")
+  public Response create(byte[] body) {
+    NetworkSpec spec = NetworkForms.spec(RequestBody.decode(body, NetworkCreateRequest.class));
+    requireManager(membership.local());
+    NetworkId id = proposals.submit(NetworkCommands.create(spec));
+    return Response.status(201)
+        .entity(new TreeMap<>(Map.of("Id", id.value(), "Warning", "")))
+        .build();
+  }
+
+  /** Docker refuses this request with other statuses than the rest of the swarm's API. */
+  static void requireManager(LocalSwarm node) {
+    if (node.state() == LocalSwarm.State.INACTIVE) {
+      throw new RejectedException(
+          new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, LocalSwarm.IN_NO_SWARM));
+    }
+    if (node.state() == LocalSwarm.State.ACTIVE && !node.controlAvailable()) {
+      throw new RejectedException(
+          new Rejection.ByEngine(
+              Rejection.EngineKind.FORBIDDEN,
+              "Cannot create a multi-host network from a worker node. Please create the network from a manager node."));
+    }
+  }
+
+  @DELETE
+  @Path("{id}")
+  public Response remove(@PathParam("id") String id) {
+    proposals.submit(NetworkCommands.remove(id));
+    return Response.noContent().build();
+  }
+
+  @POST
+  @Path("prune")
+  public Map<String, List<String>> prune(@QueryParam("filters") @DefaultValue("") String filters) {
+    PruneFilter filter =
+        PruneFilter.of(FilterParameter.parse(filters), OffsetDateTime.now(ZoneId.systemDefault()))
+            .orThrow();
+    return Map.of("NetworksDeleted", proposals.submit(NetworkCommands.prune(filter::takes)));
   }
 }

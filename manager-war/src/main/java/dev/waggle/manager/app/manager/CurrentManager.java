@@ -22,6 +22,7 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.AgentDesk;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.engine.Leader;
 import dev.waggle.manager.core.raft.NotLeaderException;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -37,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * This node as a manager. Answers come from the part that is open now; without one a caller gets
@@ -167,9 +169,7 @@ public final class CurrentManager
       return "This node is not a swarm manager. " + now.error();
     }
     return switch (now.controlAvailable() ? LocalSwarm.State.PENDING : now.state()) {
-      case INACTIVE, ERROR ->
-          "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
-              + " connect this node to swarm and try again.";
+      case INACTIVE, ERROR -> LocalSwarm.IN_NO_SWARM;
       case LOCKED ->
           "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker"
               + " swarm unlock\" to unlock it.";

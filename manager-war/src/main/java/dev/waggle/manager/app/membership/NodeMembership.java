@@ -13,6 +13,7 @@ import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.model.api.SwarmJoinRequest;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.Threads;
 import java.security.SecureRandom;
@@ -179,6 +180,11 @@ public final class NodeMembership implements AutoCloseable {
   /** For the cluster door: any node of the swarm may show its certificate. */
   public Optional<SSLContext> serverTls() {
     return runtime.serverTls();
+  }
+
+  /** The id of this node's swarm; empty outside of one. */
+  public Optional<String> swarmId() {
+    return runtime.swarm().map(ClusterId::value);
   }
 
   /** For connections to other managers. */

@@ -27,6 +27,7 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.NodeCredentials;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -150,6 +151,11 @@ final class NodeRuntime implements AutoCloseable {
   /** For the cluster door: any node of the swarm may show its certificate. */
   Optional<SSLContext> serverTls() {
     return serverTls;
+  }
+
+  /** Stays the same while the node is closed to change its role. */
+  Optional<ClusterId> swarm() {
+    return identity.or(() -> becoming).map(NodeIdentity::clusterId);
   }
 
   /** For connections to other managers. */

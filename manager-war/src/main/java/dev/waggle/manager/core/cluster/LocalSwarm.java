@@ -42,6 +42,11 @@ public record LocalSwarm(
   public static final LocalSwarm INACTIVE =
       new LocalSwarm(State.INACTIVE, Optional.empty(), "", false, "", List.of());
 
+  /** What Docker tells whoever asks a node outside a swarm. */
+  public static final String IN_NO_SWARM =
+      "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
+          + " connect this node to swarm and try again.";
+
   /** What Docker tells whoever asks a worker for what managers know. */
   public static final String WORKER_CANNOT_TELL =
       "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster"

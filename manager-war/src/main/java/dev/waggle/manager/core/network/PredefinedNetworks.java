@@ -32,7 +32,7 @@ public final class PredefinedNetworks {
   }
 
   /** Whether each host has it by itself. */
-  static boolean isPredefined(Network network) {
+  public static boolean isPredefined(Network network) {
     return network.spec().labelsOrEmpty().containsKey(SpecValidator.PREDEFINED);
   }
 

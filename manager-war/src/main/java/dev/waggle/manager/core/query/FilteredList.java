@@ -80,6 +80,17 @@ final class FilteredList {
     return values(key).stream().allMatch(wanted -> hasLabel(actual, wanted));
   }
 
+  /** The same as the engine reads it, where {@code k=} asks for the empty value. */
+  boolean exactLabels(String key, Map<String, String> actual) {
+    return values(key).stream()
+        .map(wanted -> wanted.split("=", 2))
+        .allMatch(
+            pair ->
+                pair.length == 1
+                    ? actual.containsKey(pair[0])
+                    : pair[1].equals(actual.get(pair[0])));
+  }
+
   private static boolean hasLabel(Map<String, String> actual, String wanted) {
     int equals = wanted.indexOf('=');
     String name = equals < 0 ? wanted : wanted.substring(0, equals);

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
  * gets the requests.
  */
 class ResourceRoutesTest {
-  /** A row may ask for a parameter. */
-  private static final List<String> QUERIES = List.of("", "?scope=swarm");
 
   @Test
   void no_request_to_a_resource_goes_to_the_engine() {
@@ -53,7 +51,7 @@ class ResourceRoutesTest {
   private static List<String> goneToTheEngine(Set<Class<?>> resources) {
     return resources.stream()
         .flatMap(ResourceRoutesTest::requests)
-        .filter(request -> QUERIES.stream().allMatch(query -> isEngines(request + query)))
+        .filter(ResourceRoutesTest::isEngines)
         .toList();
   }
 

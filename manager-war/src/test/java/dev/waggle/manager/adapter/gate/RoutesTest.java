@@ -13,12 +13,17 @@ class RoutesTest {
   private static final Caller WORKER = new Caller.Node("w", Caller.Role.WORKER, "c");
   private static final Caller STRANGER = new Caller.Anonymous("10.0.0.9");
 
-  /** H here, L at the leader, E at the engine, - refused with 403. */
+  /**
+   * H here, L at the leader, E at the engine, N by the network that it names, - refused with 403.
+   */
   private static String letter(Caller caller, String method, String target) {
     Route route = Routes.of(caller, method, target, Routes.Wish.NOTHING);
     if (route instanceof Route.Refused refused) {
       assertThat(refused.status()).isEqualTo(403);
       return "-";
+    }
+    if (route instanceof Route.ByNetwork) {
+      return "N";
     }
     return route instanceof Route.Here ? "H" : route instanceof Route.AtLeader ? "L" : "E";
   }
@@ -46,12 +51,9 @@ class RoutesTest {
     "GET,    /tasks/x/logs,             L, L, -, -",
     "DELETE, /v1.51/secrets/x,          L, L, -, -",
     "GET,    /configs,                  L, L, -, -",
-    "GET,    /networks/x?scope=swarm,   L, L, -, -",
-    "GET,    /networks/x?scope=local,   E, -, -, -",
-    "GET,    /networks/x?scope=swarm2,  E, -, -, -",
-    "GET,    /networks?scope=swarm,     E, -, -, -",
-    "GET,    /networks/x,               E, -, -, -",
-    "DELETE, /networks/x?scope=swarm,   E, -, -, -",
+    "GET,    /networks/x?scope=swarm,   N, L, -, -",
+    "GET,    /networks/x,               N, L, -, -",
+    "DELETE, /networks/x?scope=swarm,   N, L, -, -",
     "GET,    /servicesx,                E, -, -, -",
     "GET,    /waggle/v1/ca,             H, H, H, H",
     "POST,   /waggle/v1/ca,             L, L, -, -",
@@ -72,7 +74,7 @@ class RoutesTest {
     "GET,    /openapi,                  H, -, -, -",
     "GET,    /containers/json,          E, -, -, -",
     "GET,    /v1.41/images/a%2Fb/json,  E, -, -, -",
-    "GET,    /networks,                 E, -, -, -",
+    "GET,    /networks,                 N, L, -, -",
     "GET,    /events,                   E, -, -, -",
     "GET,    /volumes,                  E, -, -, -",
     "POST,   /session,                  E, -, -, -",

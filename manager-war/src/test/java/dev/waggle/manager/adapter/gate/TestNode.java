@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate;
 
 import static dev.waggle.manager.core.dispatch.Dispatcher.Heard.NO_SESSION;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,6 +57,7 @@ final class TestNode implements AutoCloseable {
   final FakeLeaders leaders = new FakeLeaders();
   final Set<String> formerManagers = ConcurrentHashMap.newKeySet();
   final Gate gate;
+  volatile Optional<String> swarm = Optional.empty();
   volatile Heartbeats heartbeats = (node, session, beat, answer) -> answer.accept(NO_SESSION);
   volatile Optional<Path> engineSocket;
   volatile Optional<SSLContext> tls = Optional.empty();
@@ -80,7 +82,8 @@ final class TestNode implements AutoCloseable {
                 (node, session, beat, answer) -> heartbeats.take(node, session, beat, answer),
                 () -> tls,
                 () -> tls,
-                shown -> worth),
+                shown -> worth,
+                () -> swarm),
             secret,
             limits);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.network.PredefinedNetworks;
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import java.util.List;
@@ -17,7 +18,7 @@ class NetworksResourceTest {
 
   @Test
   void a_network_of_every_host_is_shown_as_a_real_swarm_shows_it() {
-    assertThat(EngineJson.api().toJson(NetworksResource.shown(HOST)))
+    assertThat(EngineJson.api().toJson(NetworkForms.shown(HOST, new ApiVersion("1.41"))))
         .isEqualTo(
             "{\"Name\":\"host\",\"Id\":\""
                 + HOST.id()

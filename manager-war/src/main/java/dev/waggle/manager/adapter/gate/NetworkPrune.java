@@ -1,0 +1,111 @@
+package dev.waggle.manager.adapter.gate;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.manager.core.query.PruneFilter;
+import dev.waggle.model.net.OverlayLabels;
+import io.netty.handler.codec.http.HttpMethod;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code docker network prune}: the host's unused networks without any swarm's stand-ins, then
+ * the swarm's. As in Docker, the swarm's stay if no leader answers.
+ */
+final class NetworkPrune {
+  private static final String DELETED = "NetworksDeleted";
+
+  private final NetworkSources sources;
+  private final String networks;
+  private final List<Object> deleted = new ArrayList<>();
+
+  /**
+   * @param version what precedes the path in the client's request
+   */
+  NetworkPrune(NetworkSources sources, String version) {
+    this.sources = sources;
+    this.networks = version + "/networks";
+  }
+
+  /**
+   * @throws RejectedException if the filters are faulty; nothing is removed then
+   */
+  CompletableFuture<Onward> prune(Map<String, List<String>> filters) {
+    PruneFilter filter =
+        PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
+    return pruneHost(filters, filter)
+        .thenCompose(done -> sources.leader(HttpMethod.POST, target(filters)))
+        .thenApply(
+            ofSwarm -> {
+              note(ofSwarm);
+              Map<String, @Nullable Object> report = new LinkedHashMap<>();
+              report.put(DELETED, deleted.isEmpty() ? null : deleted);
+              return Onward.json(report);
+            });
+  }
+
+  private CompletableFuture<?> pruneHost(Map<String, List<String>> filters, PruneFilter filter) {
+    if (!sources.hasEngine()) {
+      return completedFuture(deleted);
+    }
+    // The engine spares only what has all labels of this filter: ours cannot join the client's.
+    if (filters.containsKey(PruneFilter.SPARED)) {
+      return sources
+          .engine(
+              HttpMethod.GET,
+              networks
+                  + NetworkSearch.query(
+                      Map.of("dangling", List.of("true"), "scope", List.of("local"))))
+          .thenCompose(unused -> removeEach(ListedNetwork.listed(required(unused)), filter));
+    }
+    Map<String, List<String>> sparing = new LinkedHashMap<>(filters);
+    sparing.put(PruneFilter.SPARED, List.of(OverlayLabels.NETWORK));
+    return sources
+        .engine(HttpMethod.POST, target(sparing))
+        .thenAccept(report -> note(required(report)));
+  }
+
+  private CompletableFuture<?> removeEach(List<ListedNetwork> unused, PruneFilter filter) {
+    CompletableFuture<?> last = completedFuture(deleted);
+    for (ListedNetwork network : unused) {
+      if (network.swarmId().isEmpty()
+          && !network.is("ConfigOnly")
+          && filter.takes(network.created(), network.labels())) {
+        last = last.thenCompose(before -> remove(network));
+      }
+    }
+    return last;
+  }
+
+  private CompletableFuture<?> remove(ListedNetwork network) {
+    return sources
+        .engine(HttpMethod.DELETE, networks + "/" + network.id())
+        .thenAccept(
+            answer -> {
+              if (answer.status() == 204) {
+                deleted.add(network.name());
+              }
+            });
+  }
+
+  private String target(Map<String, List<String>> filters) {
+    return networks + "/prune" + NetworkSearch.query(filters);
+  }
+
+  private void note(DockerAnswer report) {
+    deleted.addAll(Tree.list(Tree.parse(report).get(DELETED)));
+  }
+
+  private static DockerAnswer required(DockerAnswer answer) {
+    if (answer.status() != 200) {
+      throw new Onward.Stop(answer);
+    }
+    return answer;
+  }
+}

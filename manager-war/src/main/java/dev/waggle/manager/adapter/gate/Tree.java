@@ -1,0 +1,56 @@
+package dev.waggle.manager.adapter.gate;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads JSON that the gate hands on with all that it does not know. What is missing is empty. */
+final class Tree {
+  private Tree() {}
+
+  /** A request's body; empty if it is no object, and then the engine says what is wrong. */
+  static Map<String, @Nullable Object> parse(byte[] json) {
+    try {
+      return object(EngineJson.api().fromJson(json, Map.class));
+    } catch (MalformedJsonException e) {
+      return object(null);
+    }
+  }
+
+  static Map<String, @Nullable Object> parse(DockerAnswer answer) {
+    return parse(answer.body().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * @throws MalformedJsonException if the body is no list
+   */
+  static List<?> parseList(DockerAnswer answer) {
+    return EngineJson.api().listFromJson(answer.body().getBytes(StandardCharsets.UTF_8), Map.class);
+  }
+
+  /** A copy that the caller may change. */
+  static Map<String, @Nullable Object> object(@Nullable Object value) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    if (value instanceof Map<?, ?> map) {
+      map.forEach((key, field) -> fields.put(String.valueOf(key), field));
+    }
+    return fields;
+  }
+
+  static List<?> list(@Nullable Object value) {
+    return value instanceof List<?> list ? list : List.of();
+  }
+
+  /** The text at the end of a path of field names. */
+  static String text(@Nullable Object object, String... path) {
+    Object at = object;
+    for (String name : path) {
+      at = at instanceof Map<?, ?> map ? map.get(name) : null;
+    }
+    return at instanceof String text ? text : "";
+  }
+}

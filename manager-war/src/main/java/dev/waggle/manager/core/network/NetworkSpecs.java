@@ -1,0 +1,193 @@
+package dev.waggle.manager.core.network;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.SpecFaults;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.IpamConfig;
+import dev.waggle.model.spec.IpamOptions;
+import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Refuses specs of networks that no node could carry. Docker takes most of these, and the tasks on
+ * such a network then wait without a word.
+ */
+final class NetworkSpecs {
+  private static final String VXLAN_ID = "com.docker.network.driver.overlay.vxlanid_list";
+  private static final String MTU = "com.docker.network.driver.mtu";
+  private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,8}");
+  private static final Set<String> HOST_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
+  private static final Set<String> NETWORK_MODES = Set.of("container", "default", "none");
+
+  /** Each task carries a copy of its networks' labels and options. */
+  private static final int MOST_TEXT = 4_096;
+
+  /**
+   * "This network", loopback, link-local, the tunnel of encrypted networks, multicast and above.
+   */
+  private static final List<Subnet> RESERVED =
+      Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "198.19.0.0/16", "224.0.0.0/3")
+          .map(Subnet::of)
+          .toList();
+
+  private NetworkSpecs() {}
+
+  /**
+   * @throws RejectedException with the first fault
+   */
+  static void check(NetworkSpec spec) {
+    String name = spec.nameOrEmpty();
+    require(!name.isBlank(), "invalid name: " + name);
+    require(
+        !NETWORK_MODES.contains(name),
+        EngineKind.FORBIDDEN,
+        name + " is a pre-defined network and cannot be created");
+    SpecFaults.refuse(SpecValidator.network(spec));
+    checkOptions(spec);
+    // Each engine makes a network of these drivers by itself, and has its own rules for it.
+    if (!HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER))) {
+      checkOverlay(spec);
+    }
+  }
+
+  private static void checkOverlay(NetworkSpec spec) {
+    checkDrivers(spec);
+    List<IpamConfig> pools = pools(spec.ipamOptions());
+    require(
+        !spec.ipv6Enabled().orElse(false)
+            && pools.stream().noneMatch(pool -> pool.subnet().orElse("").contains(":")),
+        "overlay networks have no IPv6 in this version of Waggle: leave out --ipv6 and IPv6 subnets");
+    require(pools.size() <= 1, "an overlay network has one subnet: name one that is large enough");
+    pools.forEach(pool -> checkPool(pool, spec.isAttachable()));
+  }
+
+  private static void checkDrivers(NetworkSpec spec) {
+    String driver = name(spec.driverConfiguration(), OverlayLabels.DRIVER);
+    require(
+        !driver.equals("host") && !driver.equals("null"),
+        EngineKind.FORBIDDEN,
+        "only one instance of \"" + driver + "\" network is allowed");
+    requirePlugin(driver, OverlayLabels.DRIVER);
+    requirePlugin(name(spec.ipamOptions().flatMap(IpamOptions::driver), "default"), "default");
+    require(
+        spec.configFrom().isEmpty(),
+        "an overlay network is the same on every node: give it --subnet and --opt in place of --config-from");
+    require(
+        !spec.scope().orElse("").equals("local"),
+        EngineKind.FORBIDDEN,
+        "cannot downgrade network scope for overlay networks");
+  }
+
+  private static void requirePlugin(String asked, String known) {
+    require(asked.equals(known), EngineKind.NOT_FOUND, "plugin \"" + asked + "\" not found");
+  }
+
+  private static void checkOptions(NetworkSpec spec) {
+    Map<String, String> options = options(spec.driverConfiguration());
+    long text =
+        Stream.of(
+                spec.labelsOrEmpty(),
+                options,
+                options(spec.ipamOptions().flatMap(IpamOptions::driver)))
+            .flatMap(map -> map.entrySet().stream())
+            .mapToLong(entry -> entry.getKey().length() + entry.getValue().length() + 1L)
+            .sum();
+    require(
+        text <= MOST_TEXT,
+        "labels and options of a network must not take more than " + MOST_TEXT + " characters");
+    checkNumber(options, MTU, 68, 65_000);
+    checkNumber(options, VXLAN_ID, 1, (1 << 24) - 1);
+  }
+
+  private static void checkNumber(Map<String, String> options, String name, int least, int most) {
+    String value = options.get(name);
+    if (value != null) {
+      int number = NUMBER.matcher(value).matches() ? Integer.parseInt(value) : -1;
+      require(
+          least <= number && number <= most,
+          "invalid value \""
+              + value
+              + "\" for "
+              + name
+              + ": it takes one number from "
+              + least
+              + " to "
+              + most);
+    }
+  }
+
+  private static void checkPool(IpamConfig pool, boolean attachable) {
+    // An attachable network needs room for the slices of nodes beside the tasks.
+    int longest = attachable ? 27 : 29;
+    Subnet subnet = sized("subnet", pool.subnet().orElse(""), longest);
+    for (Subnet reserved : RESERVED) {
+      require(
+          !subnet.overlaps(reserved),
+          "subnet " + subnet + " overlaps the reserved range " + reserved + ": choose another");
+    }
+    pool.range()
+        .ifPresent(
+            range ->
+                require(
+                    sized("range", range, longest).length() >= subnet.length(),
+                    "subnet " + subnet + " does not contain range " + range));
+    pool.gateway()
+        .ifPresent(
+            gateway -> {
+              long address = Ipv4.parse(gateway).orElse(-1);
+              require(
+                  subnet.first() < address && address < subnet.last(),
+                  "gateway " + gateway + " is no host address of subnet " + subnet);
+            });
+  }
+
+  private static Subnet sized(String what, String cidr, int longest) {
+    require(Subnet.parse(cidr).isPresent(), "invalid " + what + " " + cidr);
+    Subnet subnet = Subnet.of(cidr);
+    require(
+        subnet.length() <= longest,
+        what + " " + cidr + " is too small: this network needs a /" + longest + " or larger");
+    return subnet;
+  }
+
+  static Optional<Subnet> subnet(Optional<IpamOptions> ipam) {
+    return pools(ipam).stream().findFirst().flatMap(IpamConfig::subnet).flatMap(Subnet::parse);
+  }
+
+  static Optional<String> vxlanId(Optional<Driver> driver) {
+    return Optional.ofNullable(options(driver).get(VXLAN_ID));
+  }
+
+  private static List<IpamConfig> pools(Optional<IpamOptions> ipam) {
+    return ipam.flatMap(IpamOptions::configs).orElse(List.of());
+  }
+
+  private static String name(Optional<Driver> driver, String otherwise) {
+    return driver.flatMap(Driver::name).orElse(otherwise);
+  }
+
+  private static Map<String, String> options(Optional<Driver> driver) {
+    return driver.flatMap(Driver::options).orElse(Map.of());
+  }
+
+  private static void require(boolean holds, String message) {
+    require(holds, EngineKind.BAD_PARAMETER, message);
+  }
+
+  private static void require(boolean holds, EngineKind kind, String message) {
+    if (!holds) {
+      throw new RejectedException(new Rejection.ByEngine(kind, message));
+    }
+  }
+}

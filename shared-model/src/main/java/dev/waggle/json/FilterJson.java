@@ -1,0 +1,35 @@
+package dev.waggle.json;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The query parameter {@code filters}: a JSON object of lists (docker-py, curl) or of maps whose
+ * keys count (Go clients), mixed at will.
+ */
+public final class FilterJson {
+  private FilterJson() {}
+
+  /** The wanted values by key, in the order sent; empty if the text has another shape. */
+  public static Optional<Map<String, List<String>>> parse(String text) {
+    Map<?, ?> raw;
+    try {
+      raw = text.isEmpty() ? Map.of() : EngineJson.api().fromJson(text, Map.class);
+    } catch (MalformedJsonException e) {
+      return Optional.empty();
+    }
+    Map<String, List<String>> filters = new LinkedHashMap<>();
+    for (Map.Entry<?, ?> filter : raw.entrySet()) {
+      Object values = filter.getValue() instanceof Map<?, ?> map ? map.keySet() : filter.getValue();
+      if (!(values instanceof Collection<?> words)
+          || !words.stream().allMatch(String.class::isInstance)) {
+        return Optional.empty();
+      }
+      filters.put((String) filter.getKey(), words.stream().map(String.class::cast).toList());
+    }
+    return Optional.of(filters);
+  }
+}
