@@ -78,6 +78,9 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
     if (row.attachable()) {
       labels.put(OverlayLabels.ATTACHABLE, "true");
     }
+    if (row.ingress()) {
+      labels.put(OverlayLabels.INGRESS, "true");
+    }
     return labels;
   }
 

@@ -9,6 +9,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.transport.DockerHttpClient;
 import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
@@ -124,6 +125,11 @@ public final class DockerEngine implements Engine, AutoCloseable {
         questions,
         new NetworkRequests(quick, clients.mapper()),
         new NetworkWatch(patient, owners));
+  }
+
+  /** The engine's side of names in the small form, a new one with each call. */
+  public TaskAliases aliases() {
+    return new EngineAliases(questions, new NetworkRequests(quick, clients.mapper()), owners);
   }
 
   @Override

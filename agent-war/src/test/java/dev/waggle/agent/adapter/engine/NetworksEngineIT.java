@@ -12,7 +12,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.localnet.AliasPlan;
 import dev.waggle.agent.core.localnet.Sites;
+import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.ContainerView;
@@ -209,6 +211,31 @@ class NetworksEngineIT {
     behind.keep(site());
     assertThat(docker("network ls -q")).isEqualTo(made);
     assertThat(addresses(run(task(5, to(INGRESS, 5), to(APP, 5))))).contains("10.9.1.5/24");
+  }
+
+  @Test
+  void aliases_come_and_go_and_a_network_that_was_taken_away_comes_back() throws IOException {
+    bridges.keep(site(INGRESS, APP));
+    ContainerView task = run(task(5, to(INGRESS, 5), to(APP, 5)));
+    String lookUp = "exec " + task.id() + " busybox nslookup -type=a tasks.www.";
+    TaskAliases aliases = engine.aliases();
+
+    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isOne();
+    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isZero();
+    docker("network disconnect app " + task.id());
+    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isOne();
+    assertThat(docker(lookUp)).contains("10.9.1.5");
+
+    assertThat(reconnects(aliases, MemberRow.Duty.DRAINED)).isOne();
+    assertThat(docker("inspect " + task.id())).doesNotContain("tasks.www");
+    assertThat(addresses(task)).contains("10.9.1.5/24");
+  }
+
+  private static int reconnects(TaskAliases aliases, MemberRow.Duty duty) {
+    Site site = Sites.web(List.of(), Sites.member(5, duty));
+    List<TaskAliases.Reconnect> steps = AliasPlan.steps(site, aliases.look(site.table().members()));
+    steps.forEach(step -> assertThat(aliases.reconnect(step)).isEmpty());
+    return steps.size();
   }
 
   @Test

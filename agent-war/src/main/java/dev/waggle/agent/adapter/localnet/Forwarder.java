@@ -1,0 +1,197 @@
+package dev.waggle.agent.adapter.localnet;
+
+import dev.waggle.agent.core.localnet.Forwarding;
+import dev.waggle.agent.core.localnet.Forwarding.Entrance;
+import dev.waggle.agent.core.localnet.LocalLimits;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.node.Threads;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the published ports that no other node of the machine holds, and tries the others again
+ * four times a second. One thread, begun with the first port, moves all bytes. Shared between
+ * threads.
+ */
+final class Forwarder {
+  private static final Logger LOG = System.getLogger(Forwarder.class.getName());
+  private static final Duration TICK = Duration.ofMillis(250);
+  private static final int MOST_CLIENTS = 1024;
+
+  private record Held(DatagramChannel claim, Selected port) {
+    void close() {
+      port.close();
+      Selected.close(claim);
+    }
+  }
+
+  private final Runnable changed;
+  private final ClientLimit limit;
+  private final ByteBuffer datagram = ByteBuffer.allocate(64 << 10);
+  private final Map<Entrance, Held> held = new HashMap<>();
+  private Map<Entrance, Forwarding> wanted = Map.of();
+  private List<String> troubles = List.of();
+  private @Nullable Selector selector;
+  private boolean reminding;
+
+  /**
+   * @param changed told, on the forwarder's thread, when its troubles have changed
+   */
+  Forwarder(Runnable changed) {
+    this(changed, MOST_CLIENTS);
+  }
+
+  Forwarder(Runnable changed, int mostClients) {
+    this.changed = changed;
+    this.limit = new ClientLimit(mostClients);
+  }
+
+  /** When it returns, new clients go to these targets only. Open connections keep their tasks. */
+  synchronized void serve(Map<Entrance, Forwarding> ports) {
+    wanted = ports;
+    if (selector == null && !ports.isEmpty()) {
+      selector = begin();
+    }
+    if (selector != null) {
+      keepPorts(selector);
+      selector.wakeup();
+    }
+  }
+
+  synchronized List<String> troubles() {
+    return troubles;
+  }
+
+  /** Has {@code changed} told once more in a moment. */
+  synchronized void remind() {
+    reminding = true;
+  }
+
+  /** Closes all ports and cuts all connections. */
+  synchronized void close() {
+    held.values().forEach(Held::close);
+    held.clear();
+    if (selector != null) {
+      attached(selector).forEach(Selected::close);
+      Selected.close(selector);
+      selector = null;
+    }
+  }
+
+  private Selector begin() {
+    try {
+      Selector opened = Selector.open();
+      Threads.daemon("waggle-forwarder", () -> run(opened)).start();
+      return opened;
+    } catch (IOException e) {
+      throw new NetworkFailure("ports cannot be forwarded: " + e.getMessage(), e);
+    }
+  }
+
+  private void run(Selector own) {
+    try {
+      long ticked = System.nanoTime();
+      while (own.isOpen()) {
+        own.select(TICK.toMillis());
+        work(own);
+        if (System.nanoTime() - ticked >= TICK.toNanos()) {
+          ticked = System.nanoTime();
+          if (tick(own, ticked)) {
+            changed.run();
+          }
+        }
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      giveUp(own, e);
+    }
+  }
+
+  /** Ports that nobody serves must be free for other nodes, and for the next {@link #serve}. */
+  private synchronized void giveUp(Selector own, Throwable fault) {
+    if (own.isOpen()) {
+      close();
+      LOG.log(Level.ERROR, "the forwarder of published ports begins anew", fault);
+    }
+  }
+
+  private synchronized void work(Selector own) {
+    for (SelectionKey key : own.selectedKeys()) {
+      if (key.isValid()) {
+        ((Selected) key.attachment()).ready(key);
+      }
+    }
+    own.selectedKeys().clear();
+  }
+
+  /** Returns whether there is something to tell. */
+  private synchronized boolean tick(Selector own, long now) {
+    attached(own).forEach(selected -> selected.tick(now));
+    List<String> before = troubles;
+    keepPorts(own);
+    boolean news = reminding || !troubles.equals(before);
+    reminding = false;
+    return news;
+  }
+
+  private static List<Selected> attached(Selector own) {
+    return own.keys().stream()
+        .filter(SelectionKey::isValid)
+        .map(key -> (Selected) key.attachment())
+        .distinct()
+        .toList();
+  }
+
+  private void keepPorts(Selector own) {
+    held.entrySet().stream()
+        .filter(port -> !wanted.containsKey(port.getKey()))
+        .forEach(port -> port.getValue().close());
+    held.keySet().retainAll(wanted.keySet());
+    SortedSet<String> lines = new TreeSet<>();
+    wanted.forEach(
+        (entrance, forwarding) -> {
+          try {
+            open(own, entrance);
+          } catch (IOException e) {
+            lines.add(
+                LocalLimits.closed(entrance, forwarding.service(), String.valueOf(e.getMessage())));
+          }
+        });
+    limit.trouble().ifPresent(lines::add);
+    troubles = List.copyOf(lines);
+  }
+
+  private void open(Selector own, Entrance entrance) throws IOException {
+    Optional<DatagramChannel> claim =
+        held.containsKey(entrance) ? Optional.empty() : PortClaim.take(entrance);
+    if (claim.isEmpty()) {
+      return;
+    }
+    InetSocketAddress address = new InetSocketAddress(entrance.address(), entrance.port());
+    Rotation tasks = new Rotation(() -> wanted.getOrDefault(entrance, Forwarding.NOWHERE));
+    try {
+      Selected port =
+          entrance.protocol() == PortProtocol.TCP
+              ? new TcpPort(own, address, tasks, limit)
+              : new UdpPort(own, address, tasks, limit, datagram);
+      held.put(entrance, new Held(claim.get(), port));
+    } catch (IOException e) {
+      claim.get().close();
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package dev.waggle.agent.adapter.localnet;
+
+import dev.waggle.agent.core.localnet.AliasPlan;
+import dev.waggle.agent.core.localnet.Forwarding;
+import dev.waggle.agent.core.localnet.LocalLimits;
+import dev.waggle.agent.core.localnet.Machine;
+import dev.waggle.agent.core.localnet.TaskAliases;
+import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.NetworkId;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The small form: ordinary networks of one engine, names as aliases, ports by a forwarder. */
+public final class LocalPlane implements DataPlane {
+  /** Requests under way may need the task's networks before it is taken off them for a moment. */
+  private static final Duration LAST_REQUESTS = Duration.ofMillis(250);
+
+  private final Bridges bridges;
+  private final TaskAliases aliases;
+  private final Predicate<String> hasDevice;
+  private final Forwarder forwarder = new Forwarder(this::tell);
+  private final AtomicBoolean engineChanged = new AtomicBoolean(true);
+  private volatile Runnable listener = () -> {};
+
+  private List<NetworkRow> kept = List.of();
+  private Map<NetworkId, String> unready = Map.of();
+  private List<MemberRow> guests = List.of();
+
+  /** Ingress, if this host has its bridge. Otherwise its addresses would lead to strangers. */
+  private Optional<NetworkId> reachedIngress = Optional.empty();
+
+  /** Serving tasks that will not be taken off a network any more, so that they can take clients. */
+  private Set<String> admitted = Set.of();
+
+  /** Steps left at the last repair. If they are still open at the next, their node is away. */
+  private List<Reconnect> waiting = List.of();
+
+  public LocalPlane(Bridges bridges, TaskAliases aliases) {
+    this(bridges, aliases, LocalPlane::hostHas);
+  }
+
+  LocalPlane(Bridges bridges, TaskAliases aliases, Predicate<String> hasDevice) {
+    this.bridges = bridges;
+    this.aliases = aliases;
+    this.hasDevice = hasDevice;
+  }
+
+  @Override
+  public NetworkForm form() {
+    return NetworkForm.LOCAL;
+  }
+
+  @Override
+  public Optional<String> lack() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> tunnelKey() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Result apply(Site site, boolean repair) {
+    forward(site); // tasks leave the forwarder also while the engine does not answer
+    if (engineChanged.getAndSet(false)
+        || repair
+        || !unready.isEmpty()
+        || !kept.equals(site.table().networks())) {
+      keepNetworks(site);
+    }
+    List<String> troubles = new ArrayList<>(keepAliases(site, repair));
+    forward(site);
+    troubles.addAll(forwarder.troubles());
+    troubles.addAll(LocalLimits.of(site, ingress(site).isPresent() && reachedIngress.isEmpty()));
+    return new Result(unready, troubles, guests);
+  }
+
+  @Override
+  public void watch(Runnable changed) {
+    listener = changed;
+    bridges.watch(
+        () -> {
+          engineChanged.set(true);
+          tell();
+        });
+  }
+
+  @Override
+  public void close() {
+    forwarder.close();
+    bridges.close();
+  }
+
+  private void tell() {
+    listener.run();
+  }
+
+  private void forward(Site site) {
+    forwarder.serve(reachedIngress.map(id -> Forwarding.of(site, id, admitted)).orElse(Map.of()));
+  }
+
+  private void keepNetworks(Site site) {
+    try {
+      unready = bridges.keep(site);
+      guests = bridges.guests(site);
+    } catch (NetworkFailure e) {
+      engineChanged.set(true);
+      throw e;
+    }
+    kept = site.table().networks();
+    reachedIngress = ingress(site).filter(id -> hasDevice.test(Devices.bridge(id)));
+  }
+
+  private Optional<NetworkId> ingress(Site site) {
+    return site.table().networks().stream()
+        .filter(row -> row.ingress() && !unready.containsKey(row.id()))
+        .map(NetworkRow::id)
+        .findFirst();
+  }
+
+  /** Returns what the engine has refused. */
+  private List<String> keepAliases(Site site, boolean repair) {
+    List<MemberRow> tasks = Machine.tasks(site);
+    List<Reconnect> open =
+        new ArrayList<>(tasks.isEmpty() ? List.of() : AliasPlan.steps(site, aliases.look(tasks)));
+    List<Reconnect> due =
+        open.stream()
+            .filter(step -> AliasPlan.isDue(site, step) || (repair && waiting.contains(step)))
+            .toList();
+    open.removeAll(due);
+    if (due.stream()
+        .anyMatch(s -> s.task().duty() == Duty.DRAINED && !s.task().ports().isEmpty())) {
+      pause(LAST_REQUESTS);
+    }
+    List<String> troubles = new ArrayList<>();
+    for (Reconnect step : due) {
+      aliases
+          .reconnect(step)
+          .filter(why -> step.task().duty() == Duty.SERVING)
+          .map(
+              why ->
+                  "task %s cannot join network %s: %s"
+                      .formatted(step.task().id(), step.network().name(), why))
+          .ifPresent(troubles::add);
+    }
+    if (repair) {
+      waiting = open;
+    }
+    admit(tasks, open);
+    return troubles;
+  }
+
+  private void admit(List<MemberRow> tasks, List<Reconnect> open) {
+    Set<String> serving =
+        tasks.stream()
+            .filter(task -> task.duty() == Duty.SERVING && !task.ports().isEmpty())
+            .map(MemberRow::id)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (serving.removeAll(open.stream().map(step -> step.task().id()).toList())) {
+      forwarder.remind(); // another node is connecting it just now
+    }
+    admitted = serving;
+  }
+
+  private static void pause(Duration time) {
+    try {
+      Thread.sleep(time.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NetworkFailure("the node ends", e);
+    }
+  }
+
+  private static boolean hostHas(String device) {
+    try {
+      return NetworkInterface.getByName(device) != null;
+    } catch (SocketException e) {
+      throw new NetworkFailure("this host's devices cannot be listed: " + e.getMessage(), e);
+    }
+  }
+}

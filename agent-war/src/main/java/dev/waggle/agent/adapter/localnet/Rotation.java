@@ -1,0 +1,38 @@
+package dev.waggle.agent.adapter.localnet;
+
+import dev.waggle.agent.core.localnet.Forwarding;
+import dev.waggle.agent.core.localnet.Forwarding.Target;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Hands out the tasks that are behind one port now, in turn. */
+final class Rotation {
+  private final Supplier<Forwarding> current;
+  private int turn;
+
+  Rotation(Supplier<Forwarding> current) {
+    this.current = current;
+  }
+
+  /** Empty if there is none but those that were tried. */
+  Optional<Target> next(Set<Target> tried) {
+    List<Target> targets = current.get().targets();
+    for (int left = targets.size(); left > 0; left--) {
+      turn = (turn + 1) % targets.size();
+      if (!tried.contains(targets.get(turn))) {
+        return Optional.of(targets.get(turn));
+      }
+    }
+    return Optional.empty();
+  }
+
+  boolean has(Target target) {
+    return current.get().targets().contains(target);
+  }
+
+  boolean isWorthWaiting() {
+    return current.get().hasTasks();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.waggle.agent.adapter.localnet;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+
+/** Accepts the clients of a published TCP port. */
+final class TcpPort implements Selected {
+  private static final int BACKLOG = 1024;
+
+  private final ServerSocketChannel channel;
+  private final SelectionKey accepting;
+  private final Rotation tasks;
+  private final ClientLimit limit;
+
+  TcpPort(Selector selector, InetSocketAddress address, Rotation tasks, ClientLimit limit)
+      throws IOException {
+    this.tasks = tasks;
+    this.limit = limit;
+    channel = ServerSocketChannel.open();
+    try {
+      channel.bind(address, BACKLOG).configureBlocking(false);
+      accepting = channel.register(selector, SelectionKey.OP_ACCEPT, this);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void ready(SelectionKey key) {
+    try {
+      SocketChannel client = channel.accept();
+      if (client != null) {
+        new TcpRelay(key.selector(), client, tasks, limit).begin();
+      }
+    } catch (IOException e) {
+      accepting.interestOps(0); // the process has no socket left: do not spin until the next tick
+    }
+  }
+
+  @Override
+  public void tick(long now) {
+    accepting.interestOps(SelectionKey.OP_ACCEPT);
+  }
+
+  @Override
+  public void close() {
+    Selected.close(channel);
+  }
+}

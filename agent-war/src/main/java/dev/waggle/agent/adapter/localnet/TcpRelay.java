@@ -1,0 +1,181 @@
+package dev.waggle.agent.adapter.localnet;
+
+import dev.waggle.agent.core.localnet.Forwarding.Target;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's connection to a task. Until a task accepts, nothing is read from the client, so
+ * another task can be tried without loss.
+ */
+final class TcpRelay implements Selected {
+  /** How long one task may be silent before the next is tried. */
+  private static final Duration ATTEMPT = Duration.ofSeconds(1);
+
+  /** How long a client waits for a task that is starting, or does not listen yet. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private static final int BUFFER_BYTES = 16 << 10;
+
+  private final Selector selector;
+  private final SocketChannel client;
+  private final Rotation tasks;
+  private final ClientLimit limit;
+  private final Direction request = new Direction();
+  private final Direction answer = new Direction();
+  private final Set<Target> tried = new HashSet<>();
+  private final long began = System.nanoTime();
+  private long attempted;
+  private @Nullable SocketChannel task;
+
+  TcpRelay(Selector selector, SocketChannel client, Rotation tasks, ClientLimit limit) {
+    this.selector = selector;
+    this.client = client;
+    this.tasks = tasks;
+    this.limit = limit;
+  }
+
+  void begin() {
+    try {
+      register(client, 0);
+      if (limit.admits(this)) {
+        tryNext();
+      } else {
+        close();
+      }
+    } catch (IOException e) {
+      close();
+    }
+  }
+
+  @Override
+  public void ready(SelectionKey key) {
+    SocketChannel to = Objects.requireNonNull(task);
+    try {
+      if (to.finishConnect()) {
+        relay(to);
+      }
+    } catch (IOException refused) {
+      tryNext();
+    }
+  }
+
+  @Override
+  public void tick(long now) {
+    if (task != null && task.isConnected()) {
+      return;
+    }
+    if (now - began > PATIENCE.toNanos()) {
+      close();
+    } else if (task == null || now - attempted > ATTEMPT.toNanos()) {
+      tryNext();
+    }
+  }
+
+  /** Resets both sides: an orderly end would pass half an answer off as a whole one. */
+  @Override
+  public void close() {
+    for (SocketChannel side : task == null ? List.of(client) : List.of(client, task)) {
+      try {
+        side.setOption(StandardSocketOptions.SO_LINGER, 0);
+      } catch (IOException e) {
+        // It is closed already.
+      }
+    }
+    end();
+  }
+
+  private void end() {
+    Selected.close(client);
+    Selected.close(task);
+    limit.ended(this);
+  }
+
+  private void tryNext() {
+    Selected.close(task);
+    task = null;
+    Optional<Target> next = tasks.next(tried);
+    if (next.isPresent()) {
+      connect(next.get());
+    } else if (tasks.isWorthWaiting()) {
+      tried.clear();
+    } else {
+      close();
+    }
+  }
+
+  private void connect(Target target) {
+    tried.add(target);
+    attempted = System.nanoTime();
+    try {
+      SocketChannel to = SocketChannel.open();
+      task = to;
+      register(to, SelectionKey.OP_CONNECT);
+      if (to.connect(new InetSocketAddress(target.ip(), target.port()))) {
+        relay(to);
+      }
+    } catch (IOException refused) {
+      tryNext();
+    }
+  }
+
+  private void register(SocketChannel side, int interest) throws IOException {
+    side.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    side.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+    side.configureBlocking(false).register(selector, interest, this);
+  }
+
+  private void relay(SocketChannel to) {
+    try {
+      answer.move(to, client);
+      request.move(client, to);
+      if (request.ended && answer.ended) {
+        end();
+      } else {
+        client.register(selector, request.toRead() | answer.toWrite(), this);
+        to.register(selector, answer.toRead() | request.toWrite(), this);
+      }
+    } catch (IOException e) {
+      close();
+    }
+  }
+
+  /** The bytes that go one way. It reads only when all before is written, and ends by itself. */
+  private static final class Direction {
+    private final ByteBuffer pending = ByteBuffer.allocate(BUFFER_BYTES).flip();
+    private boolean ended;
+
+    void move(SocketChannel from, SocketChannel to) throws IOException {
+      if (toRead() != 0) {
+        ended = from.read(pending.clear()) < 0;
+        pending.flip();
+        if (ended) {
+          to.shutdownOutput();
+        }
+      }
+      if (pending.hasRemaining()) {
+        to.write(pending);
+      }
+    }
+
+    int toRead() {
+      return ended || pending.hasRemaining() ? 0 : SelectionKey.OP_READ;
+    }
+
+    int toWrite() {
+      return pending.hasRemaining() ? SelectionKey.OP_WRITE : 0;
+    }
+  }
+}

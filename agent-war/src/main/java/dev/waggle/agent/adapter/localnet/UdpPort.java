@@ -1,0 +1,136 @@
+package dev.waggle.agent.adapter.localnet;
+
+import dev.waggle.agent.core.localnet.Forwarding.Target;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A published UDP port. Each sender keeps its task for as long as that one serves. */
+final class UdpPort implements Selected {
+  private static final Duration IDLE = Duration.ofMinutes(2);
+
+  /** One for all ports of a forwarder's thread: a service may publish thousands. */
+  private final ByteBuffer datagram;
+
+  private final DatagramChannel channel;
+  private final Rotation tasks;
+  private final ClientLimit limit;
+  private final Map<SocketAddress, Sender> senders = new HashMap<>();
+
+  UdpPort(
+      Selector selector,
+      InetSocketAddress address,
+      Rotation tasks,
+      ClientLimit limit,
+      ByteBuffer datagram)
+      throws IOException {
+    this.tasks = tasks;
+    this.limit = limit;
+    this.datagram = datagram;
+    channel = DatagramChannel.open();
+    try {
+      channel.bind(address).configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void ready(SelectionKey key) {
+    try {
+      SocketAddress from = channel.receive(datagram.clear());
+      if (from != null) {
+        senderAt(from).ifPresent(sender -> sender.forward(key.selector()));
+      }
+    } catch (IOException e) {
+      // The datagram is lost, as UDP allows.
+    }
+  }
+
+  @Override
+  public void close() {
+    List.copyOf(senders.values()).forEach(Sender::close);
+    Selected.close(channel);
+  }
+
+  private Optional<Sender> senderAt(SocketAddress from) throws IOException {
+    Sender known = senders.get(from);
+    if (known != null && !tasks.has(known.target)) {
+      known.close();
+    }
+    Optional<Target> next = senders.containsKey(from) ? Optional.empty() : tasks.next(Set.of());
+    if (next.isPresent()) {
+      senders.put(from, new Sender(from, next.get()));
+    }
+    return Optional.ofNullable(senders.get(from));
+  }
+
+  /** Has a socket of its own toward the task, by which the answers find their way back. */
+  private final class Sender implements Selected {
+    private final SocketAddress address;
+    private final Target target;
+    private final DatagramChannel task;
+    private long usedAt;
+
+    Sender(SocketAddress address, Target target) throws IOException {
+      this.address = address;
+      this.target = target;
+      this.task = DatagramChannel.open();
+    }
+
+    void forward(Selector selector) {
+      try {
+        if (!task.isConnected()) {
+          task.connect(new InetSocketAddress(target.ip(), target.port()));
+          task.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
+        }
+        task.write(datagram.flip());
+        used();
+      } catch (IOException e) {
+        close();
+      }
+    }
+
+    @Override
+    public void ready(SelectionKey key) {
+      try {
+        if (task.receive(datagram.clear()) != null) {
+          channel.send(datagram.flip(), address);
+          used();
+        }
+      } catch (IOException nobodyListens) {
+        close(); // the next datagram goes to the next task
+      }
+    }
+
+    @Override
+    public void tick(long now) {
+      if (now - usedAt > IDLE.toNanos()) {
+        close();
+      }
+    }
+
+    @Override
+    public void close() {
+      Selected.close(task);
+      senders.remove(address, this);
+      limit.ended(this);
+    }
+
+    private void used() {
+      usedAt = System.nanoTime();
+      limit.used(this);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.agent.core.localnet;
+
+import dev.waggle.agent.core.localnet.TaskAliases.Connected;
+import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.ServiceRow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides which containers must be connected anew, so that names lead to the tasks that serve. */
+public final class AliasPlan {
+  private AliasPlan() {}
+
+  /**
+   * For all tasks of the machine. Those that get aliases come first, so that a name never leads
+   * nowhere.
+   *
+   * @param running by task id
+   */
+  public static List<Reconnect> steps(Site site, Map<String, Connected> running) {
+    List<Reconnect> steps = new ArrayList<>();
+    for (MemberRow task : Machine.tasks(site)) {
+      Connected seen = running.get(task.id());
+      if (seen != null) {
+        site.table().networks().forEach(on -> step(site, task, seen, on).ifPresent(steps::add));
+      }
+    }
+    steps.sort(Comparator.comparing(step -> step.aliases().isEmpty()));
+    return steps;
+  }
+
+  /**
+   * Whether this node takes the step at once. A task that leaves keeps its aliases until it is
+   * drained: by then no forwarder sends to it, and its successor has the names.
+   */
+  public static boolean isDue(Site site, Reconnect step) {
+    return step.task().node().equals(site.self()) && step.task().duty() != Duty.LEAVING;
+  }
+
+  private static Optional<Reconnect> step(
+      Site site, MemberRow task, Connected seen, NetworkRow network) {
+    Optional<String> ip = task.addressOn(network.id());
+    if (ip.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> names = names(site, task, network);
+    boolean serves = task.duty() == Duty.SERVING;
+    List<String> held = seen.aliases().get(network.id());
+    // The engine would close the container's ports, and open others for those that it chose.
+    boolean leftAlone = names.isEmpty() || task.duty() == Duty.COMING || seen.hasHostPorts();
+    if (held != null && (leftAlone || ServiceAliases.areAmong(held) == serves)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Reconnect(task, seen.container(), network, ip.get(), serves ? names : List.of()));
+  }
+
+  /** None on ingress, and none once the service is removed. */
+  private static List<String> names(Site site, MemberRow task, NetworkRow network) {
+    return site.table().services().stream()
+        .filter(service -> !network.ingress() && task.service().equals(Optional.of(service.id())))
+        .findFirst()
+        .map(service -> ServiceAliases.of(service.name(), aliases(service, network)))
+        .orElse(List.of());
+  }
+
+  private static List<String> aliases(ServiceRow service, NetworkRow network) {
+    return service.networks().stream()
+        .filter(presence -> presence.network().equals(network.id()))
+        .flatMap(presence -> presence.aliases().stream())
+        .toList();
+  }
+}

@@ -1,0 +1,73 @@
+package dev.waggle.agent.core.localnet;
+
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Where one published port leads.
+ *
+ * @param service its name
+ * @param targets the tasks that take new clients
+ * @param hasTasks whether any task has the port, serving or not: then it is worth a client's wait
+ */
+public record Forwarding(String service, List<Target> targets, boolean hasTasks) {
+  /** Of a port that is not published any more. */
+  public static final Forwarding NOWHERE = new Forwarding("", List.of(), false);
+
+  /** What a node listens on for a swarm. */
+  public record Entrance(ClusterId swarm, PortProtocol protocol, String address, int port) {
+    @Override
+    public String toString() {
+      return port + "/" + protocol.apiName();
+    }
+  }
+
+  /** A task's address on ingress, and its port. */
+  public record Target(String ip, int port) {}
+
+  /**
+   * All ports that can be forwarded. A swarm on loopback opens them there only.
+   *
+   * @param admitted ids of the tasks that are through with connecting to their networks
+   */
+  public static Map<Entrance, Forwarding> of(Site site, NetworkId ingress, Set<String> admitted) {
+    String address = Machine.isOnLoopback(site) ? "127.0.0.1" : "0.0.0.0";
+    List<MemberRow> tasks = Machine.tasks(site);
+    Map<Entrance, Forwarding> all = new HashMap<>();
+    for (ServiceRow service : site.table().services()) {
+      for (MeshPort port : service.ports()) {
+        if (port.protocol() != PortProtocol.SCTP) {
+          List<MemberRow> own =
+              tasks.stream().filter(t -> t.service().equals(Optional.of(service.id()))).toList();
+          List<Target> targets =
+              own.stream()
+                  .filter(t -> t.duty() == MemberRow.Duty.SERVING && admitted.contains(t.id()))
+                  .flatMap(task -> targets(task, ingress, port))
+                  .toList();
+          all.put(
+              new Entrance(site.swarm(), port.protocol(), address, port.published()),
+              new Forwarding(service.name(), targets, !own.isEmpty()));
+        }
+      }
+    }
+    return all;
+  }
+
+  /** During an update old and new tasks may listen on different ports. */
+  private static Stream<Target> targets(MemberRow task, NetworkId ingress, MeshPort port) {
+    return task.ports().stream()
+        .filter(own -> own.protocol() == port.protocol() && own.published() == port.published())
+        .flatMap(own -> task.addressOn(ingress).map(ip -> new Target(ip, own.target())).stream());
+  }
+}

@@ -1,0 +1,62 @@
+package dev.waggle.agent.core.localnet;
+
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tells the operator what a swarm asks for and the small form cannot give. */
+public final class LocalLimits {
+  private LocalLimits() {}
+
+  /**
+   * One line for each limit that the site meets.
+   *
+   * @param engineApart whether the engine's networks are out of this node's reach
+   */
+  public static List<String> of(Site site, boolean engineApart) {
+    NetworkTable table = site.table();
+    List<String> lines = new ArrayList<>();
+    table.nodes().stream()
+        .filter(node -> !table.networks().isEmpty() && !Machine.has(site, node))
+        .findFirst()
+        .map(
+            node ->
+                "networks end at this machine, and node "
+                    + node.hostname()
+                    + " is on another: start all nodes as root with --networks mesh")
+        .ifPresent(lines::add);
+    table.networks().stream()
+        .filter(NetworkRow::encrypted)
+        .map(row -> "network " + row.name() + " is not encrypted: it never leaves this machine")
+        .forEach(lines::add);
+    List<MeshPort> ports = table.services().stream().flatMap(row -> row.ports().stream()).toList();
+    ports.stream()
+        .filter(port -> port.protocol() == PortProtocol.SCTP)
+        .map(port -> "port " + port.published() + "/sctp is closed: publish it with mode=host")
+        .forEach(lines::add);
+    if (engineApart && !ports.isEmpty()) {
+      lines.add(
+          "published ports are closed, since this node cannot reach the engine's containers (Docker Desktop, or a rootless engine): publish them with mode=host");
+    }
+    return lines;
+  }
+
+  /**
+   * For a port that cannot be opened.
+   *
+   * @param why the system's words
+   */
+  public static String closed(Forwarding.Entrance entrance, String service, String why) {
+    String port = "port " + entrance + " of service " + service;
+    if (why.contains("in use")) {
+      return port + " is used by another program of this host: end that, or publish another port";
+    }
+    return entrance.port() < 1024
+        ? port + " needs root: publish " + (8000 + entrance.port()) + " instead, or use mode=host"
+        : port + " cannot be opened: " + why;
+  }
+}

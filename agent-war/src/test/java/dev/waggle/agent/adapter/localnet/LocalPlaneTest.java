@@ -1,0 +1,153 @@
+package dev.waggle.agent.adapter.localnet;
+
+import static dev.waggle.agent.core.localnet.Sites.APP;
+import static dev.waggle.agent.core.localnet.Sites.INGRESS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.localnet.Sites;
+import dev.waggle.agent.core.localnet.TaskAliases;
+import dev.waggle.agent.core.localnet.TaskAliases.Connected;
+import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.spec.PortProtocol;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.ServerSocket;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class LocalPlaneTest {
+  private final Loopback net = new Loopback();
+  private final int port = Loopback.freePort();
+  private final AliasingEngine engine = new AliasingEngine();
+  private boolean bridgeIsHere = true;
+  private final LocalPlane plane = new LocalPlane(engine, engine, device -> bridgeIsHere);
+
+  @AfterEach
+  void close() {
+    plane.close();
+    net.close();
+  }
+
+  private MemberRow serving(int number, ServerSocket task) {
+    return Sites.member(
+            number, Duty.SERVING, new MeshPort(PortProtocol.TCP, port, task.getLocalPort()))
+        .withAddresses(
+            List.of(
+                MemberRow.Address.of(INGRESS.id(), Loopback.HERE),
+                MemberRow.Address.of(APP.id(), Loopback.HERE)));
+  }
+
+  private Site site(MemberRow... members) {
+    NetworkTable table =
+        Sites.web(List.of(new MeshPort(PortProtocol.TCP, port, 80)), members).table();
+    return Sites.site(table.withNodes(List.of(Sites.node(Sites.MATE, Loopback.HERE))));
+  }
+
+  @Test
+  void the_task_of_another_node_gets_clients_once_it_has_names_if_need_be_from_this_node()
+      throws IOException {
+    ServerSocket own = net.listen(0);
+    ServerSocket other = net.listen(0);
+    Site site = site(serving(5, own), serving(6, other).withNode(Sites.MATE));
+    AtomicInteger told = new AtomicInteger();
+    plane.watch(told::incrementAndGet);
+    plane.apply(site, true);
+    plane.apply(site, false);
+    assertThat(engine.aliases).containsOnlyKeys(TestTasks.id(5).value());
+    net.assertLeads(port, own);
+    net.assertLeads(port, own);
+    await().until(() -> told.get() > 0);
+
+    plane.apply(site, true);
+    assertThat(engine.aliases).hasSize(2);
+    net.assertLeads(port, other);
+  }
+
+  @Test
+  void a_task_leaves_the_forwarder_while_the_engine_is_silent() throws IOException {
+    ServerSocket stays = net.listen(0);
+    MemberRow leaves = serving(6, net.listen(0));
+    plane.apply(site(serving(5, stays), leaves), false);
+    engine.silent = true;
+    assertThatThrownBy(
+            () -> plane.apply(site(serving(5, stays), leaves.withDuty(Duty.LEAVING)), true))
+        .isInstanceOf(NetworkFailure.class);
+    net.assertLeads(port, stays);
+    net.assertLeads(port, stays);
+  }
+
+  @Test
+  void nothing_is_forwarded_to_addresses_that_are_not_on_this_host() throws IOException {
+    bridgeIsHere = false;
+    assertThat(plane.apply(site(serving(5, net.listen(0))), false).troubles())
+        .singleElement()
+        .asString()
+        .contains("Docker Desktop", "mode=host");
+    assertThatThrownBy(() -> net.connect(port)).isInstanceOf(ConnectException.class);
+  }
+
+  /** Every task runs, at first without aliases. */
+  private static final class AliasingEngine implements Bridges, TaskAliases {
+    final Map<String, List<String>> aliases = new HashMap<>();
+    boolean silent;
+
+    @Override
+    public Map<String, Connected> look(List<MemberRow> tasks) {
+      return tasks.stream().map(MemberRow::id).collect(Collectors.toMap(id -> id, this::connected));
+    }
+
+    private Connected connected(String id) {
+      return new Connected(
+          id,
+          false,
+          Map.of(INGRESS.id(), List.of(), APP.id(), aliases.getOrDefault(id, List.of())));
+    }
+
+    @Override
+    public Optional<String> reconnect(Reconnect step) {
+      aliases.put(step.container(), step.aliases());
+      return Optional.empty();
+    }
+
+    @Override
+    public Map<NetworkId, String> keep(Site site) {
+      if (silent) {
+        throw new NetworkFailure("the engine does not answer");
+      }
+      return Map.of();
+    }
+
+    @Override
+    public List<MemberRow> guests(Site site) {
+      return List.of();
+    }
+
+    @Override
+    public boolean needsMasquerade() {
+      return false;
+    }
+
+    @Override
+    public void watch(Runnable changed) {}
+
+    @Override
+    public void close() {}
+  }
+}

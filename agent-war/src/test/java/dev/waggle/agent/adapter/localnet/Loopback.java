@@ -1,0 +1,67 @@
+package dev.waggle.agent.adapter.localnet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Sockets on this machine that play tasks and clients, and are closed together. */
+final class Loopback {
+  static final String HERE = "127.0.0.1";
+  static final int PATIENCE_MILLIS = 30_000;
+
+  private final List<Closeable> open = new ArrayList<>();
+
+  static int freePort() {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  ServerSocket listen(int port) throws IOException {
+    ServerSocket socket = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+    open.add(socket);
+    socket.setSoTimeout(PATIENCE_MILLIS);
+    return socket;
+  }
+
+  Socket connect(int port) throws IOException {
+    return patient(new Socket(HERE, port));
+  }
+
+  Socket accept(ServerSocket task) throws IOException {
+    return patient(task.accept());
+  }
+
+  /** Fails unless a new client of the port is heard by this task. */
+  void assertLeads(int port, ServerSocket task) throws IOException {
+    connect(port).getOutputStream().write(7);
+    assertThat(accept(task).getInputStream().read()).isEqualTo(7);
+  }
+
+  DatagramSocket udp() throws IOException {
+    DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+    open.add(socket);
+    socket.setSoTimeout(PATIENCE_MILLIS);
+    return socket;
+  }
+
+  void close() {
+    open.forEach(socket -> Selected.close(socket));
+  }
+
+  private Socket patient(Socket socket) throws IOException {
+    open.add(socket);
+    socket.setSoTimeout(PATIENCE_MILLIS);
+    return socket;
+  }
+}

@@ -1,0 +1,58 @@
+package dev.waggle.agent.core.localnet;
+
+import static dev.waggle.agent.core.localnet.Sites.APP;
+import static dev.waggle.agent.core.localnet.Sites.INGRESS;
+import static dev.waggle.agent.core.localnet.Sites.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.agent.core.localnet.TaskAliases.Connected;
+import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AliasPlanTest {
+  private static Connected connected(boolean named, boolean hostPorts) {
+    List<String> aliases = named ? List.of("box", "web", "tasks.web") : List.of("box");
+    return new Connected("c", hostPorts, Map.of(INGRESS.id(), List.of(), APP.id(), aliases));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      COMING  | false | false | []
+      COMING  | true  | false | []
+      SERVING | false | false | [[web, tasks.web, www, tasks.www]]
+      SERVING | true  | false | []
+      LEAVING | true  | false | []
+      DRAINED | true  | false | [[]]
+      DRAINED | false | false | []
+      DRAINED | true  | true  | []
+      """)
+  void aliases_follow_the_duty(Duty duty, boolean named, boolean hostPorts, String given) {
+    MemberRow task = member(5, duty);
+    Site site = Sites.web(List.of(), task);
+    List<Reconnect> steps = AliasPlan.steps(site, Map.of(task.id(), connected(named, hostPorts)));
+    assertThat(
+            steps.stream().filter(s -> AliasPlan.isDue(site, s)).map(Reconnect::aliases).toList())
+        .hasToString(given);
+  }
+
+  @Test
+  void the_successor_gets_the_names_before_its_predecessor_loses_them() {
+    MemberRow old = member(5, Duty.DRAINED);
+    MemberRow next = member(6, Duty.SERVING);
+    Map<String, Connected> running =
+        Map.of(old.id(), connected(true, false), next.id(), connected(false, false));
+    assertThat(AliasPlan.steps(Sites.web(List.of(), old, next), running))
+        .extracting(Reconnect::task)
+        .containsExactly(next, old);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.waggle.agent.core.localnet;
+
+import static dev.waggle.agent.core.localnet.Sites.APP;
+import static dev.waggle.agent.core.localnet.Sites.INGRESS;
+import static dev.waggle.agent.core.localnet.Sites.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.localnet.Forwarding.Entrance;
+import dev.waggle.agent.core.localnet.Forwarding.Target;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class ForwardingTest {
+  private static final MeshPort WEB = new MeshPort(PortProtocol.TCP, 80, 8000);
+  private static final Entrance OPEN =
+      new Entrance(TestTasks.SWARM, PortProtocol.TCP, "0.0.0.0", 80);
+  private static final NodeId FAR = new NodeId("f".repeat(25));
+
+  @Test
+  void a_port_leads_to_the_serving_tasks_of_this_machine_each_at_its_own_target() {
+    Site site =
+        Sites.web(
+            List.of(WEB),
+            member(2, Duty.SERVING, WEB, new MeshPort(PortProtocol.UDP, 80, 53)),
+            member(3, Duty.SERVING, new MeshPort(PortProtocol.TCP, 80, 9000)).withNode(Sites.MATE),
+            member(4, Duty.SERVING, WEB).withNode(FAR),
+            member(5, Duty.COMING, WEB),
+            member(6, Duty.LEAVING, WEB));
+    Set<String> all =
+        site.table().members().stream().map(MemberRow::id).collect(Collectors.toSet());
+    List<Target> targets = List.of(new Target("10.9.0.2", 8000), new Target("10.9.0.3", 9000));
+    assertThat(Forwarding.of(site, INGRESS.id(), all))
+        .isEqualTo(Map.of(OPEN, new Forwarding("web", targets, true)));
+  }
+
+  @Test
+  void a_swarm_on_loopback_is_closed_to_other_machines() {
+    NetworkTable table =
+        Sites.web(List.of(WEB)).table().withNodes(List.of(Sites.node(TestTasks.NODE, "127.0.0.1")));
+    assertThat(Forwarding.of(Sites.site(table), INGRESS.id(), Set.of()).keySet())
+        .extracting(Entrance::address)
+        .containsExactly("127.0.0.1");
+  }
+
+  @Test
+  void what_the_small_form_cannot_do_is_said() {
+    assertThat(LocalLimits.of(Sites.web(List.of(WEB)), false)).isEmpty();
+    assertThat(LocalLimits.closed(OPEN, "web", "Permission denied"))
+        .isEqualTo("port 80/tcp of service web needs root: publish 8080 instead, or use mode=host");
+    Site site =
+        Sites.site(
+            Sites.web(List.of(new MeshPort(PortProtocol.SCTP, 9, 9)))
+                .table()
+                .withNetworks(List.of(APP.withEncrypted(true)))
+                .withNodes(
+                    List.of(Sites.node(TestTasks.NODE, "10.8.0.1"), Sites.node(FAR, "10.8.0.2"))));
+    assertThat(String.join("\n", LocalLimits.of(site, false)))
+        .contains("at-10.8.0.2 is on another", "app is not encrypted", "9/sctp is closed");
+    assertThat(Forwarding.of(site, INGRESS.id(), Set.of())).isEmpty();
+  }
+}
