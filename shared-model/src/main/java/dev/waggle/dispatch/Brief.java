@@ -1,6 +1,8 @@
 package dev.waggle.dispatch;
 
 import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.CsiInfo;
 import dev.waggle.model.object.EngineDescription;
@@ -38,6 +40,12 @@ public final class Brief {
   /** What a published port takes, which is told for each of the two families of addresses. */
   private static final int PORT = 2 * 64;
 
+  /**
+   * Characters of a node's guests, some 300 of them: with these a report still fits a heartbeat.
+   */
+  private static final int GUESTS = 96_000;
+
+  private static final int ADDRESSES = 16;
   private static final String MORE = "…";
 
   private Brief() {}
@@ -79,6 +87,38 @@ public final class Brief {
         said.probeAddress().map(Brief::text),
         description(said.description()),
         said.life());
+  }
+
+  /** What a node says of networks; a trouble tells if that is not all. */
+  public static NetworkReport network(NetworkReport said) {
+    List<MemberRow> guests = fitting(said.guests(), GUESTS, guest -> guest.toString().length());
+    List<String> used = fitting(said.used(), subnet -> ENTRY + subnet.length());
+    List<String> troubles = new ArrayList<>();
+    if (guests.size() < said.guests().size()) {
+      troubles.add(
+          "other nodes know only "
+              + guests.size()
+              + " of the containers attached here: run the rest elsewhere");
+    }
+    if (used.size() < said.used().size()) {
+      troubles.add(
+          "new networks avoid only "
+              + used.size()
+              + " of this host's subnets: create them with --subnet");
+    }
+    said.troubles().forEach(trouble -> troubles.add(text(trouble)));
+    return new NetworkReport(
+        said.form(),
+        said.lack().map(Brief::text),
+        text(said.address()),
+        said.mtu(),
+        used,
+        said.tunnelKey().map(Brief::text),
+        guests,
+        fitting(troubles, trouble -> ENTRY + trouble.length()),
+        said.applied(),
+        said.otherAddresses().stream().limit(ADDRESSES).map(Brief::text).toList(),
+        fitting(said.stopping(), id -> ENTRY + id.length()));
   }
 
   private static NodeDescription description(NodeDescription said) {

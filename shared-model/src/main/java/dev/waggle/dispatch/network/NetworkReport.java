@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param guests containers on attachable networks that are no tasks
  * @param troubles what does not work now, each with what to do about it
  * @param applied index of the fence of the newest table that is in effect on its host; 0 for none
+ * @param otherAddresses further IPv4 addresses of its host; the first 16 count
+ * @param stopping ids of tasks that it stops of its own accord: they leave the balancers, too
  */
 @RecordBuilder
 public record NetworkReport(
@@ -28,10 +30,14 @@ public record NetworkReport(
     Optional<String> tunnelKey,
     List<MemberRow> guests,
     List<String> troubles,
-    long applied)
+    long applied,
+    List<String> otherAddresses,
+    List<String> stopping)
     implements NetworkReportBuilder.With {
   public NetworkReport {
     used = Copies.of(used);
+    otherAddresses = Copies.of(otherAddresses);
+    stopping = Copies.of(stopping);
     guests = Copies.of(guests);
     troubles = Copies.of(troubles);
   }

@@ -1,7 +1,9 @@
 package dev.waggle.dispatch.network;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Copies;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Optional;
  * @param tunnelKey its public WireGuard key in base64
  * @param probe host and port where its kernel answers a connect
  * @param reachable false while its machine does not answer the managers
+ * @param otherAddresses further addresses of its host
  */
 @RecordBuilder
 public record NodeRow(
@@ -23,5 +26,23 @@ public record NodeRow(
     Optional<String> ingressAddress,
     Optional<String> tunnelKey,
     Optional<String> probe,
-    boolean reachable)
-    implements NodeRowBuilder.With {}
+    boolean reachable,
+    List<String> otherAddresses)
+    implements NodeRowBuilder.With {
+  public NodeRow {
+    otherAddresses = Copies.of(otherAddresses);
+  }
+
+  /** Of a host with one address. */
+  public NodeRow(
+      NodeId id,
+      String hostname,
+      int number,
+      String address,
+      Optional<String> ingressAddress,
+      Optional<String> tunnelKey,
+      Optional<String> probe,
+      boolean reachable) {
+    this(id, hostname, number, address, ingressAddress, tunnelKey, probe, reachable, List.of());
+  }
+}

@@ -64,7 +64,7 @@ public record Cluster(
    * @param rootRotation the root that is being brought in
    * @param lastForcedRotation {@code ForceRotate} that was last acted on
    * @param epoch counts forced new clusters
-   * @param format the log's format number that leaders write
+   * @param format of the state, which leaders write: 2 since it has overlay networks
    * @param nextRaftNumber next {@code n} for a Raft id {@code <node id>.<n>}
    * @param removedNodes node id to the cluster time until which its certificate stays refused
    * @param settings settings of our own

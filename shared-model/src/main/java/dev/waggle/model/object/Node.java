@@ -61,6 +61,7 @@ public record Node(
    * @param probe where its kernel can be asked for a sign of life
    * @param certificateEndedMillis cluster time at which the certificate last issued was found
    *     ended; empty as long as it is valid
+   * @param network empty until it has reported on networks
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -73,7 +74,8 @@ public record Node(
       Role observedRole,
       Optional<String> bootId,
       Optional<ProbeTarget> probe,
-      OptionalLong certificateEndedMillis)
+      OptionalLong certificateEndedMillis,
+      Optional<NodeNetwork> network)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -90,7 +92,8 @@ public record Node(
             Role.WORKER,
             Optional.empty(),
             Optional.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.empty());
 
     public Bookkeeping withCertificatePem(String pem) {
       return withCertificatePem(Optional.of(pem));

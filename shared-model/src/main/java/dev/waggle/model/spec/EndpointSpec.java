@@ -33,4 +33,10 @@ public record EndpointSpec(Optional<String> mode, Optional<List<PortConfig>> por
   public EndpointSpec withPorts(List<PortConfig> ports) {
     return withPorts(Optional.of(ports));
   }
+
+  /** Whether a port is published on every node. */
+  public boolean needsIngress() {
+    return portsOrEmpty().stream()
+        .anyMatch(port -> port.publishModeOrDefault() == PublishMode.INGRESS);
+  }
 }

@@ -30,4 +30,9 @@ public record PortConfig(
   public long publishedPortOrZero() {
     return publishedPort.orElse(0L);
   }
+
+  /** Whether the manager has yet to choose the port outside. */
+  public boolean isDynamic() {
+    return publishedPortOrZero() == 0 && publishModeOrDefault() == PublishMode.INGRESS;
+  }
 }

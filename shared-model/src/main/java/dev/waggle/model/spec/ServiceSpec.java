@@ -111,4 +111,10 @@ public record ServiceSpec(
   public ServiceSpec withEndpointSpec(EndpointSpec endpointSpec) {
     return withEndpointSpec(Optional.of(endpointSpec));
   }
+
+  /** Networks once belonged to the service; where the task says none, they still do. */
+  public List<NetworkAttachmentConfig> networksInForce() {
+    List<NetworkAttachmentConfig> ofTask = taskTemplateOrEmpty().networksOrEmpty();
+    return ofTask.isEmpty() ? networks.orElse(List.of()) : ofTask;
+  }
 }

@@ -2,6 +2,8 @@ package dev.waggle.manager.adapter.node;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.net.ReservedSubnets;
+import dev.waggle.model.net.Subnet;
 import io.netty.util.NetUtil;
 import java.util.List;
 
@@ -21,7 +23,8 @@ public final class NetworkRules {
    * The prefix length of the networks that are cut from the pools.
    *
    * @param requested 0 for the default
-   * @throws RejectedException if it is out of range, or a pool is smaller or no network
+   * @throws RejectedException if it is out of range, or a pool is smaller, reserved or no IPv4
+   *     network
    */
   public static long subnetSize(List<String> pools, long requested) {
     if (requested < 0 || requested > LARGEST_SUBNET_SIZE) {
@@ -32,6 +35,7 @@ public final class NetworkRules {
       if (size < prefix(pool)) {
         throw refused("invalid CIDR: \"" + pool + "\". Subnet size is too small for pool: " + size);
       }
+      requireUsable(pool);
     }
     return size;
   }
@@ -50,6 +54,19 @@ public final class NetworkRules {
       throw refused("Datapath port number is not in valid range (1024-49151) : " + requested);
     }
     return requested;
+  }
+
+  private static void requireUsable(String pool) {
+    Subnet subnet =
+        Subnet.parse(pool)
+            .orElseThrow(
+                () ->
+                    refused("invalid address pool " + pool + ": overlay networks have IPv4 only"));
+    if (ReservedSubnets.overlapping(subnet)
+        .filter(reserved -> reserved.length() <= subnet.length())
+        .isPresent()) {
+      throw refused("invalid address pool " + pool + ": its addresses are reserved");
+    }
   }
 
   private static int prefix(String pool) {

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.cluster;
 import dev.waggle.manager.core.cluster.NewCluster.Addresses;
 import dev.waggle.manager.core.cluster.NewCluster.Authority;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -16,7 +17,6 @@ import java.util.OptionalLong;
 /** The objects that a swarm and its nodes begin as. */
 final class NewObjects {
   private static final long FIRST_EPOCH = 1;
-  private static final long FIRST_FORMAT = 1;
 
   private NewObjects() {}
 
@@ -47,7 +47,7 @@ final class NewObjects {
         Optional.empty(),
         0,
         FIRST_EPOCH,
-        FIRST_FORMAT,
+        NetworkUpgrade.FORMAT,
         RaftIds.FIRST + 1,
         Map.of(),
         Cluster.Settings.DEFAULT);
@@ -74,6 +74,7 @@ final class NewObjects {
             joining.role(),
             Optional.empty(),
             Optional.empty(),
-            OptionalLong.empty()));
+            OptionalLong.empty(),
+            Optional.empty()));
   }
 }

@@ -113,12 +113,11 @@ public final class AssignmentPlanner {
     return !task.state().isBefore(TaskState.ASSIGNED);
   }
 
-  // What the agent reported itself is no news to it.
+  // What the agent reported itself is no news to it, nor that an ended task has lost its addresses.
   private static boolean isNewsToAgent(Optional<Task> before, Task after) {
     return before
         .filter(AssignmentPlanner::isAssigned)
         .filter(known -> known.desiredState() == after.desiredState())
-        .filter(known -> known.networksAttachments().equals(after.networksAttachments()))
         .isEmpty();
   }
 

@@ -12,6 +12,8 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.SoftState;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.overlay.NodeReports;
+import dev.waggle.manager.core.overlay.TableFeeds;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -34,10 +37,11 @@ import java.util.SortedMap;
  * so an agent is told of nothing that a deposed leader believes. Heartbeats and probes are events,
  * and only what they change is ever written.
  */
-public final class Dispatcher implements SoftState, Decider {
+public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience {
   private final NodeId me;
   private final Sessions sessions = new Sessions();
   private final NodeLiveness liveness = new NodeLiveness();
+  private final NodeReports reports = new NodeReports();
   private long term;
   private long termSinceMillis;
   private long nowMillis;
@@ -92,6 +96,7 @@ public final class Dispatcher implements SoftState, Decider {
       }
       NodeRegistration.register(draft, node.get(), hello, address, context);
       SessionId id = new SessionId(context.freshId());
+      reports.forget(hello.nodeId());
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
       liveness.heard(hello.nodeId(), context.clusterMillis());
       return Verdict.accepted(
@@ -168,6 +173,7 @@ public final class Dispatcher implements SoftState, Decider {
       return Heard.NO_SESSION;
     }
     liveness.heard(node, atMillis);
+    beat.network().ifPresent(report -> reports.take(node, report));
     boolean wasReady = takesTasks(node);
     boolean goesOn = sessions.beat(node, beat, sent, atMillis);
     readinessChanged |= takesTasks(node) != wasReady;
@@ -207,6 +213,7 @@ public final class Dispatcher implements SoftState, Decider {
    * Whether every node that is to take tasks has a session, or has had the time to open one since
    * this leader was elected: one heartbeat period. It stays so when a session is lost later.
    */
+  @Override
   public boolean isSettled(ClusterState state) {
     return !settling
         || nowMillis >= settledAtMillis()
@@ -214,6 +221,20 @@ public final class Dispatcher implements SoftState, Decider {
             .filter(node -> node.status().state() == NodeState.READY)
             .filter(node -> node.spec().availabilityOrDefault() == Availability.ACTIVE)
             .allMatch(node -> sessions.has(node.id()));
+  }
+
+  @Override
+  public boolean hasSession(NodeId node) {
+    return sessions.has(node);
+  }
+
+  @Override
+  public Set<NodeId> silent() {
+    return liveness.unanswering();
+  }
+
+  NodeReports reports() {
+    return reports;
   }
 
   private long settledAtMillis() {
@@ -238,6 +259,7 @@ public final class Dispatcher implements SoftState, Decider {
   @Override
   public void newTerm(ClusterState state, long clusterMillis) {
     sessions.clear();
+    reports.clear();
     liveness.clear();
     termSinceMillis = clusterMillis;
     settling = true;
@@ -260,7 +282,10 @@ public final class Dispatcher implements SoftState, Decider {
 
   @Override
   public boolean wantsRound() {
-    return readinessChanged || !liveness.gone().isEmpty() || !liveness.learned().isEmpty();
+    return readinessChanged
+        || reports.wantsRound()
+        || !liveness.gone().isEmpty()
+        || !liveness.learned().isEmpty();
   }
 
   @Override
@@ -277,7 +302,10 @@ public final class Dispatcher implements SoftState, Decider {
         : Optional.empty();
   }
 
-  /** Writes transitions only: nodes that are gone, and that a node's probe was answered once. */
+  /**
+   * Writes transitions only: nodes that are gone, that a node's probe was answered once, and what
+   * is new in reports on networks.
+   */
   @Override
   public void decide(Draft draft, DecisionContext context) {
     readinessChanged = false;
@@ -287,6 +315,7 @@ public final class Dispatcher implements SoftState, Decider {
         .flatMap(id -> draft.state().nodes().get(id).stream())
         .forEach(node -> learned(draft, node, context));
     liveness.learned().clear();
+    reports.write(draft, context);
   }
 
   private static void learned(Draft draft, Node node, DecisionContext context) {
@@ -302,6 +331,6 @@ public final class Dispatcher implements SoftState, Decider {
    * term, or not ready by their own word.
    */
   public SortedMap<NodeId, ShownStatus> shown(ClusterState state) {
-    return new ShownNodes(sessions, liveness, termSinceMillis, nowMillis).of(state);
+    return new ShownNodes(sessions, liveness, reports, termSinceMillis, nowMillis).of(state);
   }
 }

@@ -6,9 +6,11 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Node.ProbeTarget;
 import dev.waggle.model.object.NodeState;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -43,6 +45,7 @@ final class NodeLiveness {
   private Optional<NodeId> me = Optional.empty();
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
+  private Set<NodeId> unanswering = Set.of();
   private boolean doubted;
   private boolean heardOfProbe;
   private OptionalLong judgedMillis = OptionalLong.empty();
@@ -54,6 +57,7 @@ final class NodeLiveness {
     learned.clear();
     expectedMillis = OptionalLong.empty();
     doubted = false;
+    unanswering = Set.of();
     judgedMillis = OptionalLong.empty();
   }
 
@@ -112,10 +116,14 @@ final class NodeLiveness {
   private void judge(ClusterState state, long nowMillis) {
     ProbeQuorum quorum = ProbeQuorum.of(state, me.orElseThrow());
     boolean suspicious = suspectsItself(quorum, nowMillis);
+    Set<NodeId> found = new HashSet<>();
     for (Node node : state.nodes()) {
       Watch watch = watches.get(node.id());
       if (watch != null) {
         ask(node, watch, nowMillis);
+        if (watch.isSilent() && probesTell(node, watch)) {
+          found.add(node.id());
+        }
         boolean isLate = nowMillis - watch.beatMillis() >= timeouts.late();
         if (isLate) {
           verdict(node, watch, quorum, suspicious, nowMillis)
@@ -123,6 +131,12 @@ final class NodeLiveness {
         }
       }
     }
+    unanswering = found;
+  }
+
+  private static boolean probesTell(Node node, Watch watch) {
+    return watch.hasAnswered()
+        || node.bookkeeping().probe().filter(ProbeTarget::answers).isPresent();
   }
 
   private void ask(Node node, Watch watch, long nowMillis) {
@@ -143,8 +157,7 @@ final class NodeLiveness {
   private Optional<String> verdict(
       Node node, Watch watch, ProbeQuorum quorum, boolean suspicious, long nowMillis) {
     long silence = nowMillis - watch.signMillis();
-    boolean probesTell =
-        watch.hasAnswered() || node.bookkeeping().probe().filter(ProbeTarget::answers).isPresent();
+
     if (silence >= timeouts.blind()) {
       return Optional.of("heartbeat failure: nothing was heard for " + seconds(silence));
     }
@@ -162,7 +175,7 @@ final class NodeLiveness {
       }
     }
     boolean agreed =
-        probesTell
+        probesTell(node, watch)
             && silence >= timeouts.silent()
             && quorum.agrees(watch)
             && (!suspicious || quorum.isSecondedBy(watch));
@@ -207,6 +220,11 @@ final class NodeLiveness {
   /** Whether other managers reach the nodes that this one does not. */
   boolean isCutOff() {
     return doubted;
+  }
+
+  /** Nodes that are not Down yet, and whose kernel has stopped answering. */
+  Set<NodeId> unanswering() {
+    return unanswering;
   }
 
   /** Nodes to be written as Down, with the reason. */

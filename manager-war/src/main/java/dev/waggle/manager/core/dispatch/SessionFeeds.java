@@ -4,6 +4,8 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.manager.core.overlay.TableFeeds;
+import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -25,6 +27,7 @@ public final class SessionFeeds {
   private static final long KEEP_ALIVE_MILLIS = 1_000;
 
   private final Dispatcher dispatcher;
+  private final TableFeeds tables;
   private final SortedMap<NodeId, Open> open = new TreeMap<>();
   private final SortedSet<NodeId> concerned = new TreeSet<>();
   private boolean nodesMayDiffer;
@@ -50,6 +53,7 @@ public final class SessionFeeds {
   /** Without any stream yet. */
   public SessionFeeds(Dispatcher dispatcher) {
     this.dispatcher = dispatcher;
+    this.tables = new TableFeeds(dispatcher.reports(), dispatcher);
   }
 
   /** Streams of another term are over. */
@@ -58,8 +62,10 @@ public final class SessionFeeds {
     term = newTerm;
   }
 
-  /** These events are in the next state that is sent. */
-  public void applied(List<ClusterEvent> events) {
+  /** This entry is in the next state that is sent. */
+  public void applied(Applied entry) {
+    tables.applied(entry);
+    List<ClusterEvent> events = entry.events();
     concerned.addAll(AssignmentPlanner.concerned(events));
     concerned.retainAll(open.keySet());
     if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
@@ -70,6 +76,7 @@ public final class SessionFeeds {
 
   /** Anything may differ in the next state that is sent. */
   public void restored() {
+    tables.restored();
     concerned.addAll(open.keySet());
     nodesMayDiffer = true;
   }
@@ -80,6 +87,7 @@ public final class SessionFeeds {
     close(node);
     Open opened = new Open(session, stream, new AssignmentFeed(node, term));
     open.put(node, opened);
+    tables.opened(node);
     nodesMayDiffer = true;
     concerned.add(node);
     deliver(node, opened, opened.feed.first(state), nowMillis);
@@ -112,7 +120,17 @@ public final class SessionFeeds {
       managers(AssignmentPlanner.managers(state), nowMillis);
       gone(state, nowMillis);
     }
+    if (!open.isEmpty()) {
+      networks(state, nowMillis);
+    }
     keepAlive(nowMillis);
+  }
+
+  private void networks(ClusterState state, long nowMillis) {
+    for (TableFeeds.Delivery news : tables.news(state, AssignmentPlanner.fence(state, term))) {
+      Optional.ofNullable(open.get(news.node()))
+          .ifPresent(stream -> deliver(news.node(), stream, news.message(), nowMillis));
+    }
   }
 
   private void endStreamsWithoutSession() {
@@ -184,12 +202,14 @@ public final class SessionFeeds {
   }
 
   private void close(NodeId node) {
+    tables.closed(node);
     Optional.ofNullable(open.remove(node)).ifPresent(closed -> closed.stream.close());
   }
 
   /** Ends all streams. */
   public void closeAll() {
     open.values().forEach(stream -> stream.stream.close());
+    open.keySet().forEach(tables::closed);
     open.clear();
     concerned.clear();
   }

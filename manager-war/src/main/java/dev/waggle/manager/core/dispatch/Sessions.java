@@ -17,6 +17,11 @@ final class Sessions {
   /** The first message holds all tasks, secrets and configs: over a slow line it takes a while. */
   private static final int BEATS_BEFORE_THE_FIRST = 20;
 
+  /**
+   * An agent that reports on networks also beats after each table: so close, beats count as one.
+   */
+  private static final long ONE_BEAT_MILLIS = 900;
+
   private final SortedMap<NodeId, Session> byNode = new TreeMap<>();
   private final SortedMap<NodeId, Long> claimed = new TreeMap<>();
   private long highestEpoch;
@@ -26,11 +31,12 @@ final class Sessions {
       String processId,
       long heardMillis,
       int behind,
+      long behindMillis,
       Optional<String> notReady,
       Optional<String> remark,
       List<NodeId> beside) {
     Session heard(long nowMillis) {
-      return new Session(id, processId, nowMillis, behind, notReady, remark, beside);
+      return new Session(id, processId, nowMillis, behind, behindMillis, notReady, remark, beside);
     }
 
     Session heard(long nowMillis, int behind, Optional<String> notReady, Heartbeat beat) {
@@ -39,6 +45,7 @@ final class Sessions {
           processId,
           nowMillis,
           behind,
+          behind == this.behind ? behindMillis : nowMillis,
           notReady,
           beat.remark().map(Brief::text),
           beat.beside());
@@ -66,7 +73,8 @@ final class Sessions {
   void open(NodeId node, SessionId id, String processId, long nowMillis) {
     byNode.put(
         node,
-        new Session(id, processId, nowMillis, 0, Optional.empty(), Optional.empty(), List.of()));
+        new Session(
+            id, processId, nowMillis, 0, nowMillis, Optional.empty(), Optional.empty(), List.of()));
   }
 
   boolean isCurrent(NodeId node, SessionId id) {
@@ -84,7 +92,9 @@ final class Sessions {
     Session session = held(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
     beat.refused().ifPresent(held -> highestEpoch = Math.max(highestEpoch, held.epoch()));
     boolean isBehind = beat.sequence() < sent && beat.refused().isEmpty();
-    int behind = isBehind ? session.behind() + 1 : 0;
+    boolean counts =
+        beat.network().isEmpty() || nowMillis - session.behindMillis() >= ONE_BEAT_MILLIS;
+    int behind = isBehind ? session.behind() + (counts ? 1 : 0) : 0;
     Optional<String> reason =
         beat.refused().map(Sessions::ahead).or(() -> beat.notReady().map(Brief::text));
     byNode.put(node, session.heard(nowMillis, behind, reason, beat));

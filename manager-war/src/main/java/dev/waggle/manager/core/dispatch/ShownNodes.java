@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.manager.core.overlay.NodeReports;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.NodeState;
@@ -7,12 +8,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How nodes are to be shown where that differs from what is written: without a session in this
  * term, or not ready by their own word.
  */
-record ShownNodes(Sessions sessions, NodeLiveness liveness, long termSinceMillis, long nowMillis) {
+record ShownNodes(
+    Sessions sessions,
+    NodeLiveness liveness,
+    NodeReports reports,
+    long termSinceMillis,
+    long nowMillis) {
 
   SortedMap<NodeId, ShownStatus> of(ClusterState state) {
     SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
@@ -28,13 +36,26 @@ record ShownNodes(Sessions sessions, NodeLiveness liveness, long termSinceMillis
           .notReady(node)
           .map(why -> new ShownStatus(NodeState.UNKNOWN, why))
           .or(() -> sessions.claimedAt(node).flatMap(at -> cloned(at)))
-          .or(() -> sessions.remark(node).map(said -> new ShownStatus(NodeState.READY, said)))
-          .or(() -> ShownStatus.beside(state, sessions.beside(node)));
+          .or(() -> remarks(state, node));
     }
     OptionalLong since = liveness.silentSince(node);
     boolean tooLong =
         since.isPresent() && nowMillis - since.getAsLong() >= HeartbeatTimeouts.SHOWN_UNKNOWN;
     return tooLong ? Optional.of(withoutSession(since.getAsLong())) : Optional.empty();
+  }
+
+  private Optional<ShownStatus> remarks(ClusterState state, NodeId node) {
+    Optional<String> own =
+        sessions
+            .remark(node)
+            .or(() -> ShownStatus.beside(state, sessions.beside(node)).map(ShownStatus::message));
+    String all =
+        Stream.concat(
+                own.stream(),
+                reports.remarks(state, state.nodes().get(node).orElseThrow()).stream())
+            .distinct()
+            .collect(Collectors.joining("; "));
+    return all.isEmpty() ? Optional.empty() : Optional.of(new ShownStatus(NodeState.READY, all));
   }
 
   private Optional<ShownStatus> cloned(long claimedMillis) {

@@ -16,6 +16,7 @@ final class Watch {
   private long raftMillis = NEVER;
   private long answerMillis = NEVER;
   private long answerToMeMillis = NEVER;
+  private long vainMillis = NEVER;
   private boolean heard;
   private OptionalLong probedMillis = OptionalLong.empty();
   private boolean answersNew;
@@ -57,6 +58,7 @@ final class Watch {
       vain.remove(result.judge());
     } else if (result.sentAtMillis() > Math.max(beatMillis, raftMillis)) {
       vain.merge(result.judge(), 1, Integer::sum);
+      vainMillis = mine ? Math.max(vainMillis, result.sentAtMillis()) : vainMillis;
     }
   }
 
@@ -84,6 +86,11 @@ final class Watch {
   /** Whether the judge asked often enough without an answer since the last sign of life. */
   boolean isInVain(NodeId judge) {
     return vain.getOrDefault(judge, 0) >= probesNeeded;
+  }
+
+  /** Whether the leader has asked in vain, and nobody has had a sign of life since it asked. */
+  boolean isSilent() {
+    return vainMillis > signMillis();
   }
 
   boolean wasAskedInVainBy(NodeId judge) {

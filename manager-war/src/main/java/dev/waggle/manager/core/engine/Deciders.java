@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.engine;
 
+import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.manager.core.cluster.Promotion;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.dispatch.Dispatcher;
@@ -30,6 +31,7 @@ public final class Deciders {
         new ReplicatedJobOrchestrator(),
         new RollingUpdater(),
         new DelayedStart(),
+        new Allocator(),
         new Scheduler(dispatcher::takesTasks, dispatcher::isSettled),
         new TaskReaper());
   }

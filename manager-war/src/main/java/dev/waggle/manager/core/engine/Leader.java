@@ -112,7 +112,7 @@ public final class Leader {
   /** An entry was applied, in the order of the log. */
   public void applied(Applied entry) {
     plane.applied(entry);
-    feeds.applied(entry.events());
+    feeds.applied(entry);
   }
 
   /** The state came from elsewhere than an entry. */

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.ReservedSubnets;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.IpamConfig;
@@ -32,14 +33,6 @@ final class NetworkSpecs {
 
   /** Each task carries a copy of its networks' labels and options. */
   private static final int MOST_TEXT = 4_096;
-
-  /**
-   * "This network", loopback, link-local, the tunnel of encrypted networks, multicast and above.
-   */
-  private static final List<Subnet> RESERVED =
-      Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "198.19.0.0/16", "224.0.0.0/3")
-          .map(Subnet::of)
-          .toList();
 
   private NetworkSpecs() {}
 
@@ -131,11 +124,17 @@ final class NetworkSpecs {
     // An attachable network needs room for the slices of nodes beside the tasks.
     int longest = attachable ? 27 : 29;
     Subnet subnet = sized("subnet", pool.subnet().orElse(""), longest);
-    for (Subnet reserved : RESERVED) {
-      require(
-          !subnet.overlaps(reserved),
-          "subnet " + subnet + " overlaps the reserved range " + reserved + ": choose another");
-    }
+    ReservedSubnets.overlapping(subnet)
+        .ifPresent(
+            reserved -> {
+              throw new RejectedException(
+                  Rejection.badParameter(
+                      "subnet "
+                          + subnet
+                          + " overlaps the reserved range "
+                          + reserved
+                          + ": choose another"));
+            });
     pool.range()
         .ifPresent(
             range ->

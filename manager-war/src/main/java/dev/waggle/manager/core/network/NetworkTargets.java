@@ -1,30 +1,33 @@
 package dev.waggle.manager.core.network;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.spec.EndpointSpec;
 import dev.waggle.model.spec.NetworkAttachmentConfig;
 import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The networks that a service names. */
 public final class NetworkTargets {
+  /** Every engine knows these by name, with or without an object of the swarm. */
+  private static final Set<String> OF_HOSTS = Set.of("bridge", "host", "none");
+
   private NetworkTargets() {}
 
   /** The spec with each network of the swarm by its id; what is unknown stays as it was named. */
   public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
-    Optional<TaskSpec> template =
-        spec.taskTemplate()
-            .map(
-                task ->
-                    task.networks()
-                        .map(all -> task.withNetworks(resolved(state, all)))
-                        .orElse(task));
-    return template.map(spec::withTaskTemplate).orElse(spec);
+    return spec.withNetworks(spec.networks().map(all -> resolved(state, all)))
+        .withTaskTemplate(
+            spec.taskTemplate()
+                .map(task -> task.withNetworks(task.networks().map(all -> resolved(state, all)))));
   }
 
   private static List<NetworkAttachmentConfig> resolved(
@@ -34,37 +37,93 @@ public final class NetworkTargets {
 
   private static NetworkAttachmentConfig resolved(
       ClusterState state, NetworkAttachmentConfig config) {
-    Optional<String> id =
-        config
-            .target()
-            .flatMap(
-                name -> state.networks().stream().filter(n -> n.name().equals(name)).findFirst())
-            .map(network -> network.id().value());
-    return id.isEmpty()
-        ? config
-        : new NetworkAttachmentConfig(id, config.aliases(), config.driverOpts(), config.extra());
+    List<Network> meant = meant(state, config);
+    return meant.size() == 1 ? config.withTarget(Optional.of(meant.get(0).id().value())) : config;
   }
 
-  /** How a task of the spec is attached to those that need no address. */
-  public static Optional<List<NetworkAttachment>> attachments(ClusterState state, TaskSpec spec) {
-    List<NetworkAttachment> attachments =
-        spec.networksOrEmpty().stream()
-            .flatMap(config -> attachment(state, config).stream())
-            .toList();
-    return Optional.of(attachments).filter(all -> !all.isEmpty());
+  /** By the whole id, else by the name, else by the beginning of the id. */
+  private static List<Network> meant(ClusterState state, NetworkAttachmentConfig config) {
+    String target = config.target().orElse("");
+    Optional<Network> exact =
+        find(state, config)
+            .or(() -> state.networks().stream().filter(n -> n.name().equals(target)).findFirst());
+    return exact.isPresent() || target.isEmpty() || isOfHosts(config)
+        ? exact.stream().toList()
+        : state.networks().stream().filter(n -> n.id().value().startsWith(target)).toList();
   }
 
-  private static Optional<NetworkAttachment> attachment(
-      ClusterState state, NetworkAttachmentConfig config) {
+  /** Why a service cannot have the networks that the spec names or its ports need. */
+  public static Optional<Rejection> refusal(ClusterState state, ServiceSpec spec) {
+    boolean lacksIngress =
+        spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()
+            && state.holdings().ingress().isEmpty()
+            && !NetworkUpgrade.isAwaited(state);
+    return spec.networksInForce().stream()
+        .filter(config -> !isOfHosts(config))
+        .flatMap(config -> refusal(config.target().orElse(""), meant(state, config)).stream())
+        .findFirst()
+        .or(
+            () ->
+                lacksIngress
+                    ? Optional.of(
+                        Rejection.failedPrecondition(
+                            "service needs ingress network, but no ingress network is present"))
+                    : Optional.empty());
+  }
+
+  private static Optional<Rejection> refusal(String target, List<Network> meant) {
+    if (meant.size() > 1) {
+      return Optional.of(Rejection.ambiguous("network", target, meant.size()));
+    } else if (meant.isEmpty()) { // Docker answers this with 500, not with 404.
+      return Optional.of(
+          new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, "network " + target + " not found"));
+    }
+    return meant.get(0).spec().isIngress()
+        ? Optional.of(
+            Rejection.invalidArgument(
+                "Service cannot be explicitly attached to the ingress network \""
+                    + meant.get(0).name()
+                    + "\""))
+        : Optional.empty();
+  }
+
+  /** Whether it names a network that every engine has. */
+  public static boolean isOfHosts(NetworkAttachmentConfig config) {
+    return config.target().filter(OF_HOSTS::contains).isPresent();
+  }
+
+  /** The network that a stored spec names. */
+  public static Optional<Network> find(ClusterState state, NetworkAttachmentConfig config) {
     return config
         .target()
         .filter(Ids::isWellFormed)
-        .flatMap(id -> state.networks().get(new NetworkId(id)))
-        .filter(PredefinedNetworks::isPredefined)
-        .map(network -> attachment(network, config));
+        .flatMap(id -> state.networks().get(new NetworkId(id)));
   }
 
-  private static NetworkAttachment attachment(Network network, NetworkAttachmentConfig config) {
-    return new NetworkAttachment(network, List.of(), config.aliases(), config.driverOpts());
+  /**
+   * How a task is attached to those that exist, yet without addresses: ingress first, each network
+   * once.
+   */
+  public static List<NetworkAttachment> attachments(
+      ClusterState state, List<NetworkAttachmentConfig> named, Optional<EndpointSpec> endpoint) {
+    Map<NetworkId, NetworkAttachment> all = new LinkedHashMap<>();
+    endpoint
+        .filter(EndpointSpec::needsIngress)
+        .flatMap(needs -> state.holdings().ingress())
+        .ifPresent(
+            ingress ->
+                all.put(
+                    ingress.id(),
+                    new NetworkAttachment(ingress, List.of(), Optional.empty(), Optional.empty())));
+    for (NetworkAttachmentConfig config : named) {
+      find(state, config)
+          .ifPresent(
+              network ->
+                  all.putIfAbsent(
+                      network.id(),
+                      new NetworkAttachment(
+                          network, List.of(), config.aliases(), config.driverOpts())));
+    }
+    return List.copyOf(all.values());
   }
 }

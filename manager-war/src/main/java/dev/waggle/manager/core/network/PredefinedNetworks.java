@@ -28,7 +28,36 @@ public final class PredefinedNetworks {
 
   /** Those that a swarm begins with. */
   public static Stream<Network> make(DecisionContext context) {
-    return NAMES.stream().map(name -> network(name, context));
+    return Stream.concat(
+        NAMES.stream().map(name -> network(name, context)), Stream.of(ingress(context)));
+  }
+
+  /**
+   * The network of published ports, yet without a subnet. Unlike the others, a user may remove it.
+   */
+  static Network ingress(DecisionContext context) {
+    Network network = network("ingress", context);
+    return network
+        .withDriverState(Optional.empty())
+        .withIpamOptions(Optional.empty())
+        .withSpec(
+            network
+                .spec()
+                .withLabels(Optional.of(Map.of()))
+                .withDriverConfiguration(ADDRESSED_BY_NOBODY.driver())
+                .withIngress(Optional.of(true))
+                .withIpamOptions(Optional.of(ADDRESSED_BY_NOBODY)));
+  }
+
+  /** A network of a local driver as it is allocated: each engine hands out its addresses. */
+  public static Network withoutAddresses(Network network) {
+    return network
+        .withDriverState(
+            network
+                .spec()
+                .driverConfiguration()
+                .map(driver -> new Driver(driver.name(), Optional.empty(), Extra.NONE)))
+        .withIpamOptions(Optional.of(ADDRESSED_BY_NOBODY));
   }
 
   /** Whether each host has it by itself. */

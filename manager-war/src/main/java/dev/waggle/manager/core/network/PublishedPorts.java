@@ -9,6 +9,7 @@ import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Published ports that another service has already. Two services may publish one port on hosts, the
@@ -31,7 +32,7 @@ public final class PublishedPorts {
   }
 
   private static Optional<Rejection> conflicts(List<PortConfig> wanted, Service other) {
-    return ports(other.spec()).stream()
+    return Stream.concat(ports(other.spec()).stream(), other.endpoint().portsOrEmpty().stream())
         .filter(taken -> wanted.stream().anyMatch(port -> collide(port, taken)))
         .findFirst()
         .map(taken -> refusal(taken, other));

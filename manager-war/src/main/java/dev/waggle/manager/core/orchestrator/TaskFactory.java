@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.orchestrator;
 
+import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -21,13 +21,11 @@ import java.util.Optional;
 
 /** Makes tasks from the current spec of a service. */
 public final class TaskFactory {
-  /** Message of a task whose addresses are decided and whose node is not. */
-  static final String PENDING = "pending task scheduling";
 
   /**
-   * A new task in the place with a fresh id, ready for the scheduler; one of a job is of its
-   * present iteration. There is nothing to allocate yet, so it begins as PENDING. Not added to the
-   * draft; the spec that it refers to is.
+   * A new task in the place with a fresh id, ready for the allocator; one of a job is of its
+   * present iteration. It gets its addresses in the same round, so it begins as PENDING. Not added
+   * to the draft; the spec that it refers to is.
    */
   Task create(
       Draft draft, DecisionContext context, Service service, Place place, TaskState desired) {
@@ -43,9 +41,9 @@ public final class TaskFactory {
         Optional.of(service.id()),
         place.slot(),
         place.node(),
-        TaskStatus.of(context.wallClock(), TaskState.PENDING, PENDING),
+        TaskStatus.of(context.wallClock(), TaskState.PENDING, Allocator.ALLOCATED),
         desired,
-        NetworkTargets.attachments(draft.state(), templateOf(service.spec())),
+        Optional.empty(),
         Optional.empty(),
         service.jobStatus().map(JobStatus::jobIteration),
         Optional.empty(),

@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.ServiceId;
@@ -26,6 +28,7 @@ record Demand(
     List<Constraint> constraints,
     Set<TakenPort> hostPorts,
     List<String> clusterVolumes,
+    List<Overlay> overlays,
     Placement placement) {
 
   static Demand of(ClusterState state, RetainedSpec spec) {
@@ -38,6 +41,10 @@ record Demand(
         ConstraintParser.parseAll(placement.constraintsOrEmpty()).orElse(List.of()),
         TakenPort.of(spec.endpoint().orElse(EndpointSpec.EMPTY)),
         clusterVolumes(spec),
+        NetworkTargets.attachments(state, spec.taskTemplate().networksOrEmpty(), spec.endpoint())
+            .stream()
+            .flatMap(on -> Overlay.of(on.network()).stream())
+            .toList(),
         placement);
   }
 

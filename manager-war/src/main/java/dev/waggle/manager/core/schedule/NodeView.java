@@ -3,6 +3,7 @@ package dev.waggle.manager.core.schedule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeNetwork;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.EndpointSpec;
@@ -38,6 +39,11 @@ final class NodeView {
 
   Node node() {
     return node;
+  }
+
+  /** What it has said of networks; empty of an older version. */
+  Optional<NodeNetwork.Reported> reported() {
+    return node.bookkeeping().network().map(NodeNetwork::reported);
   }
 
   boolean hasSession() {

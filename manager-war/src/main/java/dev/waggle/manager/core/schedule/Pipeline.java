@@ -14,7 +14,9 @@ final class Pipeline {
           new PlatformFilter(),
           new HostPortFilter(),
           new MaxReplicasFilter(),
-          new VolumesFilter());
+          new VolumesFilter(),
+          new SubnetFilter(),
+          new TunnelFilter());
 
   private Pipeline() {}
 

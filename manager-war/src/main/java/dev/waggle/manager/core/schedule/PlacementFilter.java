@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.schedule;
 
+import java.util.Optional;
+
 /**
  * One reason why a task may not run on a node. The answer may depend on the node, its tasks, its
  * session and the demand only: {@link RefusalMemory} keeps a refusal until one of these changes.
@@ -21,6 +23,11 @@ interface PlacementFilter {
 
   /** What was asked for and what there is, of a node that the filter has refused. */
   String detail(NodeView node, Demand demand);
+
+  /** What the task says of one refused node, where the count alone would not tell what to do. */
+  default Optional<String> hint(NodeView node, Demand demand) {
+    return Optional.empty();
+  }
 
   /** Why so many nodes did not pass, in the reference system's words. */
   String explain(long nodes);

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.model.object.NodeNetwork;
 import dev.waggle.model.object.PluginDescription;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +12,22 @@ import java.util.stream.Collectors;
  * described its engine passes; one that lists no log plugin at all passes for every log.
  */
 final class PluginFilter implements PlacementFilter {
-  /** The network drivers to which an agent attaches a task; what an engine lists beyond is moot. */
-  private static final Set<String> ATTACHABLE = Set.of("bridge", "host", "null");
+  /** The local drivers to which an agent attaches a task; what an engine lists beyond is moot. */
+  private static final Set<String> ATTACHABLE =
+      Set.of("bridge", "host", "null", "macvlan", "ipvlan");
 
   @Override
   public boolean accepts(NodeView view, Demand demand) {
-    Optional<List<PluginDescription>> plugins = view.node().description().engine().plugins();
-    return demand.plugins().stream()
-        .allMatch(need -> isAttachable(need) && plugins.map(list -> has(list, need)).orElse(true));
+    return demand.plugins().stream().allMatch(need -> isMet(view, need));
+  }
+
+  /** Every engine lists {@code overlay}; only the agent's own report says that it carries ours. */
+  private static boolean isMet(NodeView view, PluginNeed need) {
+    if (need.equals(new PluginNeed(PluginNeed.NETWORK, PluginNeed.OVERLAY))) {
+      return view.reported().filter(NodeNetwork.Reported::carries).isPresent();
+    }
+    return isAttachable(need)
+        && view.node().description().engine().plugins().map(list -> has(list, need)).orElse(true);
   }
 
   private static boolean isAttachable(PluginNeed need) {
@@ -39,11 +48,17 @@ final class PluginFilter implements PlacementFilter {
 
   @Override
   public String detail(NodeView view, Demand demand) {
-    Optional<List<PluginDescription>> plugins = view.node().description().engine().plugins();
     return demand.plugins().stream()
-        .filter(need -> !isAttachable(need) || plugins.filter(list -> !has(list, need)).isPresent())
+        .filter(need -> !isMet(view, need))
         .map(need -> "no " + need.type() + " plugin " + need.name())
         .collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public Optional<String> hint(NodeView view, Demand demand) {
+    return view.reported()
+        .filter(host -> !demand.overlays().isEmpty())
+        .flatMap(NodeNetwork.Reported::lack);
   }
 
   @Override

@@ -1,16 +1,15 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.id.Ids;
-import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.PluginDescription;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.EndpointSpec;
 import dev.waggle.model.spec.Mount;
 import dev.waggle.model.spec.MountType;
 import dev.waggle.model.spec.NetworkAttachmentConfig;
-import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.spec.TaskSpec;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +39,7 @@ record PluginNeed(String type, String name) {
     task.networksOrEmpty().stream()
         .map(network -> networkDriver(state, network))
         .forEach(driver -> needs.add(new PluginNeed(NETWORK, driver)));
-    if (publishesOnEveryNode(spec)) {
+    if (spec.endpoint().filter(EndpointSpec::needsIngress).isPresent()) {
       needs.add(new PluginNeed(NETWORK, OVERLAY));
     }
     task.logDriver()
@@ -60,19 +59,10 @@ record PluginNeed(String type, String name) {
         : Optional.empty();
   }
 
-  private static boolean publishesOnEveryNode(RetainedSpec spec) {
-    return spec.endpoint().stream()
-        .flatMap(endpoint -> endpoint.portsOrEmpty().stream())
-        .anyMatch(port -> port.publishModeOrDefault() == PublishMode.INGRESS);
-  }
-
   private static String networkDriver(ClusterState state, NetworkAttachmentConfig config) {
-    String target = config.target().orElse("");
-    return Optional.of(target)
-        .filter(Ids::isWellFormed)
-        .flatMap(id -> state.networks().get(new NetworkId(id)))
+    return NetworkTargets.find(state, config)
         .map(PluginNeed::driverOf)
-        .orElseGet(() -> driverOf(target));
+        .orElseGet(() -> driverOf(config.target().orElse("")));
   }
 
   private static String driverOf(Network network) {

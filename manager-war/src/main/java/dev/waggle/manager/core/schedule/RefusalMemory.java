@@ -56,6 +56,8 @@ final class RefusalMemory {
     private final Demand demand;
     private final SortedMap<NodeId, PlacementFilter> refusals = new TreeMap<>();
 
+    private final SortedMap<NodeId, String> hints = new TreeMap<>();
+
     /** Refusals that may not hold any more; the text still tells them. */
     private final Map<NodeId, PlacementFilter> doubtful = new HashMap<>();
 
@@ -84,10 +86,21 @@ final class RefusalMemory {
       }
       Optional<PlacementFilter> refusal = Pipeline.refusal(view, demand);
       refusal.ifPresent(filter -> refusals.put(node, filter));
-      if (!refusal.equals(Optional.ofNullable(doubtful.remove(node)))) {
+      Optional<String> hint =
+          refusal
+              .flatMap(filter -> filter.hint(view, demand))
+              .map(said -> ": " + view.node().hostname() + ": " + said);
+      boolean sameHint = hint.equals(Optional.ofNullable(hints.remove(node)));
+      hint.ifPresent(said -> hints.put(node, said));
+      if (!refusal.equals(Optional.ofNullable(doubtful.remove(node))) || !sameHint) {
         text = Optional.empty();
       }
       return refusal;
+    }
+
+    /** What follows the reason of a node that has refused; empty text for nothing. */
+    String hintOf(NodeId node) {
+      return hints.getOrDefault(node, "");
     }
 
     /** Whether the node is known to refuse. */
@@ -108,10 +121,15 @@ final class RefusalMemory {
     /** What a task of the group that waits for a node shows. */
     String explanation() {
       if (!doubtful.isEmpty()) {
+        doubtful.keySet().forEach(hints::remove);
         doubtful.clear();
         text = Optional.empty();
       }
-      String explained = text.orElseGet(() -> new Explanation(refusals).text());
+      String explained =
+          text.orElseGet(
+              () ->
+                  new Explanation(refusals).text()
+                      + hints.values().stream().findFirst().orElse(""));
       text = Optional.of(explained);
       return explained;
     }

@@ -160,7 +160,7 @@ final class SchedulingRound {
     group
         .ask(view.get())
         .ifPresentOrElse(
-            filter -> refuse(task, group, filter.explain(1)),
+            filter -> refuse(task, group, filter.explain(1) + group.hintOf(view.get().node().id())),
             () -> assign(task, view.get(), group.demand(), CONFIRMED));
   }
 

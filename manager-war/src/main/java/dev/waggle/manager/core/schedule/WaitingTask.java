@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -29,7 +30,7 @@ record WaitingTask(
     private static Turn of(Task task) {
       if (task.desiredState() == TaskState.SHUTDOWN) {
         return END;
-      } else if (task.desiredState().isAfter(TaskState.COMPLETE)) {
+      } else if (task.desiredState().isAfter(TaskState.COMPLETE) || Allocator.holdsBack(task)) {
         return NOTHING;
       }
       return task.nodeId().isPresent() ? CONFIRM : PLACE;

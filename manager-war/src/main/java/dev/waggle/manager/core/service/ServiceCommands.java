@@ -85,7 +85,8 @@ public final class ServiceCommands {
             ? spec.withName(GeneratedNames.unusedIn(draft.state(), context.freshId()))
             : spec;
     Optional<Rejection> refusal =
-        PublishedPorts.conflict(draft.state(), named, Optional.empty())
+        NetworkTargets.refusal(draft.state(), named)
+            .or(() -> PublishedPorts.conflict(draft.state(), named, Optional.empty()))
             .or(() -> UsedPayloads.missing(draft.state(), named))
             .or(() -> nameTaken(draft, named.nameOrEmpty()));
     if (refusal.isPresent()) {

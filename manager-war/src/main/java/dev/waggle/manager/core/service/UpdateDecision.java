@@ -31,6 +31,7 @@ record UpdateDecision(String reference, ServiceUpdate update) implements Command
     Optional<Rejection> refusal =
         UpdateChecks.first(
             List.of(
+                () -> NetworkTargets.refusal(draft.state(), update.spec()),
                 () -> UsedPayloads.missing(draft.state(), update.spec()),
                 checks::mode,
                 checks::name,

@@ -43,6 +43,7 @@ public final class ClusterState {
   final ServiceIndexes serviceIndexes;
   final PayloadIndex<SecretId> secretIndex;
   final PayloadIndex<ConfigId> configIndex;
+  private final Holdings holdings;
 
   record Position(long index, long term, long clusterMillis) {}
 
@@ -54,6 +55,7 @@ public final class ClusterState {
     serviceIndexes = b.serviceIndexes;
     secretIndex = b.secretIndex;
     configIndex = b.configIndex;
+    holdings = b.holdings;
   }
 
   /** The state before the first entry. */
@@ -116,6 +118,11 @@ public final class ClusterState {
 
   public Table<TaskId, Task> tasks() {
     return tables.of(ObjectKind.TASK);
+  }
+
+  /** Who holds which subnets, addresses and ports. */
+  public Holdings holdings() {
+    return holdings;
   }
 
   /** The spec that the task was made from; retained as long as a task refers to it. */

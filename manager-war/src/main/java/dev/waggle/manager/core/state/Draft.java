@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.state;
 
+import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -8,6 +9,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +19,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The newest committed state with the changes of one round on top. Commands and deciders write here
@@ -33,7 +37,7 @@ public final class Draft {
   private final Set<NodeId> changedNodes;
 
   /** Of earlier rounds; told before the first fork, and the same for all. */
-  private final Set<TaskId> tasksOfEvents;
+  private final List<ClusterEvent> events;
 
   private boolean everything;
   private Optional<String> actor = Optional.empty();
@@ -52,7 +56,7 @@ public final class Draft {
         new HashSet<>(),
         new HashSet<>(),
         new HashSet<>(),
-        new HashSet<>());
+        new ArrayList<>());
   }
 
   private Draft(
@@ -63,7 +67,7 @@ public final class Draft {
       Set<ServiceId> dirtyServices,
       Set<NodeId> dirtyNodes,
       Set<NodeId> changedNodes,
-      Set<TaskId> tasksOfEvents) {
+      List<ClusterEvent> events) {
     this.base = base;
     this.working = working;
     this.changes = changes;
@@ -71,7 +75,7 @@ public final class Draft {
     this.dirtyServices = dirtyServices;
     this.dirtyNodes = dirtyNodes;
     this.changedNodes = changedNodes;
-    this.tasksOfEvents = tasksOfEvents;
+    this.events = events;
   }
 
   /** The committed state that the round started from. */
@@ -186,9 +190,7 @@ public final class Draft {
   public void markDirty(ClusterEvent event) {
     touch(event.before());
     touch(event.after());
-    if (event.after().or(event::before).orElse(null) instanceof Task task) {
-      tasksOfEvents.add(task.id());
-    }
+    events.add(event);
   }
 
   /** Say that what the object concerns must be looked at in this round, as if it had changed. */
@@ -241,11 +243,27 @@ public final class Draft {
 
   /** Ids of tasks that changed since the last round or in this one, also removed ones. */
   public Set<TaskId> changedTasks() {
-    Set<TaskId> changed = new HashSet<>(tasksOfEvents);
-    changes.keySet().stream()
-        .filter(ref -> ref.kind() == ObjectKind.TASK)
-        .forEach(ref -> changed.add(new TaskId(ref.key())));
-    return changed;
+    return changedKeys(ObjectKind.TASK)
+        .map(TaskId::new)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** The same of networks. */
+  public SortedSet<NetworkId> changedNetworks() {
+    return changedKeys(ObjectKind.NETWORK)
+        .map(NetworkId::new)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private Stream<String> changedKeys(ObjectKind kind) {
+    return Stream.concat(events.stream().map(ClusterEvent::ref), changes.keySet().stream())
+        .filter(ref -> ref.kind() == kind)
+        .map(ObjectRef::key);
+  }
+
+  /** What was applied since the last round, unless the draft {@link #isAboutEverything}. */
+  public List<ClusterEvent> events() {
+    return Collections.unmodifiableList(events);
   }
 
   /** Whether this round makes the object what it is, and no earlier one. */
@@ -277,7 +295,7 @@ public final class Draft {
             new HashSet<>(dirtyServices),
             new HashSet<>(dirtyNodes),
             new HashSet<>(changedNodes),
-            tasksOfEvents);
+            events);
     copy.everything = everything;
     return copy;
   }

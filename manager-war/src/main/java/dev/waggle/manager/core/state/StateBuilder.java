@@ -20,6 +20,7 @@ final class StateBuilder {
   ServiceIndexes serviceIndexes = ServiceIndexes.empty();
   PayloadIndex<SecretId> secretIndex = PayloadIndex.empty();
   PayloadIndex<ConfigId> configIndex = PayloadIndex.empty();
+  Holdings holdings = Holdings.NONE;
 
   StateBuilder() {
     tables = new Tables();
@@ -34,6 +35,7 @@ final class StateBuilder {
     serviceIndexes = s.serviceIndexes;
     secretIndex = s.secretIndex;
     configIndex = s.configIndex;
+    holdings = s.holdings();
   }
 
   ClusterState build() {
@@ -68,6 +70,7 @@ final class StateBuilder {
   /** Keeps what is derived. */
   private void index(
       StoredObject either, Optional<StoredObject> before, Optional<StoredObject> after) {
+    holdings = holdings.moved(either, before, after);
     if (either instanceof Task task) {
       taskIndexes.change(task.id(), as(Task.class, before), as(Task.class, after));
     } else if (either instanceof Service) {

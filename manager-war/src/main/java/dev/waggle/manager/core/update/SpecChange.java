@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.update;
 
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.network.PublishedPorts;
 import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.payload.UsedPayloads;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.model.object.Endpoint;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.UpdateRun;
 import dev.waggle.model.object.UpdateState;
@@ -104,11 +104,12 @@ public final class SpecChange {
   }
 
   /**
-   * Why the service cannot have this spec, which it had once: secrets or configs that it used were
-   * removed since, or its port is another one's now.
+   * Why the service cannot have this spec, which it had once: secrets, configs or networks that it
+   * used were removed since, or its port is another one's now.
    */
   public static Optional<Rejection> obstacle(ClusterState state, Service back) {
     return UsedPayloads.missing(state, back.spec())
+        .or(() -> NetworkTargets.refusal(state, back.spec()))
         .or(() -> PublishedPorts.conflict(state, back.spec(), Optional.of(back)));
   }
 
@@ -128,7 +129,7 @@ public final class SpecChange {
       Service service, ServiceSpec spec, Service.Bookkeeping bookkeeping, DecisionContext context) {
     return service
         .withSpec(spec)
-        .withEndpoint(Endpoint.asAskedBy(spec))
+        .withEndpoint(service.endpoint().changedTo(spec))
         .withUpdatedAt(context.wallClock())
         .withBookkeeping(bookkeeping);
   }

@@ -111,8 +111,11 @@ class ClusterCommandsTest {
   @Test
   void a_swarm_begins_with_the_networks_that_every_host_has() {
     Desk desk = founded();
-    assertThat(desk.state().networks()).extracting(Network::name).containsExactly("bridge", "host");
     assertThat(desk.state().networks())
+        .extracting(Network::name)
+        .containsExactlyInAnyOrder("bridge", "host", "ingress");
+    assertThat(desk.state().networks())
+        .filteredOn(network -> !network.spec().isIngress())
         .allSatisfy(
             network -> {
               assertThat(network.spec().labelsOrEmpty())

@@ -5,8 +5,10 @@ import static dev.waggle.manager.core.Clusters.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.Clusters.Part;
 import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.query.References;
@@ -55,7 +57,11 @@ class HostNetworksTest {
 
   private Service create(ServiceSpec spec) {
     ServiceId id = desk.done(ServiceCommands.create(spec, Optional.empty()));
-    return desk.state().services().get(id).orElseThrow();
+    return Clusters.decided(new Allocator(), desk.state(), at(5))
+        .state()
+        .services()
+        .get(id)
+        .orElseThrow();
   }
 
   private static List<String> targets(Service service) {
@@ -68,8 +74,8 @@ class HostNetworksTest {
   void a_network_is_kept_by_its_id_however_it_was_named() {
     String host = network("host").id().value();
     assertThat(targets(create(on("host")))).containsExactly(host);
-    Service again = create(on(host, "overlay1").withName("other"));
-    assertThat(targets(again)).containsExactly(host, "overlay1");
+    Service again = create(on(host, "none").withName("other"));
+    assertThat(targets(again)).containsExactly(host, "none");
   }
 
   @Test
@@ -105,6 +111,7 @@ class HostNetworksTest {
     Draft draft = new Draft(desk.state());
     draft.markDirty(service.id());
     new ReplicatedOrchestrator().decide(draft, at(5));
+    new Allocator().decide(draft, at(5));
     List<Task> tasks = draft.state().tasksOf(service.id());
     assertThat(tasks)
         .singleElement()

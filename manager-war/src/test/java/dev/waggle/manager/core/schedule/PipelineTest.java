@@ -225,7 +225,9 @@ class PipelineTest {
             "unsupported platform on 4 nodes",
             "host-mode port already in use on 4 nodes",
             "max replicas per node limit exceed",
-            "cannot fulfill requested CSI volume mounts on 4 nodes");
+            "cannot fulfill requested CSI volume mounts on 4 nodes",
+            "subnet in use on 4 nodes",
+            "no WireGuard for an encrypted network on 4 nodes");
   }
 
   @Test

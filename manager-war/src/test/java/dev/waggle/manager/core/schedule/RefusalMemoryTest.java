@@ -119,6 +119,7 @@ class RefusalMemoryTest {
             List.of(),
             Set.of(),
             List.of(),
+            List.of(),
             demand().placement());
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.network.PredefinedNetworks;
 import dev.waggle.manager.core.payload.Payloads;
 import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
@@ -164,7 +165,7 @@ class ServiceCommandsTest {
 
   @Test
   void an_ingress_port_belongs_to_one_service_a_host_port_to_many() {
-    Desk desk = new Desk();
+    Desk desk = new Desk(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
     ServiceId first = create(desk, published("a", "ingress", 8080));
     create(desk, published("b", "host", 9090));
     create(desk, published("c", "host", 9090));
@@ -406,7 +407,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_port_that_was_taken_meanwhile_keeps_a_service_from_going_back() {
-    Desk desk = new Desk();
+    Desk desk = new Desk(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
     ServiceId id = create(desk, published("a", "ingress", 8080));
     update(desk, id, spec("a"));
     create(desk, published("b", "ingress", 8080));

@@ -1,0 +1,242 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.decision.Decider;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.network.NetworkUpgrade;
+import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives networks, nodes, services and tasks what they need to be reached, in this order. Who holds
+ * what is read from the state. It remembers only who waits, so that a round looks at what has
+ * changed and at those who may now get what they lacked; a look at everything finds them again.
+ */
+public final class Allocator implements Decider {
+  /** Message of a task whose addresses are decided and whose node is not. */
+  public static final String ALLOCATED = "pending task scheduling";
+
+  /**
+   * Message of a task that lacks something. The state says so by this text alone: it never changes.
+   */
+  static final String WAITING = "pending network allocation";
+
+  private final Resting resting = new Resting();
+  private final Map<NetworkId, String> unsettledNetworks = new HashMap<>();
+  private final Set<NodeId> unsettledNodes = new HashSet<>();
+
+  /** The spaces that a service or its tasks wait for. */
+  private final Map<ServiceId, Set<String>> unsettledServices = new HashMap<>();
+
+  private final Map<NodeId, List<String>> usedByNode = new HashMap<>();
+  private Set<Subnet> used = Set.of();
+  private Table<NetworkId, Overlay> everywhere = Table.empty();
+
+  /** Whether the task must not get a node yet. */
+  public static boolean holdsBack(Task task) {
+    return WAITING.equals(task.status().message().orElse(""));
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    if (draft.isAboutEverything()) {
+      unsettledNetworks.clear();
+      unsettledNodes.clear();
+      unsettledServices.clear();
+      usedByNode.clear();
+    }
+    Set<String> freed = resting.look(draft, context.clusterMillis());
+    Pools pools = new Pools(draft, resting);
+    Map<NetworkId, String> reasons = Map.copyOf(unsettledNetworks);
+    if (!NetworkUpgrade.isAwaited(draft.state())) {
+      networks(draft, context, pools, !freed.isEmpty());
+      nodes(draft, pools, !freed.isEmpty());
+    }
+    Set<ServiceId> whole = due(draft, freed, !reasons.equals(unsettledNetworks));
+    services(draft, whole, new TaskAllocation(draft, context, pools, unsettledNetworks), pools);
+  }
+
+  private void networks(Draft draft, DecisionContext context, Pools pools, boolean hasFreed) {
+    SortedSet<NetworkId> due = draft.changedNetworks();
+    if (lookAtHosts(draft)) {
+      draft.state().networks().keys().forEach(due::add);
+    } else if (hasFreed || !due.isEmpty()) {
+      due.addAll(unsettledNetworks.keySet());
+    }
+    due.forEach(unsettledNetworks::remove);
+    NetworkAllocation allocation =
+        new NetworkAllocation(draft, context, pools, new SubnetChoice(draft, resting, used));
+    // Those that name a subnet come first, or it might be chosen for another.
+    due.stream()
+        .flatMap(id -> draft.state().networks().get(id).stream())
+        .sorted(
+            Comparator.comparing((Network network) -> NetworkAllocation.asked(network).isEmpty())
+                .thenComparing(network -> !network.spec().isIngress()))
+        .toList()
+        .forEach(
+            network ->
+                allocation
+                    .settle(network)
+                    .ifPresent(why -> unsettledNetworks.put(network.id(), why)));
+  }
+
+  /** Returns whether the hosts may use other subnets than before. */
+  private boolean lookAtHosts(Draft draft) {
+    boolean differs = draft.isAboutEverything();
+    for (NodeId id : draft.changedNodes()) {
+      List<String> now =
+          draft
+              .state()
+              .nodes()
+              .get(id)
+              .flatMap(node -> node.bookkeeping().network())
+              .map(part -> part.reported().used())
+              .orElse(List.of());
+      differs |= !now.equals(usedByNode.getOrDefault(id, List.of()));
+      if (now.isEmpty()) {
+        usedByNode.remove(id);
+      } else {
+        usedByNode.put(id, now);
+      }
+    }
+    if (differs) {
+      used =
+          usedByNode.values().stream()
+              .flatMap(List::stream)
+              .map(Subnet::of)
+              .collect(Collectors.toCollection(TreeSet::new));
+    }
+    return differs;
+  }
+
+  private void nodes(Draft draft, Pools pools, boolean hasFreed) {
+    SortedSet<NodeId> due = draft.changedNodes();
+    if (!everywhere.equals(draft.state().holdings().everywhere())) {
+      draft.state().nodes().keys().forEach(due::add);
+    } else if (hasFreed) {
+      due.addAll(unsettledNodes);
+    }
+    everywhere = draft.state().holdings().everywhere();
+    NodeAllocation allocation = new NodeAllocation(draft, pools);
+    for (NodeId id : due) {
+      if (draft.state().nodes().get(id).map(allocation::settle).orElse(true)) {
+        unsettledNodes.remove(id);
+      } else {
+        unsettledNodes.add(id);
+      }
+    }
+  }
+
+  /** The services of which all tasks must be looked at. */
+  private Set<ServiceId> due(Draft draft, Set<String> freed, boolean hasOtherReasons) {
+    ClusterState state = draft.state();
+    Set<NetworkId> networks = draft.changedNetworks();
+    Set<ServiceId> due = new HashSet<>();
+    if (draft.isAboutEverything() || networks.stream().anyMatch(id -> hasMoved(draft, id))) {
+      Stream.concat(state.services().keys(), state.servicesWithTasks()).forEach(due::add);
+    }
+    networks.stream()
+        .flatMap(state.holdings()::tasksOn)
+        .forEach(id -> state.tasks().get(id).flatMap(Task::serviceId).ifPresent(due::add));
+    // A node that goes, or loses a guest, frees addresses in other spaces than that of tasks.
+    boolean anyMayHelp =
+        hasOtherReasons
+            || !networks.isEmpty()
+            || (!freed.isEmpty() && !draft.changedNodes().isEmpty());
+    unsettledServices.forEach(
+        (id, spaces) -> {
+          if (anyMayHelp
+              || !Collections.disjoint(spaces, freed)
+              || state.services().get(id).map(draft::changes).orElse(true)) {
+            due.add(id);
+          }
+        });
+    return due;
+  }
+
+  private static boolean hasMoved(Draft draft, NetworkId id) {
+    return draft.base().networks().get(id).flatMap(Network::ipamOptions).isPresent()
+        && draft.state().networks().get(id).filter(draft::changes).isPresent();
+  }
+
+  private void services(Draft draft, Set<ServiceId> whole, TaskAllocation tasks, Pools pools) {
+    whole.forEach(unsettledServices::remove);
+    SortedSet<ServiceId> due = draft.dirtyServices();
+    due.addAll(whole);
+    ServiceAllocation services = new ServiceAllocation(draft, pools);
+    Map<ServiceId, Shortage> shortages = new HashMap<>();
+    for (Service service :
+        due.stream().flatMap(id -> draft.state().services().get(id).stream()).toList()) {
+      services.settle(service).ifPresent(shortage -> shortages.put(service.id(), shortage));
+      tasks
+          .missing(service.spec().networksInForce(), service.spec().endpointSpec())
+          .ifPresent(shortage -> waits(service.id(), shortage));
+    }
+    Set<ServiceId> withTasks = new HashSet<>(whole);
+    shortages.forEach(
+        (id, shortage) -> {
+          if (waits(id, shortage)) {
+            withTasks.add(id);
+          }
+        });
+    for (Task task : dueTasks(draft, withTasks)) {
+      tasks
+          .settle(task, task.serviceId().map(shortages::get))
+          .ifPresent(shortage -> task.serviceId().ifPresent(id -> waits(id, shortage)));
+    }
+  }
+
+  /** Returns whether that is news. */
+  private boolean waits(ServiceId service, Shortage shortage) {
+    return unsettledServices.computeIfAbsent(service, id -> new HashSet<>()).add(shortage.space());
+  }
+
+  /**
+   * Successors first: what a task frees is for its own slot. Then the one that has waited longest.
+   */
+  private static List<Task> dueTasks(Draft draft, Set<ServiceId> services) {
+    ClusterState state = draft.state();
+    Set<TaskId> due = draft.changedTasks();
+    services.forEach(id -> state.tasksOf(id).forEach(task -> due.add(task.id())));
+    draft.changedNodes().stream()
+        .flatMap(node -> state.tasksOn(node).stream())
+        .filter(RestartRule::wasEvicted)
+        .forEach(task -> due.add(task.id()));
+    return due.stream()
+        .flatMap(id -> state.tasks().get(id).stream())
+        .filter(
+            task ->
+                task.state().isBefore(TaskState.ASSIGNED) || task.networksAttachments().isPresent())
+        .sorted(
+            Comparator.comparing(
+                    (Task task) ->
+                        task.bookkeeping().awaits().isEmpty()
+                            && task.bookkeeping().startAtMillis().isEmpty())
+                .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
+                .thenComparingLong(Task::slot)
+                .thenComparing(Task::id))
+        .toList();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.network.PredefinedNetworks;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.IpamConfig;
+import dev.waggle.model.spec.IpamOptions;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Gives a network its subnet, gateway and VNI, and moves an idle one out of a host's way. Its spec
+ * was checked when it was created.
+ */
+record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, SubnetChoice subnets) {
+
+  /**
+   * Returns why the network is not as it should be; it is worth another try when something is
+   * freed.
+   */
+  Optional<String> settle(Network network) {
+    if (!Overlay.isAskedBy(network)) {
+      if (network.driverState().isEmpty()) {
+        draft.put(PredefinedNetworks.withoutAddresses(network));
+      }
+      return Optional.empty();
+    }
+    Optional<Overlay> overlay = Overlay.of(network);
+    return overlay.isPresent()
+        ? move(overlay.get())
+        : allocate(network).map(why -> "network " + network.name() + ": " + why);
+  }
+
+  /** What the user has said of its addresses. */
+  static List<IpamConfig> asked(Network network) {
+    return network.spec().ipamOptions().flatMap(IpamOptions::configs).orElse(List.of());
+  }
+
+  private Optional<String> move(Overlay overlay) {
+    if (!asked(overlay.network()).isEmpty() || subnets.ofHosts(overlay.subnet()).isEmpty()) {
+      return Optional.empty();
+    }
+    boolean inUse = isInUse(draft.base(), overlay.id()) || isInUse(draft.state(), overlay.id());
+    Optional<Subnet> other = inUse ? Optional.empty() : subnets.freeFor(overlay.network());
+    other.ifPresent(subnet -> put(overlay.network(), subnet, overlay.vni()));
+    return other.isPresent() ? Optional.empty() : Optional.of(overlay.clash());
+  }
+
+  private static boolean isInUse(ClusterState state, NetworkId id) {
+    return state
+            .holdings()
+            .tasksOn(id)
+            .flatMap(task -> state.tasks().get(task).stream())
+            .anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED))
+        || state.holdings().highest(Holding.guests(id), Long.MAX_VALUE).isPresent();
+  }
+
+  private Optional<String> allocate(Network network) {
+    List<IpamConfig> asked = asked(network);
+    if (asked.isEmpty()) {
+      Optional<Subnet> free = subnets.freeFor(network);
+      return free.isPresent()
+          ? allocate(network, free.get())
+          : Optional.of(
+              "other networks or the nodes' own take all of the address pools "
+                  + subnets.pools()
+                  + ": remove a network, or create this one with --subnet");
+    }
+    Subnet subnet = Subnet.of(asked.get(0).subnet().orElseThrow());
+    return subnets
+        .taken(subnet)
+        .map(
+            other ->
+                subnet
+                    + " overlaps "
+                    + other
+                    + ", which another network holds until it is removed and its tasks have ended")
+        .or(() -> allocate(network, subnet));
+  }
+
+  private Optional<String> allocate(Network network, Subnet subnet) {
+    Optional<String> named = Optional.ofNullable(Overlay.optionsOf(network).get(Overlay.VNI));
+    Optional<Long> vni =
+        named.isEmpty()
+            ? pools.vnis().take()
+            : named.map(Long::valueOf).filter(number -> pools.isFree(Holding.VNIS, number));
+    vni.ifPresent(number -> put(network, subnet, number));
+    return vni.isPresent()
+        ? Optional.empty()
+        : Optional.of("its VXLAN id is taken: create it without the option " + Overlay.VNI);
+  }
+
+  private void put(Network network, Subnet subnet, long vni) {
+    Map<String, String> options = new TreeMap<>(Overlay.optionsOf(network));
+    options.put(Overlay.VNI, Long.toString(vni));
+    Driver ipam = new Driver(Optional.of("default"), Optional.empty(), Extra.NONE);
+    draft.put(
+        network
+            .withDriverState(
+                Optional.of(
+                    new Driver(
+                        Optional.of(OverlayLabels.DRIVER), Optional.of(options), Extra.NONE)))
+            .withIpamOptions(
+                Optional.of(
+                    new IpamOptions(
+                        Optional.of(ipam),
+                        Optional.of(List.of(config(network, subnet))),
+                        Extra.NONE)))
+            .withUpdatedAt(context.wallClock()));
+  }
+
+  private static IpamConfig config(Network network, Subnet subnet) {
+    Optional<IpamConfig> asked = asked(network).stream().findFirst();
+    Optional<Subnet> range = asked.flatMap(IpamConfig::range).flatMap(Subnet::parse);
+    long first = Math.max(subnet.first() + 1, range.orElse(subnet).first());
+    long gateway = Ipv4.parse(asked.flatMap(IpamConfig::gateway).orElse("")).orElse(first);
+    return new IpamConfig(
+        Optional.of(subnet.toString()),
+        range.map(Subnet::toString),
+        Optional.of(Ipv4.text(gateway)),
+        Extra.NONE);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holdings;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeNetwork;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Gives a node that carries networks its number, its address on ingress and its slices. */
+record NodeAllocation(Draft draft, Pools pools) {
+  /** Returns whether the node has all that it needs, and nothing of a removed network. */
+  boolean settle(Node node) {
+    Optional<NodeNetwork> found =
+        node.bookkeeping()
+            .network()
+            .filter(part -> part.reported().carries() || part.number() != 0);
+    if (found.isEmpty()) {
+      return true;
+    }
+    NodeNetwork part = found.get();
+    Holdings holdings = draft.state().holdings();
+    // A slice stays while tasks stop on a removed network: an engine cannot change it under them.
+    Map<String, String> shares = new TreeMap<>(part.shares());
+    shares
+        .keySet()
+        .removeIf(
+            id ->
+                holdings.everywhere().contains(new NetworkId(id))
+                    || holdings.tasksOn(new NetworkId(id)).findAny().isEmpty());
+    boolean settled = shares.isEmpty();
+    for (Overlay overlay : holdings.everywhere()) {
+      Optional<Subnet> share =
+          part.shareOf(overlay.id()).filter(overlay.subnet()::overlaps).or(() -> take(overlay));
+      share.ifPresent(given -> shares.put(overlay.id().value(), given.toString()));
+      settled &= share.isPresent();
+    }
+    int number =
+        part.number() != 0 ? part.number() : pools.nodeNumbers().take().orElse(0L).intValue();
+    draft.put(
+        node.withBookkeeping(
+            node.bookkeeping()
+                .withNetwork(Optional.of(new NodeNetwork(part.reported(), number, shares)))));
+    return settled && number != 0;
+  }
+
+  private Optional<Subnet> take(Overlay overlay) {
+    return overlay.network().spec().isIngress()
+        ? pools.addresses(overlay).take().map(address -> new Subnet(address, 32))
+        : pools.slices(overlay).take().map(first -> Pools.slice(overlay, first));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.state.Holding;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.PrimitiveIterator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+
+/**
+ * The free numbers of one space, for one round, which looks at each at most once. Those that rest
+ * come last, the longest rested first: nobody waits while something is free.
+ */
+final class NumberPool {
+  private final String space;
+  private final PrimitiveIterator.OfLong candidates;
+  private final LongPredicate isFree;
+  private final Resting resting;
+  private final Queue<Rested> passed =
+      new PriorityQueue<>(
+          Comparator.comparingLong(Rested::sinceMillis).thenComparingLong(Rested::number));
+  private OptionalLong next = OptionalLong.empty();
+
+  private record Rested(long sinceMillis, long number) {}
+
+  /**
+   * @param candidates in the order in which they are handed out
+   */
+  NumberPool(String space, LongStream candidates, LongPredicate isFree, Resting resting) {
+    this.space = space;
+    this.candidates = candidates.iterator();
+    this.isFree = isFree;
+    this.resting = resting;
+  }
+
+  boolean hasNext() {
+    while (next.isEmpty() && candidates.hasNext()) {
+      long number = candidates.nextLong();
+      if (isFree.test(number)) {
+        resting
+            .since(new Holding(space, number))
+            .ifPresentOrElse(
+                since -> passed.add(new Rested(since, number)),
+                () -> next = OptionalLong.of(number));
+      }
+    }
+    while (next.isEmpty() && !passed.isEmpty()) {
+      next = LongStream.of(passed.remove().number()).filter(isFree).findFirst();
+    }
+    return next.isPresent();
+  }
+
+  /** Empty if none is left. */
+  Optional<Long> take() {
+    if (!hasNext()) {
+      return Optional.empty();
+    }
+    long number = next.orElseThrow();
+    next = OptionalLong.empty();
+    resting.took(space, number);
+    return Optional.of(number);
+  }
+}

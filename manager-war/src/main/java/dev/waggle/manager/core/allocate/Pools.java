@@ -1,0 +1,124 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/**
+ * What can be handed out in one round. What the round itself frees is not among it: its transaction
+ * may be cut between the one that takes and the one that gives back.
+ */
+final class Pools {
+  static final long FIRST_PORT = 30_000;
+  static final long LAST_PORT = 32_767;
+  private static final long LAST_VNI = (1 << 24) - 1;
+  private static final long FIRST_VNI = 4_096;
+  private static final long LAST_NODE = 65_534;
+
+  private final Draft draft;
+  private final Resting resting;
+  private final Map<String, NumberPool> pools = new HashMap<>();
+
+  Pools(Draft draft, Resting resting) {
+    this.draft = draft;
+    this.resting = resting;
+  }
+
+  NumberPool ports(PortProtocol protocol) {
+    return serial(Holding.ports(protocol), FIRST_PORT, LAST_PORT);
+  }
+
+  NumberPool vnis() {
+    return serial(Holding.VNIS, FIRST_VNI, LAST_VNI);
+  }
+
+  NumberPool nodeNumbers() {
+    return serial(Holding.NODE_NUMBERS, 1, LAST_NODE);
+  }
+
+  /**
+   * The upper half of an attachable network comes last: nodes that join later need slices there.
+   */
+  NumberPool addresses(Overlay overlay) {
+    String space = Holding.addresses(overlay.id());
+    Subnet range = overlay.range();
+    long upper = overlay.network().spec().isAttachable() ? middle(range) : range.last() + 1;
+    return pool(
+        space,
+        () ->
+            LongStream.concat(
+                inTurn(space, range.first(), upper - 1),
+                LongStream.rangeClosed(upper, range.last())),
+        address ->
+            address != overlay.subnet().first()
+                && address != overlay.subnet().last()
+                && isUnused(overlay, address)
+                && isFree(Holding.guests(overlay.id()), address)
+                && isFree(Holding.slices(overlay.id()), slice(overlay, address).first()));
+  }
+
+  /**
+   * First addresses of slices, from the top. An engine hands out all of one, so all must be unused.
+   */
+  NumberPool slices(Overlay overlay) {
+    String space = Holding.slices(overlay.id());
+    Subnet top = slice(overlay, overlay.range().last());
+    return pool(
+        space,
+        () ->
+            LongStream.iterate(
+                top.first(),
+                first -> first >= middle(overlay.range()),
+                first -> first - top.size()),
+        first ->
+            isFree(space, first)
+                && LongStream.range(first, first + top.size())
+                    .allMatch(address -> isUnused(overlay, address)));
+  }
+
+  /** The slice around an address: a 128th of the range, but 8 to 256 addresses. */
+  static Subnet slice(Overlay overlay, long address) {
+    return new Subnet(address, Math.max(24, Math.min(29, overlay.range().length() + 7)));
+  }
+
+  boolean isFree(String space, long number) {
+    return !draft.state().holdings().isHeld(space, number)
+        && !draft.base().holdings().isHeld(space, number);
+  }
+
+  private boolean isUnused(Overlay overlay, long address) {
+    return address != overlay.gateway() && isFree(Holding.addresses(overlay.id()), address);
+  }
+
+  private static long middle(Subnet range) {
+    return range.first() + (range.size() + 1) / 2;
+  }
+
+  private NumberPool serial(String space, long first, long last) {
+    return pool(space, () -> inTurn(space, first, last), number -> isFree(space, number));
+  }
+
+  private NumberPool pool(String space, Supplier<LongStream> candidates, LongPredicate isFree) {
+    return pools.computeIfAbsent(
+        space, key -> new NumberPool(space, candidates.get(), isFree, resting));
+  }
+
+  /** From the one after the last that was taken, once around; a new leader goes by the highest. */
+  private LongStream inTurn(String space, long first, long last) {
+    long before =
+        resting
+            .lastTaken(space)
+            .or(() -> draft.base().holdings().highest(space, last))
+            .filter(number -> first <= number && number <= last)
+            .orElse(last);
+    return LongStream.concat(
+        LongStream.rangeClosed(before + 1, last), LongStream.rangeClosed(first, before));
+  }
+}

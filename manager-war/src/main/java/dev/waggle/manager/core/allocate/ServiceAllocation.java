@@ -1,0 +1,82 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.network.NetworkTargets;
+import dev.waggle.manager.core.network.NetworkUpgrade;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.object.Endpoint;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.VirtualIp;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.ResolutionMode;
+import dev.waggle.model.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives a service its VIPs and the published ports that it has left open. */
+record ServiceAllocation(Draft draft, Pools pools) {
+  /** Gives what there is, and returns the first thing that there is not. */
+  Optional<Shortage> settle(Service service) {
+    ServiceSpec spec = service.spec();
+    Endpoint endpoint = service.endpoint().changedTo(spec);
+    List<Shortage> shortages = new ArrayList<>();
+    List<VirtualIp> vips = new ArrayList<>();
+    if (endpoint.spec().modeOrDefault() == ResolutionMode.VIP) {
+      for (NetworkAttachment on :
+          NetworkTargets.attachments(draft.state(), spec.networksInForce(), spec.endpointSpec())) {
+        vips.add(new VirtualIp(on.network().id().value(), vip(service, on.network(), shortages)));
+      }
+    }
+    List<PortConfig> ports = new ArrayList<>();
+    for (PortConfig port : endpoint.portsOrEmpty()) {
+      PortConfig asked = endpoint.spec().portsOrEmpty().get(ports.size());
+      ports.add(asked.isDynamic() && needsNumber(port) ? numbered(port, shortages) : port);
+    }
+    draft.put(
+        service.withEndpoint(
+            new Endpoint(
+                endpoint.spec(),
+                Optional.of(ports).filter(all -> !all.isEmpty()),
+                Optional.of(vips).filter(all -> !all.isEmpty()))));
+    return shortages.stream().findFirst();
+  }
+
+  private Optional<String> vip(Service service, Network network, List<Shortage> shortages) {
+    return Overlay.of(network)
+        .flatMap(
+            overlay -> {
+              Optional<String> vip =
+                  service
+                      .endpoint()
+                      .vipOn(network.id())
+                      .filter(overlay::has)
+                      .or(() -> pools.addresses(overlay).take().map(overlay::cidr));
+              if (vip.isEmpty()) {
+                shortages.add(Shortage.ofAddresses(overlay));
+              }
+              return vip;
+            });
+  }
+
+  /** A manager of the version before does not know chosen numbers, and lets a user name one. */
+  private boolean needsNumber(PortConfig port) {
+    return !NetworkUpgrade.isAwaited(draft.state())
+        && (port.isDynamic()
+            || draft
+                .state()
+                .holdings()
+                .isShared(Holding.ports(port.protocolOrDefault()), port.publishedPortOrZero()));
+  }
+
+  private PortConfig numbered(PortConfig port, List<Shortage> shortages) {
+    Optional<Long> number = pools.ports(port.protocolOrDefault()).take();
+    if (number.isEmpty()) {
+      shortages.add(Shortage.ofPorts(port.protocolOrDefault()));
+    }
+    return port.withPublishedPort(number);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.spec.PortProtocol;
+
+/**
+ * Why a service or task cannot have what it needs.
+ *
+ * @param space in which something must be freed first; a change of networks may always help
+ * @param text for the status of the task
+ */
+record Shortage(String space, String text) {
+  static Shortage ofNetwork(String text) {
+    return new Shortage(Holding.SUBNETS, text);
+  }
+
+  static Shortage ofAddresses(Overlay overlay) {
+    return new Shortage(
+        Holding.addresses(overlay.id()),
+        "network "
+            + overlay.network().name()
+            + ": no free address in "
+            + overlay.range()
+            + ": run fewer tasks on it, or create it with a larger --subnet");
+  }
+
+  static Shortage ofPorts(PortProtocol protocol) {
+    return new Shortage(
+        Holding.ports(protocol),
+        "no free port from "
+            + Pools.FIRST_PORT
+            + " to "
+            + Pools.LAST_PORT
+            + ": name the port to publish");
+  }
+}

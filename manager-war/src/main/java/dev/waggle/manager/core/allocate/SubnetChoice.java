@@ -1,0 +1,92 @@
+package dev.waggle.manager.core.allocate;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.model.net.ReservedSubnets;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Network;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds subnets in the swarm's address pools.
+ *
+ * @param used what the hosts have for other ends
+ */
+record SubnetChoice(Draft draft, Resting resting, Set<Subnet> used) {
+  private static final int USUAL = 24;
+  private static final int ATTACHABLE = 22;
+  private static final int ROOMY_POOL = 16;
+
+  List<Subnet> pools() {
+    return draft
+        .state()
+        .cluster()
+        .flatMap(Cluster::defaultAddrPool)
+        .orElse(List.of("10.0.0.0/8"))
+        .stream()
+        .flatMap(pool -> Subnet.parse(pool).stream())
+        .toList();
+  }
+
+  /** One of the swarm's size; an attachable network needs room for slices, too. */
+  Optional<Subnet> freeFor(Network network) {
+    int length =
+        draft
+            .state()
+            .cluster()
+            .map(cluster -> (int) cluster.subnetSize())
+            .filter(size -> size > 0)
+            .orElse(USUAL);
+    boolean larger =
+        network.spec().isAttachable()
+            && length == USUAL
+            && pools().stream().anyMatch(pool -> pool.length() <= ROOMY_POOL);
+    return larger ? free(ATTACHABLE).or(() -> free(length)) : free(length);
+  }
+
+  /**
+   * The lowest that does not rest, so that a swarm stays in one corner of its pool; else the one
+   * that has rested longest.
+   */
+  private Optional<Subnet> free(int length) {
+    SortedMap<Long, Subnet> rested = new TreeMap<>();
+    for (Subnet pool : pools()) {
+      long at = pool.first();
+      while (pool.length() <= length && at <= pool.last()) {
+        Subnet candidate = new Subnet(at, length);
+        Optional<Subnet> obstacle =
+            taken(candidate)
+                .or(() -> ReservedSubnets.overlapping(candidate))
+                .or(() -> ofHosts(candidate));
+        if (obstacle.isEmpty()) {
+          Optional<Long> since = resting.since(Holding.subnet(candidate));
+          if (since.isEmpty()) {
+            return Optional.of(candidate);
+          }
+          rested.putIfAbsent(since.get(), candidate);
+        }
+        at = Math.max(candidate.last(), obstacle.orElse(candidate).last()) + 1;
+      }
+    }
+    return rested.values().stream().findFirst();
+  }
+
+  /** The subnet of another network that overlaps it. */
+  Optional<Subnet> taken(Subnet subnet) {
+    return draft
+        .state()
+        .holdings()
+        .overlapping(subnet)
+        .or(() -> draft.base().holdings().overlapping(subnet));
+  }
+
+  /** The subnet of a host that overlaps it. */
+  Optional<Subnet> ofHosts(Subnet subnet) {
+    return used.stream().filter(subnet::overlaps).findFirst();
+  }
+}

@@ -1,0 +1,84 @@
+package dev.waggle.manager.core.overlay;
+
+import dev.waggle.dispatch.Brief;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.NodeNetwork;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A node's report without what is too long or malformed.
+ *
+ * @param kept the part that goes into the state
+ */
+record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
+  static final int USUAL_MTU = 1_500;
+  private static final int LEAST_MTU = 576;
+
+  /** Above jumbo frames there is only loopback, which says nothing of nodes that join later. */
+  private static final int MOST_MTU = 9_216;
+
+  /** A wider route is a way out, such as a VPN's 0.0.0.0/1, and no network of the host. */
+  private static final int SHORTEST_PREFIX = 8;
+
+  static CheckedReport of(NetworkReport whole) {
+    NetworkReport said = Brief.network(whole);
+    boolean local = said.form().equals(Optional.of(NetworkForm.LOCAL));
+    boolean hasAddress = Ipv4.parse(said.address()).isPresent();
+    boolean carries = local || (said.form().isPresent() && hasAddress);
+    NodeNetwork.Reported kept =
+        new NodeNetwork.Reported(
+            carries,
+            said.form().isPresent() && !carries
+                ? Optional.of("overlay networks need an IPv4 address: join with --data-path-addr")
+                : said.lack(),
+            local,
+            hasAddress ? said.address() : local ? "127.0.0.1" : "",
+            said.mtu() < LEAST_MTU || said.mtu() > MOST_MTU ? USUAL_MTU : said.mtu(),
+            said.used().stream()
+                .flatMap(text -> Subnet.parse(text).stream())
+                .filter(subnet -> subnet.length() >= SHORTEST_PREFIX)
+                .distinct()
+                .sorted()
+                .map(Subnet::toString)
+                .toList(),
+            said.tunnelKey().filter(PlainWords.TUNNEL_KEY),
+            said.guests().stream()
+                .filter(guest -> PlainWords.CONTAINER.test(guest.id()))
+                .sorted(Comparator.comparing(MemberRow::id))
+                .map(CheckedReport::guest)
+                .toList(),
+            said.otherAddresses().stream()
+                .filter(text -> Ipv4.parse(text).isPresent())
+                .distinct()
+                .sorted()
+                .toList(),
+            said.stopping().stream().filter(Ids::isWellFormed).map(TaskId::new).sorted().toList());
+
+    return new CheckedReport(kept, said.troubles());
+  }
+
+  private static NodeNetwork.Guest guest(MemberRow said) {
+    return new NodeNetwork.Guest(
+        said.id(),
+        said.addresses().stream()
+            .filter(at -> Ipv4.parse(at.ip()).isPresent())
+            .map(
+                at ->
+                    new NodeNetwork.GuestAddress(
+                        at.network(),
+                        at.ip(),
+                        at.mac().filter(PlainWords.MAC),
+                        PlainWords.only(PlainWords.NAME, at.aliases())))
+            .toList(),
+        PlainWords.only(PlainWords.NAME, said.names()),
+        PlainWords.only(PlainWords.NAMESERVER, said.nameservers()));
+  }
+}

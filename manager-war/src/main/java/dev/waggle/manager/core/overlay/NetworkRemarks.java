@@ -1,0 +1,55 @@
+package dev.waggle.manager.core.overlay;
+
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.object.NodeNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a node's status says of its networks, by all that it depends on.
+ *
+ * @param hasTasks whether any task of the swarm is on an overlay network
+ */
+record NetworkRemarks(
+    CheckedReport report,
+    Optional<NodeNetwork> stored,
+    Table<NetworkId, Overlay> everywhere,
+    boolean hasTasks) {
+  private static final String SMALL_FORM =
+      "networks have the small form: they reach this machine only";
+
+  List<String> texts() {
+    List<String> remarks = new ArrayList<>(report.troubles());
+
+    // Who runs nothing on networks is not troubled with what they would need.
+    if (hasTasks
+        || everywhere.stream().anyMatch(overlay -> overlay.network().spec().isAttachable())) {
+      report.kept().lack().ifPresent(remarks::add);
+      stored
+          .filter(part -> part.reported().carries())
+          .ifPresent(
+              part -> everywhere.forEach(overlay -> fault(part, overlay).ifPresent(remarks::add)));
+    }
+    if (report.kept().local()) {
+      remarks.add(SMALL_FORM);
+    }
+    return remarks;
+  }
+
+  private static Optional<String> fault(NodeNetwork part, Overlay overlay) {
+    if (part.reported().uses(overlay.subnet())) {
+      return Optional.of(overlay.clash());
+    }
+    return part.shares().containsKey(overlay.id().value())
+        ? Optional.empty()
+        : Optional.of(
+            "network "
+                + overlay.network().name()
+                + ": no "
+                + (overlay.network().spec().isIngress() ? "address" : "slice")
+                + " is left for this node: create it with a larger --subnet");
+  }
+}

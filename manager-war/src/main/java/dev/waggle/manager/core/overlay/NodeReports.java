@@ -1,0 +1,122 @@
+package dev.waggle.manager.core.overlay;
+
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.network.NetworkUpgrade;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeNetwork;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * What nodes have reported of networks since they last opened a session. Writes the part that a new
+ * leader needs, when it changes. Confined to the control thread.
+ */
+public final class NodeReports {
+  private final Map<NodeId, Heard> byNode = new HashMap<>();
+  private final Set<NodeId> unwritten = new HashSet<>();
+
+  /** The leader shows its nodes anew after every turn. */
+  private final Map<NodeId, Remarked> remarked = new HashMap<>();
+
+  private record Remarked(NetworkRemarks from, List<String> texts) {}
+
+  private record Heard(NetworkReport said, CheckedReport checked) {}
+
+  public void clear() {
+    byNode.clear();
+    remarked.clear();
+    unwritten.clear();
+  }
+
+  /** The node has opened a session, perhaps with another version. */
+  public void forget(NodeId node) {
+    byNode.remove(node);
+    remarked.remove(node);
+  }
+
+  public void take(NodeId node, NetworkReport said) {
+    Heard known = byNode.get(node);
+    CheckedReport checked =
+        known != null && known.said().withApplied(said.applied()).equals(said)
+            ? known.checked()
+            : CheckedReport.of(said);
+    byNode.put(node, new Heard(said, checked));
+    if (known == null || !known.checked().kept().equals(checked.kept())) {
+      unwritten.add(node);
+    }
+  }
+
+  public boolean wantsRound() {
+    return !unwritten.isEmpty();
+  }
+
+  /** Writes what differs from the state. */
+  public void write(Draft draft, DecisionContext context) {
+    if (!byNode.isEmpty()) {
+      NetworkUpgrade.step(draft, byNode::containsKey, context);
+    }
+    SortedSet<NodeId> due = draft.changedNodes();
+    due.addAll(unwritten);
+    unwritten.clear();
+    for (NodeId id : due) {
+      Optional<Node> node = draft.state().nodes().get(id);
+      if (node.isEmpty()) {
+        forget(id);
+      } else if (!NetworkUpgrade.isAwaited(draft.state())) {
+        checked(id).ifPresent(report -> draft.put(reporting(node.get(), report.kept())));
+      }
+    }
+  }
+
+  private static Node reporting(Node node, NodeNetwork.Reported now) {
+    // Its tasks run on while it cannot tell its address, and others must still find them.
+    NodeNetwork part =
+        node.bookkeeping()
+            .network()
+            .map(
+                known ->
+                    known.withReported(
+                        now.address().isEmpty()
+                            ? now.withAddress(known.reported().address())
+                            : now))
+            .orElseGet(() -> new NodeNetwork(now, 0, Map.of()));
+    return node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part)));
+  }
+
+  private Optional<CheckedReport> checked(NodeId node) {
+    return Optional.ofNullable(byNode.get(node)).map(Heard::checked);
+  }
+
+  /** The index of the table that is in effect on the node; empty if it has not reported. */
+  Optional<Long> applied(NodeId node) {
+    return Optional.ofNullable(byNode.get(node)).map(heard -> heard.said().applied());
+  }
+
+  /** What the operator is to know of the node's networks. */
+  public List<String> remarks(ClusterState state, Node node) {
+    Optional<CheckedReport> report = checked(node.id());
+    if (report.isEmpty()) {
+      return List.of();
+    }
+    NetworkRemarks now =
+        new NetworkRemarks(
+            report.get(),
+            node.bookkeeping().network(),
+            state.holdings().everywhere(),
+            state.holdings().hasTasks());
+    Remarked known = remarked.get(node.id());
+    Remarked said =
+        new Remarked(now, known != null && known.from().equals(now) ? known.texts() : now.texts());
+    remarked.put(node.id(), said);
+    return said.texts();
+  }
+}

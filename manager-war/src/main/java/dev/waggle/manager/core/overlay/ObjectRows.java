@@ -1,0 +1,181 @@
+package dev.waggle.manager.core.overlay;
+
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.manager.core.network.NetworkTargets;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.PublishMode;
+import dev.waggle.model.spec.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The rows of nodes, networks and services. */
+final class ObjectRows {
+  private static final String MTU = "com.docker.network.driver.mtu";
+  private static final int VXLAN_BYTES = 50;
+  private static final int ENCRYPTED_BYTES = 110;
+
+  private ObjectRows() {}
+
+  /** Empty for a node that has never carried networks. */
+  static Optional<NodeRow> node(ClusterState state, Node node, boolean answers) {
+    return node.bookkeeping()
+        .network()
+        .filter(part -> part.number() != 0)
+        .map(
+            part ->
+                new NodeRow(
+                    node.id(),
+                    node.description().hostname().filter(PlainWords.NAME).orElse(node.id().value()),
+                    part.number(),
+                    part.reported().address(),
+                    state
+                        .holdings()
+                        .ingress()
+                        .flatMap(ingress -> part.shareOf(ingress.id()))
+                        .map(share -> Ipv4.text(share.first())),
+                    part.reported().tunnelKey(),
+                    node.bookkeeping()
+                        .probe()
+                        .map(Node.ProbeTarget::address)
+                        .filter(PlainWords.HOST_AND_PORT),
+                    answers && node.status().state() != NodeState.DOWN,
+                    part.reported().otherAddresses()));
+  }
+
+  /** The smallest MTU of the links between nodes. */
+  static int linkMtu(ClusterState state) {
+    return state.nodes().stream()
+        .flatMap(node -> node.bookkeeping().network().stream())
+        .filter(part -> part.number() != 0)
+        .mapToInt(part -> part.reported().mtu())
+        .min()
+        .orElse(CheckedReport.USUAL_MTU);
+  }
+
+  /** Of a removed network, too, while a task has an address on it. */
+  static Optional<NetworkRow> network(ClusterState state, NetworkId id, int linkMtu) {
+    return state
+        .networks()
+        .get(id)
+        .or(
+            () ->
+                state.holdings().tasksOn(id).findFirst().flatMap(state.tasks()::get).stream()
+                    .flatMap(task -> task.attachmentsOrEmpty().stream())
+                    .map(NetworkAttachment::network)
+                    .filter(network -> network.id().equals(id))
+                    .findFirst())
+        .flatMap(Overlay::of)
+        .map(overlay -> network(state, overlay, linkMtu));
+  }
+
+  private static NetworkRow network(ClusterState state, Overlay overlay, int linkMtu) {
+    NetworkSpec spec = overlay.network().spec();
+    Map<String, String> slices = new TreeMap<>();
+    if (spec.isAttachable()) {
+      state
+          .nodes()
+          .forEach(
+              node ->
+                  node.bookkeeping()
+                      .network()
+                      .flatMap(part -> part.shareOf(overlay.id()))
+                      .filter(overlay.subnet()::overlaps)
+                      .ifPresent(slice -> slices.put(node.id().value(), slice.toString())));
+    }
+    int mtu =
+        Optional.ofNullable(Overlay.optionsOf(overlay.network()).get(MTU))
+            .map(Integer::valueOf)
+            .orElse(linkMtu - (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES));
+    boolean hasSuccessor =
+        state
+            .holdings()
+            .ingress()
+            .filter(ingress -> !ingress.id().equals(overlay.id()))
+            .isPresent();
+    return new NetworkRow(
+        overlay.id(),
+        spec.nameOrEmpty(),
+        overlay.vni(),
+        (int) state.cluster().orElseThrow().dataPathPort(),
+        overlay.subnet().toString(),
+        Ipv4.text(overlay.gateway()),
+        mtu,
+        spec.isInternal(),
+        spec.isIngress() && !hasSuccessor,
+        overlay.isEncrypted(),
+        spec.isAttachable(),
+        slices);
+  }
+
+  /** Empty for a service that is on no overlay network. */
+  static Optional<ServiceRow> service(ClusterState state, Service service) {
+    ServiceSpec spec = service.spec();
+    List<ServiceRow.Presence> networks =
+        NetworkTargets.attachments(state, spec.networksInForce(), spec.endpointSpec()).stream()
+            .filter(on -> Overlay.isAskedBy(on.network()))
+            .map(
+                on ->
+                    new ServiceRow.Presence(
+                        on.network().id(),
+                        service.endpoint().vipOn(on.network().id()).map(Ipv4::withoutLength),
+                        PlainWords.only(PlainWords.NAME, on.aliases().orElse(List.of()))))
+            .toList();
+    Map<String, String> labels = spec.labelsOrEmpty();
+    return networks.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ServiceRow(
+                service.id(),
+                service.name(),
+                Optional.ofNullable(labels.get("com.docker.stack.namespace")),
+                !"node".equals(labels.get(OverlayLabels.CLIENT_ADDRESS)),
+                networks,
+                published(service)));
+  }
+
+  /** The ports that every node answers on for the service. */
+  static List<MeshPort> published(Service service) {
+    return ports(service.endpoint().portsOrEmpty()).stream()
+        .filter(port -> port.published() != 0)
+        .toList();
+  }
+
+  /**
+   * Those of the ingress. The API takes numbers that are no ports; one would fail a node's whole
+   * ruleset.
+   */
+  static List<MeshPort> ports(List<PortConfig> all) {
+    return all.stream()
+        .filter(port -> port.publishModeOrDefault() == PublishMode.INGRESS)
+        .filter(
+            port ->
+                isPort(port.targetPortOrZero())
+                    && (port.isDynamic() || isPort(port.publishedPortOrZero())))
+        .map(
+            port ->
+                new MeshPort(
+                    port.protocolOrDefault(),
+                    (int) port.publishedPortOrZero(),
+                    (int) port.targetPortOrZero()))
+        .toList();
+  }
+
+  private static boolean isPort(long number) {
+    return number >= 1 && number <= 65_535;
+  }
+}

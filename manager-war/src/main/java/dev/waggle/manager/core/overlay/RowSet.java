@@ -1,0 +1,96 @@
+package dev.waggle.manager.core.overlay;
+
+import dev.waggle.model.id.NetworkId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The rows of one kind in the whole swarm, by their networks, with what they were when last told.
+ */
+final class RowSet<T> {
+  private final Function<T, List<NetworkId>> networksOf;
+  private final Map<String, T> rows = new HashMap<>();
+  private final Map<NetworkId, Set<String>> byNetwork = new HashMap<>();
+  private final Map<String, Optional<T>> former = new HashMap<>();
+
+  /**
+   * @param networksOf a row goes to the nodes that have one of these; without any, to all nodes
+   */
+  RowSet(Function<T, List<NetworkId>> networksOf) {
+    this.networksOf = networksOf;
+  }
+
+  Optional<T> get(String id) {
+    return Optional.ofNullable(rows.get(id));
+  }
+
+  List<T> all() {
+    return List.copyOf(rows.values());
+  }
+
+  /** Puts or removes a row, and returns what it was. */
+  Optional<T> set(String id, Optional<T> row) {
+    Optional<T> before = get(id);
+    if (!before.equals(row)) {
+      former.putIfAbsent(id, before);
+      for (NetworkId network : before.map(networksOf).orElse(List.of())) {
+        byNetwork.computeIfPresent(
+            network, (key, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
+      }
+      for (NetworkId network : row.map(networksOf).orElse(List.of())) {
+        byNetwork.computeIfAbsent(network, key -> new HashSet<>()).add(id);
+      }
+      row.ifPresentOrElse(now -> rows.put(id, now), () -> rows.remove(id));
+    }
+    return before;
+  }
+
+  boolean hasNews() {
+    return !former.isEmpty();
+  }
+
+  /** Every node has been told. */
+  void told() {
+    former.clear();
+  }
+
+  /**
+   * The rows that a node must be told, in the order of their ids.
+   *
+   * @param had the networks that it was last told; empty if it needs the whole
+   * @param removed gets the ids of the rows that it must drop
+   */
+  List<T> news(Optional<Set<NetworkId>> had, Set<NetworkId> has, List<String> removed) {
+    SortedSet<String> ids = new TreeSet<>(had.isEmpty() ? rows.keySet() : former.keySet());
+    had.filter(old -> !old.equals(has))
+        .ifPresent(
+            old ->
+                Stream.concat(old.stream(), has.stream())
+                    .filter(network -> old.contains(network) != has.contains(network))
+                    .forEach(network -> ids.addAll(byNetwork.getOrDefault(network, Set.of()))));
+    List<T> put = new ArrayList<>();
+    for (String id : ids) {
+      Optional<T> was =
+          had.flatMap(old -> former.getOrDefault(id, get(id)).filter(row -> isOn(row, old)));
+      Optional<T> is = get(id).filter(row -> isOn(row, has));
+      if (!is.equals(was)) {
+        is.ifPresentOrElse(put::add, () -> removed.add(id));
+      }
+    }
+    return put;
+  }
+
+  private boolean isOn(T row, Set<NetworkId> networks) {
+    List<NetworkId> own = networksOf.apply(row);
+    return own.isEmpty() || own.stream().anyMatch(networks::contains);
+  }
+}

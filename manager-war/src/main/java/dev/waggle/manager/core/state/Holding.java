@@ -1,0 +1,134 @@
+package dev.waggle.manager.core.state;
+
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Endpoint;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.VirtualIp;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A number that an object holds, so that the allocator gives it to no other.
+ *
+ * @param space within which it counts, such as the addresses of one network
+ */
+public record Holding(String space, long number) {
+  public static final String VNIS = "vnis";
+  public static final String SUBNETS = "subnets";
+  public static final String NODE_NUMBERS = "nodes";
+
+  static final String OF_GUESTS = "/guests";
+  private static final int LENGTHS = 64;
+
+  /** The space of the addresses of tasks, services and nodes. */
+  public static String addresses(NetworkId network) {
+    return network.value();
+  }
+
+  /** The space of slices, each by its first address. */
+  public static String slices(NetworkId network) {
+    return network.value() + "/slices";
+  }
+
+  /** The space of the addresses of guests, which engines and users choose. */
+  public static String guests(NetworkId network) {
+    return addresses(network) + OF_GUESTS;
+  }
+
+  public static String ports(PortProtocol protocol) {
+    return protocol.name();
+  }
+
+  /** Subnets are numbered in the order of their first addresses. */
+  public static Holding subnet(Subnet subnet) {
+    return new Holding(SUBNETS, subnet.first() * LENGTHS + subnet.length());
+  }
+
+  static Subnet subnetOf(long number) {
+    return new Subnet(number / LENGTHS, (int) (number % LENGTHS));
+  }
+
+  /**
+   * All that the object holds. A task holds its networks' subnets and VNIs, too: it may outlast
+   * them.
+   */
+  public static List<Holding> of(StoredObject object) {
+    List<Holding> held = new ArrayList<>();
+    if (object instanceof Task task) {
+      for (NetworkAttachment attachment : task.attachmentsOrEmpty()) {
+        attachment.addresses().forEach(cidr -> held.add(address(attachment.network().id(), cidr)));
+        held.addAll(of(attachment.network()));
+      }
+    } else if (object instanceof Service service) {
+      add(service.endpoint(), held);
+    } else if (object instanceof Node node) {
+      node.bookkeeping().network().ifPresent(part -> add(part, held));
+    } else if (object instanceof Network network) {
+      Overlay.of(network)
+          .ifPresent(
+              overlay ->
+                  held.addAll(List.of(subnet(overlay.subnet()), new Holding(VNIS, overlay.vni()))));
+    }
+    return held;
+  }
+
+  private static void add(Endpoint endpoint, List<Holding> held) {
+    for (VirtualIp vip : endpoint.virtualIpsOrEmpty()) {
+      vip.addr().ifPresent(cidr -> held.add(address(new NetworkId(vip.networkId()), cidr)));
+    }
+    for (PortConfig port : endpoint.portsOrEmpty()) {
+      if (port.publishedPortOrZero() != 0) {
+        held.add(new Holding(ports(port.protocolOrDefault()), port.publishedPortOrZero()));
+      }
+    }
+  }
+
+  private static void add(NodeNetwork part, List<Holding> held) {
+    if (part.number() != 0) {
+      held.add(new Holding(NODE_NUMBERS, part.number()));
+    }
+    part.shares()
+        .forEach(
+            (id, cidr) -> {
+              NetworkId network = new NetworkId(id);
+              Subnet share = Subnet.of(cidr);
+              held.add(
+                  new Holding(
+                      share.size() == 1 ? addresses(network) : slices(network), share.first()));
+            });
+    part.reported().guests().stream()
+        .flatMap(guest -> guest.addresses().stream())
+        .forEach(at -> held.add(new Holding(guests(at.network()), Ipv4.number(at.ip()))));
+  }
+
+  private static Holding address(NetworkId network, String cidr) {
+    return new Holding(addresses(network), Ipv4.number(Ipv4.withoutLength(cidr)));
+  }
+
+  /** Whether a change leaves what its object holds as it was; cheaper than to list it. */
+  public static boolean isUntouched(Optional<StoredObject> before, Optional<StoredObject> after) {
+    return before.flatMap(Holding::source).equals(after.flatMap(Holding::source));
+  }
+
+  private static Optional<?> source(StoredObject object) {
+    if (object instanceof Task task) {
+      return task.networksAttachments();
+    } else if (object instanceof Service service) {
+      return Optional.of(service.endpoint());
+    } else if (object instanceof Node node) {
+      return node.bookkeeping().network();
+    }
+    return object instanceof Network ? Optional.of(object) : Optional.empty();
+  }
+}

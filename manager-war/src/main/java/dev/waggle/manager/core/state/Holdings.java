@@ -1,0 +1,131 @@
+package dev.waggle.manager.core.state;
+
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.pcollections.TreePMap;
+
+/**
+ * Who holds what of networks. Derived from the objects with each change, never stored; persistent.
+ */
+public final class Holdings {
+  static final Holdings NONE =
+      new Holdings(Table.empty(), Index.empty(), Table.empty(), Table.empty());
+
+  /** By space and number, how many hold it. */
+  private final Table<String, TreePMap<Long, Integer>> counts;
+
+  private final Index<NetworkId, TaskId> tasks;
+  private final Table<NetworkId, Network> ingress;
+  private final Table<NetworkId, Overlay> everywhere;
+
+  private Holdings(
+      Table<String, TreePMap<Long, Integer>> counts,
+      Index<NetworkId, TaskId> tasks,
+      Table<NetworkId, Network> ingress,
+      Table<NetworkId, Overlay> everywhere) {
+    this.counts = counts;
+    this.tasks = tasks;
+    this.ingress = ingress;
+    this.everywhere = everywhere;
+  }
+
+  Holdings moved(StoredObject either, Optional<StoredObject> before, Optional<StoredObject> after) {
+    if (Holding.isUntouched(before, after)) {
+      return this;
+    }
+    Table<String, TreePMap<Long, Integer>> next = counted(counted(counts, before, -1), after, 1);
+    if (either instanceof Network network) {
+      Optional<Network> now = after.map(Network.class::cast);
+      return new Holdings(
+          next,
+          tasks,
+          ingress.changed(network.id(), now.filter(n -> n.spec().isIngress())),
+          everywhere.changed(
+              network.id(),
+              now.filter(n -> n.spec().isIngress() || n.spec().isAttachable())
+                  .flatMap(Overlay::of)));
+    }
+    return new Holdings(
+        next,
+        either instanceof Task task
+            ? tasks.movedAll(task.id(), networks(before), networks(after))
+            : tasks,
+        ingress,
+        everywhere);
+  }
+
+  private static Table<String, TreePMap<Long, Integer>> counted(
+      Table<String, TreePMap<Long, Integer>> counts, Optional<StoredObject> holder, int more) {
+    Table<String, TreePMap<Long, Integer>> next = counts;
+    for (Holding held : holder.map(Holding::of).orElse(List.of())) {
+      TreePMap<Long, Integer> space = next.get(held.space()).orElseGet(TreePMap::empty);
+      int count = space.getOrDefault(held.number(), 0) + more;
+      space = count == 0 ? space.minus(held.number()) : space.plus(held.number(), count);
+      next = space.isEmpty() ? next.without(held.space()) : next.with(held.space(), space);
+    }
+    return next;
+  }
+
+  private static Set<NetworkId> networks(Optional<StoredObject> task) {
+    return task.stream()
+        .flatMap(one -> ((Task) one).attachmentsOrEmpty().stream())
+        .filter(attachment -> !attachment.addresses().isEmpty())
+        .map(attachment -> attachment.network().id())
+        .collect(Collectors.toSet());
+  }
+
+  public boolean isHeld(String space, long number) {
+    return counts.get(space).filter(held -> held.containsKey(number)).isPresent();
+  }
+
+  /** Whether it has more than one holder. */
+  public boolean isShared(String space, long number) {
+    return counts.get(space).filter(held -> held.getOrDefault(number, 0) > 1).isPresent();
+  }
+
+  /** Whether it is an address that a guest has, too. */
+  public boolean isHeldByGuest(Holding held) {
+    return isHeld(held.space() + Holding.OF_GUESTS, held.number());
+  }
+
+  /** The highest number that is held in the space, up to {@code most}. */
+  public Optional<Long> highest(String space, long most) {
+    return counts.get(space).map(held -> held.floorKey(most));
+  }
+
+  /** The last subnet of a network, be it removed, that overlaps this one. */
+  public Optional<Subnet> overlapping(Subnet subnet) {
+    return highest(Holding.SUBNETS, Holding.subnet(new Subnet(subnet.last(), 32)).number())
+        .map(Holding::subnetOf)
+        .filter(subnet::overlaps);
+  }
+
+  /** The tasks that have an address on the network, in the order of their ids. */
+  public Stream<TaskId> tasksOn(NetworkId network) {
+    return tasks.get(network);
+  }
+
+  /** Whether any task has an address. */
+  public boolean hasTasks() {
+    return tasks.keys().findAny().isPresent();
+  }
+
+  /** The network of published ports, with or without its subnet. */
+  public Optional<Network> ingress() {
+    return ingress.stream().findFirst();
+  }
+
+  /** The networks that every node has: ingress and the attachable ones. */
+  public Table<NetworkId, Overlay> everywhere() {
+    return everywhere;
+  }
+}

@@ -1,0 +1,80 @@
+package dev.waggle.manager.core.state;
+
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.IpamConfig;
+import dev.waggle.model.spec.IpamOptions;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An overlay network that has its subnet, read into numbers.
+ *
+ * @param range the part of the subnet that is handed out
+ */
+public record Overlay(Network network, Subnet subnet, Subnet range, long gateway, int vni) {
+  /** The driver's option that holds the VNI. */
+  public static final String VNI = "com.docker.network.driver.overlay.vxlanid_list";
+
+  /** Empty for a network of another driver, and for one that waits for its subnet. */
+  public static Optional<Overlay> of(Network network) {
+    Optional<String> vni = network.driverState().flatMap(Driver::options).map(all -> all.get(VNI));
+    Optional<IpamConfig> config =
+        network
+            .ipamOptions()
+            .flatMap(IpamOptions::configs)
+            .flatMap(all -> all.stream().findFirst());
+    Optional<Subnet> subnet = config.flatMap(IpamConfig::subnet).flatMap(Subnet::parse);
+    Optional<String> gateway = config.flatMap(IpamConfig::gateway);
+    if (vni.isEmpty() || subnet.isEmpty() || gateway.isEmpty()) {
+      return Optional.empty();
+    }
+    Subnet range = config.flatMap(IpamConfig::range).flatMap(Subnet::parse).orElse(subnet.get());
+    return Optional.of(
+        new Overlay(
+            network, subnet.get(), range, Ipv4.number(gateway.get()), Integer.parseInt(vni.get())));
+  }
+
+  /** Whether the network is to be one: it names that driver, or none. */
+  public static boolean isAskedBy(Network network) {
+    return network
+        .spec()
+        .driverConfiguration()
+        .flatMap(Driver::name)
+        .filter(name -> !name.isEmpty() && !name.equals(OverlayLabels.DRIVER))
+        .isEmpty();
+  }
+
+  /** The driver's options as the user gave them. */
+  public static Map<String, String> optionsOf(Network network) {
+    return network.spec().driverConfiguration().flatMap(Driver::options).orElse(Map.of());
+  }
+
+  public NetworkId id() {
+    return network.id();
+  }
+
+  /** As in Docker, the option counts whatever its value is. */
+  public boolean isEncrypted() {
+    return optionsOf(network).containsKey("encrypted");
+  }
+
+  /** The address with the length of the subnet, as tasks and services hold it. */
+  public String cidr(long address) {
+    return Ipv4.text(address) + "/" + subnet.length();
+  }
+
+  /** Whether an address in that form is one of the subnet that the network has now. */
+  public boolean has(String cidr) {
+    return Subnet.of(cidr).equals(subnet);
+  }
+
+  /** Why a host that uses the subnet cannot carry the network. */
+  public String clash() {
+    return "network " + network.name() + ": " + subnet + " is this node's own network";
+  }
+}

@@ -1,0 +1,122 @@
+package dev.waggle.manager.core;
+
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.EndpointSpec;
+import dev.waggle.model.spec.IpamConfig;
+import dev.waggle.model.spec.IpamOptions;
+import dev.waggle.model.spec.NetworkAttachmentConfig;
+import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.NetworkSpecBuilder;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.TaskSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Specs and reports for tests of networks. */
+public final class NetworkFixtures {
+  private NetworkFixtures() {}
+
+  public static NetworkSpec overlay(String name) {
+    return withOptions(name, Map.of());
+  }
+
+  public static NetworkSpec overlay(String name, String subnet) {
+    return overlay(
+        name, new IpamConfig(Optional.of(subnet), Optional.empty(), Optional.empty(), Extra.NONE));
+  }
+
+  public static NetworkSpec overlay(String name, IpamConfig config) {
+    return overlay(name)
+        .withIpamOptions(
+            Optional.of(
+                new IpamOptions(Optional.empty(), Optional.of(List.of(config)), Extra.NONE)));
+  }
+
+  public static NetworkSpec withOptions(String name, Map<String, String> options) {
+    return NetworkSpecBuilder.builder()
+        .name(Optional.of(name))
+        .extra(Extra.NONE)
+        .driverConfiguration(
+            Optional.of(new Driver(Optional.of("overlay"), Optional.of(options), Extra.NONE)))
+        .build();
+  }
+
+  public static NetworkSpec attachable(NetworkSpec spec) {
+    return spec.withAttachable(Optional.of(true));
+  }
+
+  public static ServiceSpec on(String name, long replicas, String... networks) {
+    List<NetworkAttachmentConfig> targets =
+        Stream.of(networks)
+            .map(
+                target ->
+                    new NetworkAttachmentConfig(
+                        Optional.of(target), Optional.empty(), Optional.empty(), Extra.NONE))
+            .toList();
+    return ServiceSpec.of(
+        name,
+        TaskSpec.of(ContainerSpec.of("alpine")).withNetworks(targets),
+        Clusters.service("any").replicas(replicas).build().spec().modeOrDefault());
+  }
+
+  /**
+   * @param ports pairs of the published port, 0 for any, and its target
+   */
+  public static ServiceSpec publishing(ServiceSpec spec, long... ports) {
+    List<PortConfig> all = new ArrayList<>();
+    for (int i = 0; i < ports.length; i += 2) {
+      all.add(
+          new PortConfig(
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of(ports[i + 1]),
+              Optional.of(ports[i]),
+              Optional.empty(),
+              Extra.NONE));
+    }
+    return spec.withEndpointSpec(EndpointSpec.EMPTY.withPorts(all));
+  }
+
+  /** Of a host that lacks nothing but a tunnel; its address ends with the number in its name. */
+  public static NetworkReport report(String node) {
+    return new NetworkReport(
+        Optional.of(NetworkForm.MESH),
+        Optional.empty(),
+        "192.0.2." + node.replaceAll("\\D", ""),
+        1_500,
+        List.of("192.0.2.0/24"),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        0,
+        List.of(),
+        List.of());
+  }
+
+  public static MemberRow guest(int number, NetworkId network, String ip) {
+    return new MemberRow(
+        String.format("%064x", number),
+        Optional.empty(),
+        Clusters.nodeId("n1"),
+        MemberRow.Duty.SERVING,
+        List.of(MemberRow.Address.of(network, ip)),
+        List.of("guest" + number),
+        List.of(),
+        List.of());
+  }
+
+  public static List<String> addresses(Task task) {
+    return task.attachmentsOrEmpty().stream().flatMap(on -> on.addresses().stream()).toList();
+  }
+}

@@ -1,0 +1,362 @@
+package dev.waggle.manager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.AgentMessage.Statuses;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.NewCluster;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Outcome;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.ProbeRequest;
+import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.engine.ControlLimits;
+import dev.waggle.manager.core.engine.Leader;
+import dev.waggle.manager.core.engine.Proposal;
+import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.service.ServiceUpdate;
+import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.JoinTokens;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * A real leader whose entries commit at once, with played agents that keep the tables they are
+ * sent. Its first node, the manager, is {@code n1}. After each entry nothing may be held twice.
+ */
+public final class NetworkedSwarm {
+  private static final NodeId SELF = Clusters.nodeId("n1");
+
+  private final TestContext context = new TestContext(1_000);
+  private final SortedMap<String, PlayedAgent> agents = new TreeMap<>();
+  private final ToLongFunction<Change> size;
+  private Leader leader;
+  private long term;
+  private int entriesLeft = Integer.MAX_VALUE;
+
+  /** An agent, as far as networks go. */
+  public static final class PlayedAgent implements AgentDesk.Stream {
+    public final List<ManagerMessage.Networks> told = new ArrayList<>();
+    public NetworkTable table = NetworkTable.EMPTY;
+
+    /** Empty for an agent of the version before. */
+    public Optional<NetworkReport> report = Optional.empty();
+
+    public boolean applies = true;
+    public boolean runs = true;
+    public boolean kernelAnswers = true;
+    private Optional<SessionId> session = Optional.empty();
+    private long applied;
+    private long received;
+
+    @Override
+    public boolean offer(ManagerMessage message) {
+      if (message instanceof ManagerMessage.Networks news) {
+        told.add(news);
+        table = (news.whole() ? NetworkTable.EMPTY : table).changed(news.put(), news.removed());
+        received = news.fence().index();
+      }
+      return true;
+    }
+
+    @Override
+    public void close() {
+      session = Optional.empty();
+    }
+  }
+
+  public NetworkedSwarm() {
+    this(NewCluster.Addresses.DEFAULT, 1);
+  }
+
+  /**
+   * @param bytesOfChange large ones make the leader cut its transactions
+   */
+  public NetworkedSwarm(NewCluster.Addresses addresses, long bytesOfChange) {
+    size = change -> bytesOfChange;
+    leader = leaderOf(ClusterState.empty());
+    done(
+        ClusterCommands.found(
+            new NewCluster(
+                new ClusterId(Clusters.id("swarm")),
+                Optional.empty(),
+                addresses,
+                new NewCluster.Authority("", "", TlsInfo.EMPTY, new JoinTokens("", "")),
+                newNode("n1", Role.MANAGER))));
+  }
+
+  private static NewNode newNode(String name, Role role) {
+    return new NewNode(
+        Clusters.nodeId(name),
+        role,
+        Availability.ACTIVE,
+        "",
+        NodeDescription.EMPTY,
+        name + ":1",
+        Optional.of(name + ":2").filter(address -> role == Role.MANAGER));
+  }
+
+  private Leader leaderOf(ClusterState state) {
+    Leader next = Leader.of(SELF, ControlLimits.DEFAULT, size);
+    next.restored(StateReducer.skip(state, state.appliedIndex() + 1, ++term));
+    next.leading(term, context.clusterMillis());
+    return next;
+  }
+
+  /** A leader that knows only a snapshot; agents find it with their next beat. */
+  public void newLeader() {
+    leader.closeStreams();
+    entriesLeft = Integer.MAX_VALUE;
+    leader = leaderOf(ClusterState.of(state().snapshot()));
+    settle();
+  }
+
+  /** Nothing commits after so many entries, until there is a new leader. */
+  public void losesMajorityAfter(int entries) {
+    entriesLeft = entries;
+  }
+
+  public ClusterState state() {
+    return leader.state();
+  }
+
+  /** Joins nodes such as {@code n2}, each on a machine of its own. */
+  public NetworkedSwarm with(String... names) {
+    Stream.of(names)
+        .forEach(name -> join(name, Role.WORKER, Optional.of(NetworkFixtures.report(name))));
+    return this;
+  }
+
+  public void join(String name, Role role, Optional<NetworkReport> report) {
+    submit(ClusterCommands.admit(newNode(name, role)));
+    agent(name).report = report;
+    beat();
+  }
+
+  public PlayedAgent agent(String name) {
+    return agents.computeIfAbsent(name, key -> new PlayedAgent());
+  }
+
+  public void reports(String name, UnaryOperator<NetworkReport> change) {
+    agent(name).report = agent(name).report.map(change);
+    beat();
+  }
+
+  /** Each agent that runs sends a heartbeat, in a new session if need be. */
+  public void beat() {
+    agents.forEach(
+        (name, agent) -> {
+          if (agent.runs) {
+            if (agent.session.isEmpty()) {
+              open(name, agent);
+            }
+            agent.applied = agent.applies ? agent.received : agent.applied;
+            Heartbeat beat =
+                new Heartbeat(
+                    Long.MAX_VALUE,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    agent.report.map(report -> report.withApplied(agent.applied)));
+            agent.session.ifPresent(
+                id -> leader.heartbeat(Clusters.nodeId(name), id, beat, context.clusterMillis()));
+          }
+        });
+    settle();
+  }
+
+  private void open(String name, PlayedAgent agent) {
+    NodeId id = Clusters.nodeId(name);
+    Hello hello =
+        new Hello(
+            1,
+            id,
+            name,
+            Optional.empty(),
+            Optional.of(name + ":3"),
+            NodeDescription.EMPTY.withHostname(Optional.of(name)));
+    leader.open(
+        hello,
+        name,
+        verdict -> {
+          if (verdict instanceof Verdict.Accepted<ManagerMessage> accepted
+              && accepted.result() instanceof ManagerMessage.SessionStarted started) {
+            agent.session = Optional.of(started.sessionId());
+          }
+        },
+        context.clusterMillis());
+    settle();
+    agent.session.ifPresent(
+        session -> leader.stream(id, session, agent, known -> {}, context.clusterMillis()));
+  }
+
+  public void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      context.advanceTo(context.clusterMillis() + 1_000);
+      beat();
+    }
+  }
+
+  /** The nodes that run bring their tasks to the desired states, until no more follow. */
+  public void work() {
+    long index;
+    do {
+      index = state().appliedIndex();
+      agents.forEach(
+          (name, agent) ->
+              state().tasksOn(Clusters.nodeId(name)).stream()
+                  .filter(
+                      task ->
+                          agent.runs
+                              && !task.state().isBefore(TaskState.ASSIGNED)
+                              && !task.state().isTerminal())
+                  .filter(task -> task.state().isBefore(task.desiredState()))
+                  .forEach(
+                      task ->
+                          observes(
+                              task,
+                              task.desiredState().isTerminal()
+                                  ? TaskState.SHUTDOWN
+                                  : task.desiredState())));
+    } while (index != state().appliedIndex());
+  }
+
+  public void observes(Task task, TaskState seen) {
+    NodeId node = task.nodeId().orElseThrow();
+    Statuses statuses =
+        new Statuses(
+            false,
+            List.of(
+                new TaskStatusUpdate(task.id(), TaskStatus.of(context.wallClock(), seen, "seen"))));
+    agent(state().nodes().get(node).orElseThrow().hostname())
+        .session
+        .ifPresent(
+            session ->
+                leader.report(node, session, statuses, verdict -> {}, context.clusterMillis()));
+    settle();
+  }
+
+  /** Empty if the leader has lost its majority. */
+  public <R> Optional<Verdict<R>> submit(Command<R> command) {
+    List<Verdict<R>> answers = new ArrayList<>();
+    leader.submit(command, Optional.empty(), answers::add, context.clusterMillis());
+    settle();
+    return answers.stream().findFirst();
+  }
+
+  public <R> R done(Command<R> command) {
+    return submit(command).orElseThrow().orThrow();
+  }
+
+  /** Writes past the commands, as another version might have. */
+  public void write(Consumer<Draft> change) {
+    done(
+        (draft, stamps) -> {
+          change.accept(draft);
+          return Verdict.accepted("");
+        });
+  }
+
+  private void settle() {
+    for (int turns = 0; turns < 1_000; turns++) {
+      List<Proposal> proposed = new ArrayList<>();
+      List<ProbeRequest> probes = leader.turn(context, proposed::add).probes();
+      for (ProbeRequest probe : probes) {
+        boolean answers = agent(probe.address().replace(":3", "")).kernelAnswers;
+        leader.probed(new ProbeResult(probe.node(), SELF, answers, context.clusterMillis()));
+      }
+      if (!proposed.isEmpty() && entriesLeft-- > 0) {
+        commit(proposed.get(0));
+      } else if (probes.isEmpty()) {
+        return;
+      }
+    }
+    throw new AssertionError("the deciders do not come to rest");
+  }
+
+  private void commit(Proposal proposal) {
+    leader.applied(
+        StateReducer.apply(state(), state().appliedIndex() + 1, term, proposal.transaction()));
+    leader.proposalDone(proposal.number(), new Outcome.Committed(state().appliedIndex()));
+    assertThat(NetworkInvariants.doubles(state())).isEmpty();
+  }
+
+  public NetworkId create(NetworkSpec spec) {
+    return done(NetworkCommands.create(spec));
+  }
+
+  public ServiceId create(ServiceSpec spec) {
+    return done(ServiceCommands.create(spec, Optional.empty()));
+  }
+
+  /** The command that gives the service of its name this spec. */
+  public Command<ServiceId> updateTo(ServiceSpec spec) {
+    return ServiceCommands.update(
+        spec.nameOrEmpty(),
+        new ServiceUpdate(
+            service(spec.nameOrEmpty()).version().index(), spec, Optional.empty(), AuthFrom.SPEC));
+  }
+
+  public void removeNetwork(String name) {
+    done(NetworkCommands.remove(network(name).id().value()));
+  }
+
+  public Network network(String name) {
+    return References.network(state(), name).orThrow();
+  }
+
+  public Service service(String name) {
+    return state().serviceNamed(name).orElseThrow();
+  }
+
+  /** Oldest first. */
+  public List<Task> tasks(String service) {
+    return state().tasksOf(service(service).id());
+  }
+
+  /** The message of the node's status. */
+  public String remark(String node) {
+    return Optional.ofNullable(leader.shown().get(Clusters.nodeId(node)))
+        .map(ShownStatus::message)
+        .orElse("");
+  }
+}

@@ -1,0 +1,84 @@
+package dev.waggle.model.object;
+
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.net.Subnet;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A node's part in overlay networks: what it has reported, and what the allocator gave it.
+ *
+ * @param number 1 to 65,534 for the node's life; 0 until it first carries networks
+ * @param shares by the id of a network, in CIDR form: its one address on ingress, its slice of an
+ *     attachable network
+ */
+@RecordBuilder
+public record NodeNetwork(Reported reported, int number, Map<String, String> shares)
+    implements NodeNetworkBuilder.With {
+  public NodeNetwork {
+    shares = Copies.of(shares);
+  }
+
+  /**
+   * What a new leader must know of the node before it has heard from it.
+   *
+   * @param carries whether tasks on overlay networks can run there now
+   * @param lack why they cannot, and what to type
+   * @param local whether it has the small form
+   * @param address of its data path
+   * @param mtu of that link, in bytes
+   * @param used subnets that its host has for other ends
+   * @param stopping tasks that it stops of its own accord
+   */
+  @RecordBuilder
+  public record Reported(
+      boolean carries,
+      Optional<String> lack,
+      boolean local,
+      String address,
+      int mtu,
+      List<String> used,
+      Optional<String> tunnelKey,
+      List<Guest> guests,
+      List<String> otherAddresses,
+      List<TaskId> stopping)
+      implements NodeNetworkReportedBuilder.With {
+    public Reported {
+      used = Copies.of(used);
+      otherAddresses = Copies.of(otherAddresses);
+      stopping = Copies.of(stopping);
+      guests = Copies.of(guests);
+    }
+
+    /** Whether its host has addresses of the subnet for other ends. */
+    public boolean uses(Subnet subnet) {
+      return used.stream().map(Subnet::of).anyMatch(subnet::overlaps);
+    }
+  }
+
+  /** A container on attachable networks that is no task. */
+  public record Guest(
+      String id, List<GuestAddress> addresses, List<String> names, List<String> nameservers) {
+    public Guest {
+      addresses = Copies.of(addresses);
+      names = Copies.of(names);
+      nameservers = Copies.of(nameservers);
+    }
+  }
+
+  /** A guest's place on one network. */
+  public record GuestAddress(
+      NetworkId network, String ip, Optional<String> mac, List<String> aliases) {
+    public GuestAddress {
+      aliases = Copies.of(aliases);
+    }
+  }
+
+  public Optional<Subnet> shareOf(NetworkId network) {
+    return Optional.ofNullable(shares.get(network.value())).map(Subnet::of);
+  }
+}
