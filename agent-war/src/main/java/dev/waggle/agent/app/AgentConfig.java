@@ -1,5 +1,6 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.dispatch.network.NetworkForm;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.eclipse.microprofile.config.Config;
  * The agent's settings, read once at start-up.
  *
  * @param runtime how tasks run
+ * @param networks how overlay networks are carried
  * @param hostname the node's name; empty for the host's
  * @param nanoCpus share of the engine's CPUs that is this node's; empty for all
  * @param memoryBytes share of its memory; empty for all
@@ -20,10 +22,18 @@ record AgentConfig(
     Path dataDir,
     URI engine,
     Runtime runtime,
+    NetworkForm networks,
     Optional<String> hostname,
     Optional<Long> nanoCpus,
     Optional<Long> memoryBytes,
     boolean exitOnFailure) {
+
+  AgentConfig {
+    if (runtime == Runtime.PROCESS && networks == NetworkForm.LOCAL) {
+      throw new IllegalArgumentException(
+          "--networks local needs a Docker Engine: leave it out with --runtime process");
+    }
+  }
 
   /** How tasks run. */
   enum Runtime {
@@ -62,6 +72,7 @@ record AgentConfig(
         Path.of(text(config, "waggle.data.dir").orElse("/var/lib/waggle")).toAbsolutePath(),
         URI.create(text(config, "waggle.engine").orElse("unix:///var/run/docker.sock")),
         Runtime.of(text(config, "waggle.runtime").orElse(Runtime.DOCKER.word())),
+        networks(text(config, "waggle.networks").orElse("mesh")),
         text(config, "waggle.hostname"),
         text(config, "waggle.cpus").map(AgentConfig::nanoCpus),
         text(config, "waggle.memory").map(AgentConfig::bytes),
@@ -70,6 +81,15 @@ record AgentConfig(
 
   private static Optional<String> text(Config config, String key) {
     return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
+  }
+
+  private static NetworkForm networks(String word) {
+    return switch (word) {
+      case "mesh" -> NetworkForm.MESH;
+      case "local" -> NetworkForm.LOCAL;
+      default ->
+          throw new IllegalArgumentException("waggle.networks is mesh or local, not " + word);
+    };
   }
 
   private static long nanoCpus(String cpus) {

@@ -4,6 +4,8 @@ import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.adapter.observe.AgentCondition.Condition;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
+import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.node.Effect;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
@@ -97,6 +99,7 @@ final class AgentLoop
     this.membership = new Membership(ports.directory());
     this.tasks = new NodeTasks(ports.store().fence(), kept);
     engine.recall(kept);
+    ports.networks().onReport(() -> inbox.add(() -> {})); // each turn ends by showing it
   }
 
   void start() {
@@ -245,6 +248,14 @@ final class AgentLoop
     swarm.holds(tasks.work().highest());
     Optional<String> notReady = effects.trouble().or(engine::trouble).or(runner::trouble);
     swarm.follows(followed());
+    if (knowsMembership) {
+      ports
+          .networks()
+          .node(
+              member.map(m -> NetworkDesk.Self.of(m.identity())),
+              swarm.hasSession(),
+              tasks.tasks().values());
+    }
     swarm.publish(
         self.hello(member, link, engine.facts()),
         new AgentMessage.Heartbeat(
@@ -252,7 +263,8 @@ final class AgentLoop
             tasks.refused(),
             notReady,
             tasks.beside(),
-            remark.filter(said -> nowMillis() < remarkUntilMillis)));
+            remark.filter(said -> nowMillis() < remarkUntilMillis),
+            ports.networks().report()));
     ports
         .condition()
         .set(new Condition(notReady, member.isPresent(), swarm.hasSession(), tasks.tasks().size()));
@@ -304,11 +316,19 @@ final class AgentLoop
   @Override
   public void sessionOpened() {
     tasks.sessionStarted();
+    ports.networks().expectWhole();
   }
 
   @Override
   public void told(ManagerMessage message) {
-    perform(tasks.told(message, now()));
+    if (!(message instanceof ManagerMessage.Networks table)) {
+      perform(tasks.told(message, now()));
+    } else if (!AssignmentReducer.isAdmitted(tasks.work(), table.fence())) {
+      ports.networks().expectWhole();
+    } else if (member.isPresent()
+        && !ports.networks().told(table, member.get().identity().nodeId())) {
+      swarm.resync();
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
+import dev.waggle.agent.app.network.NetworkDesk;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.object.TlsInfo;
 import dev.waggle.node.NodeCredentials;
@@ -19,7 +20,8 @@ record AgentPorts(
     Dialer dialer,
     LocalTaskStore store,
     NodeDirectory directory,
-    AgentCondition condition) {
+    AgentCondition condition,
+    NetworkDesk networks) {
 
   /** Makes the way to the managers of a swarm. */
   interface Dialer {

@@ -5,11 +5,20 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.HostFacts;
 import dev.waggle.agent.adapter.engine.ProcessEngine;
+import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
 import dev.waggle.agent.adapter.managerlink.NodeTls;
+import dev.waggle.agent.adapter.mesh.HostSurvey;
+import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
+import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.app.network.NetworkKeeper;
+import dev.waggle.agent.app.network.NetworkedEngine;
 import dev.waggle.agent.app.warmup.TaskWarmUp;
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.ServerStart;
 import dev.waggle.node.SharedSocket;
@@ -37,6 +46,7 @@ public class AgentWiring {
   private final AgentCondition condition;
   private Optional<ServerStart> start = Optional.empty();
   private volatile Optional<AgentKeeper> agent = Optional.empty();
+  private volatile Optional<NetworkKeeper> networks = Optional.empty();
 
   /** For the container's proxy only. */
   AgentWiring() {
@@ -84,7 +94,12 @@ public class AgentWiring {
     LocalTaskStore store = new LocalTaskStore(config.dataDir());
     keepRuntime(config, store);
     Engine chosen = engineOf(config);
-    engine.use(chosen);
+    NetworkDesk desk = new NetworkDesk();
+    engine.use(new NetworkedEngine(chosen, desk, config.networks()));
+    NetworkFile file = new NetworkFile(config.dataDir());
+    networks =
+        Optional.of(new NetworkKeeper(desk, planeOf(config, chosen, file), file, HostSurvey::look));
+    networks.ifPresent(NetworkKeeper::start);
     AgentKeeper started =
         new AgentKeeper(
             config,
@@ -97,7 +112,8 @@ public class AgentWiring {
                 },
                 store,
                 new NodeDirectory(config.dataDir()),
-                condition));
+                condition,
+                desk));
     agent = Optional.of(started);
     started.start();
     if (chosen instanceof DockerEngine docker) {
@@ -116,6 +132,8 @@ public class AgentWiring {
     Optional<AgentKeeper> running = agent;
     agent = Optional.empty();
     running.ifPresent(AgentKeeper::close);
+    networks.ifPresent(NetworkKeeper::close);
+    networks = Optional.empty();
   }
 
   private static Engine engineOf(AgentConfig config) {
@@ -123,7 +141,17 @@ public class AgentWiring {
         ? new ProcessEngine(
             config.dataDir().resolve("agent").resolve("tasks"), HostFacts.bootId().orElse(""))
         : new DockerEngine(config.engine(), config.dataDir().resolve("agent"))
+            .networked(config.networks())
             .sharing(new SharedSocket(config.dataDir(), Path.of(config.engine().getPath())));
+  }
+
+  private static DataPlane planeOf(AgentConfig config, Engine chosen, NetworkFile file) {
+    if (chosen instanceof DockerEngine docker) {
+      return config.networks() == NetworkForm.LOCAL
+          ? new LocalPlane(docker.bridges(), docker.aliases())
+          : new MeshPlane(docker.bridges(), file.tunnelKey());
+    }
+    return new MeshPlane(((ProcessEngine) chosen).bridges(), file.tunnelKey());
   }
 
   /** Tasks of one runtime cannot be taken over by another. */

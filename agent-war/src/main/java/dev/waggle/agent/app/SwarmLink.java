@@ -212,7 +212,11 @@ final class SwarmLink implements AutoCloseable {
   /** What the session's threads say of this node from now on. */
   void publish(Optional<Hello> introduction, Heartbeat beat) {
     hello = introduction;
+    boolean awaited = !beat.network().equals(heartbeat.network());
     heartbeat = beat;
+    if (awaited) {
+      session.ifPresent(ManagerSession::hurry); // a task elsewhere may wait for it to stop
+    }
     if (current.isPresent() && !introduction.equals(introduced)) {
       resync(); // what is described has changed: the managers are told by a new session
     }

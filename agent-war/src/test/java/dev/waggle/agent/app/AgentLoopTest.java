@@ -11,6 +11,7 @@ import dev.waggle.agent.adapter.managerlink.PlainManagers;
 import dev.waggle.agent.adapter.managerlink.TestManager;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
+import dev.waggle.agent.app.network.NetworkDesk;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.AgentMessage.Hello;
@@ -60,6 +61,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The whole agent but for CDI: real processes, real files, HTTP to a manager of the test's. */
 @EnabledOnOs(OS.LINUX)
 class AgentLoopTest {
+  private final NetworkDesk networks = new NetworkDesk();
+
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static final int FIRST =
       500_000_000 + (int) (ProcessHandle.current().pid() % 1_000_000) * 1_000;
@@ -102,7 +105,8 @@ class AgentLoopTest {
                 (identity, credentials) -> dial(),
                 new LocalTaskStore(data),
                 new NodeDirectory(data),
-                new AgentCondition()));
+                new AgentCondition(),
+                networks));
     started.start();
     return started;
   }

@@ -2,9 +2,13 @@ package dev.waggle.agent.adapter.engine;
 
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.EngineDescription;
+import dev.waggle.model.object.PluginDescription;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.Platform;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What an engine is and has.
@@ -23,5 +27,19 @@ public record EngineFacts(
     EngineDescription description) {
   public EngineFacts {
     genericResources = Copies.of(genericResources);
+  }
+
+  /** The same with one more plugin, in the order of type and name. */
+  public EngineFacts withPlugin(PluginDescription plugin) {
+    List<PluginDescription> all = new ArrayList<>(description.plugins().orElse(List.of()));
+    all.add(plugin);
+    all.sort(Comparator.comparing(PluginDescription::type).thenComparing(PluginDescription::name));
+    return new EngineFacts(
+        hostname,
+        platform,
+        nanoCpus,
+        memoryBytes,
+        genericResources,
+        new EngineDescription(description.engineVersion(), description.labels(), Optional.of(all)));
   }
 }

@@ -79,6 +79,11 @@ public final class ManagerSession implements AutoCloseable {
     reporter.execute(() -> whenDone.accept(reported(current.get().session(), statuses)));
   }
 
+  /** Sends the next heartbeat soon: it has news. */
+  public void hurry() {
+    tell(SessionStepper::hurry);
+  }
+
   /** Ends the session, if it is this one; another is opened. */
   public synchronized void end(Session session) {
     open.filter(o -> o.session().equals(session)).ifPresent(o -> o.reader().interrupt());

@@ -220,7 +220,7 @@ public final class LocalTaskStore {
     }
   }
 
-  private static <T> Optional<T> read(Path file, Class<T> type) {
+  static <T> Optional<T> read(Path file, Class<T> type) {
     try {
       return Optional.of(SummedJson.fromBytes(Files.readAllBytes(file), type));
     } catch (NoSuchFileException e) {

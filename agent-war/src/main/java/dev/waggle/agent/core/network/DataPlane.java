@@ -12,6 +12,9 @@ import java.util.Optional;
  * one thread.
  */
 public interface DataPlane {
+  /** The reason of a network that is not ready yet though nothing is wrong. */
+  String UNDER_WAY = "it is being set up on this node";
+
   /**
    * What came of a site.
    *
@@ -20,6 +23,8 @@ public interface DataPlane {
    * @param guests containers on its networks that are no tasks
    */
   record Result(Map<NetworkId, String> unready, List<String> troubles, List<MemberRow> guests) {
+    public static final Result NOTHING = new Result(Map.of(), List.of(), List.of());
+
     public Result {
       unready = Map.copyOf(unready);
       troubles = List.copyOf(troubles);

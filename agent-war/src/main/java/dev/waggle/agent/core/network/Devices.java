@@ -1,11 +1,13 @@
 package dev.waggle.agent.core.network;
 
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
 
 /** Names of the devices of a network on a host; the kernel allows 15 characters. */
 public final class Devices {
   public static final String BRIDGES = "wb-";
   public static final String VXLANS = "wx-";
+  public static final String TUNNELS = "wt-";
 
   private static final int OF_ID = 12;
 
@@ -17,5 +19,14 @@ public final class Devices {
 
   public static String vxlan(NetworkId network) {
     return VXLANS + network.value().substring(0, OF_ID);
+  }
+
+  public static String tunnel(NodeId node) {
+    return TUNNELS + node.value().substring(0, OF_ID);
+  }
+
+  /** Whether a device is one of this product's, of the kind with this prefix. */
+  public static boolean is(String kind, String device) {
+    return device.startsWith(kind) && device.length() == kind.length() + OF_ID;
   }
 }

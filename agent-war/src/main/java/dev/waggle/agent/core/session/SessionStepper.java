@@ -18,6 +18,7 @@ import java.util.function.LongBinaryOperator;
  * a manager is asked                                   Await its answer
  * session open                    a beat is under way  Await its answer
  *                                 a period after it    Beat
+ *                                 news, 50 ms after it Beat
  *
  * how the last attempt ended      pause before the next one
  * redirected to the leader        none
@@ -41,6 +42,7 @@ public final class SessionStepper {
   public static final long LONGEST_PAUSE_MILLIS = 1_000;
 
   private static final long FIRST_PAUSE_MILLIS = 100;
+  private static final long HURRIED_MILLIS = 50;
 
   /** After so many attempts in a row without a session all managers are gone: see below. */
   private static final int GONE = 6;
@@ -55,6 +57,7 @@ public final class SessionStepper {
   private boolean beating;
   private long beatAtMillis;
   private long periodMillis;
+  private boolean hurried;
 
   private enum Phase {
     APART,
@@ -98,7 +101,8 @@ public final class SessionStepper {
       phase = Phase.ASKING;
       return new SessionAction.Connect();
     }
-    if (phase == Phase.OPEN && !beating && nowMillis >= beatAtMillis) {
+    if (phase == Phase.OPEN && !beating && nowMillis >= beatDueMillis()) {
+      hurried = false;
       beating = true;
       return new SessionAction.Beat();
     }
@@ -109,7 +113,16 @@ public final class SessionStepper {
     if (phase == Phase.APART) {
       return connectAtMillis - nowMillis;
     }
-    return phase == Phase.OPEN && !beating ? beatAtMillis - nowMillis : Long.MAX_VALUE;
+    return phase == Phase.OPEN && !beating ? beatDueMillis() - nowMillis : Long.MAX_VALUE;
+  }
+
+  private long beatDueMillis() {
+    return hurried ? beatAtMillis - Math.max(0, periodMillis - HURRIED_MILLIS) : beatAtMillis;
+  }
+
+  /** The next heartbeat has news; one that is under way does not have it. */
+  public void hurry() {
+    hurried = true;
   }
 
   /**

@@ -1,0 +1,126 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.node.Threads;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/**
+ * Asks the runtime for bridges on a thread of its own: an engine that hangs holds up no balancer.
+ */
+final class BridgeOrders {
+  private final Bridges bridges;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
+
+  /** The newest wish of each swarm that is not begun yet. */
+  private final Map<ClusterId, Site> waiting = new ConcurrentHashMap<>();
+
+  private final AtomicBoolean devicesChanged = new AtomicBoolean();
+  private volatile Optional<Site> ordered = Optional.empty();
+  private volatile Delivery delivery =
+      new Delivery(Set.of(), Map.of(), List.of(), Optional.empty());
+  private volatile Runnable changed = () -> {};
+
+  /**
+   * What the runtime said last.
+   *
+   * @param asked the networks that it has answered for
+   * @param fault why it has not answered since
+   */
+  record Delivery(
+      Set<NetworkId> asked,
+      Map<NetworkId, String> refused,
+      List<MemberRow> guests,
+      Optional<String> fault) {}
+
+  BridgeOrders(Bridges bridges) {
+    this.bridges = bridges;
+  }
+
+  /** Tells when there is another delivery. */
+  void watch(Runnable told) {
+    changed = told;
+    bridges.watch(this::again);
+  }
+
+  /** Does not wait: what it returns may be of an earlier order. */
+  Delivery order(Site site, boolean repair) {
+    boolean known =
+        ordered
+            .filter(
+                before ->
+                    before.swarm().equals(site.swarm())
+                        && before.table().networks().equals(site.table().networks()))
+            .isPresent();
+    ordered = Optional.of(site);
+    if (repair || !known || !delivery.refused().isEmpty()) {
+      again();
+    }
+    return delivery;
+  }
+
+  /** Whether a bridge has come or gone since the last call: one that was made anew is bare. */
+  boolean takeChange() {
+    return devicesChanged.getAndSet(false);
+  }
+
+  /** Another node of this machine gives the orders now. */
+  void forget() {
+    ordered = Optional.empty();
+  }
+
+  synchronized void close() {
+    thread.shutdownNow();
+    bridges.close();
+  }
+
+  private synchronized void again() {
+    ordered
+        .filter(site -> !thread.isShutdown())
+        .ifPresent(
+            site -> {
+              if (waiting.put(site.swarm(), site) == null) {
+                thread.execute(
+                    () ->
+                        Optional.ofNullable(waiting.remove(site.swarm())).ifPresent(this::deliver));
+              }
+            });
+  }
+
+  private void deliver(Site site) {
+    Delivery before = delivery;
+    Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
+    try {
+      Map<NetworkId, String> refused = bridges.keep(site);
+      Set<NetworkId> asked =
+          site.table().networks().stream().map(NetworkRow::id).collect(Collectors.toSet());
+      delivery = new Delivery(asked, refused, bridges.guests(site), Optional.empty());
+    } catch (RuntimeException e) {
+      delivery =
+          new Delivery(
+              before.asked(),
+              before.refused(),
+              before.guests(),
+              Optional.of(String.valueOf(e.getMessage())));
+    }
+    boolean other = !devices.equals(HostSurvey.devices(Devices.BRIDGES));
+    devicesChanged.compareAndSet(false, other);
+    if (other || !delivery.equals(before)) {
+      changed.run();
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.mesh.PeerChecks.Check;
+import dev.waggle.agent.core.network.NetworkFailure;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Asks other machines' kernels for a sign of life, all at once: connects that send no byte. */
+public final class Connects {
+  private static final Duration LIMIT = Duration.ofMillis(900);
+
+  private Connects() {}
+
+  /** Those that were accepted or refused; blocks for less than a second. */
+  public static Set<Check> answered(List<Check> checks) {
+    Set<Check> answered = new HashSet<>();
+    List<SocketChannel> sockets = new ArrayList<>();
+    try (Selector selector = Selector.open()) {
+      try {
+        for (Check check : checks) {
+          SocketChannel socket = SocketChannel.open();
+          sockets.add(socket);
+          socket.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT, check);
+          advance(socket, check, answered);
+        }
+        long end = System.nanoTime() + LIMIT.toNanos();
+        for (long left = LIMIT.toMillis();
+            left > 0
+                && sockets.stream().anyMatch(SocketChannel::isOpen)
+                && !Thread.currentThread().isInterrupted();
+            left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
+          selector.select(left);
+          for (SelectionKey key : selector.selectedKeys()) {
+            advance((SocketChannel) key.channel(), (Check) key.attachment(), answered);
+          }
+          selector.selectedKeys().clear();
+        }
+      } finally {
+        for (SocketChannel socket : sockets) {
+          socket.close();
+        }
+      }
+    } catch (IOException e) {
+      throw new NetworkFailure("cannot ask other machines: " + e.getMessage(), e);
+    }
+    return answered;
+  }
+
+  /** Begins the connect or ends it; closes the socket once there is a verdict. */
+  private static void advance(SocketChannel socket, Check check, Set<Check> answered)
+      throws IOException {
+    try {
+      if (!(socket.isConnectionPending() ? socket.finishConnect() : begin(socket, check))) {
+        return;
+      }
+      answered.add(check);
+      socket.close();
+    } catch (IOException | IllegalArgumentException e) {
+      if (e instanceof ConnectException) {
+        answered.add(check);
+      }
+      socket.close();
+    }
+  }
+
+  private static boolean begin(SocketChannel socket, Check check) throws IOException {
+    if (check.from().isPresent()) {
+      socket.bind(new InetSocketAddress(check.from().get(), 0));
+    }
+    int colon = check.to().lastIndexOf(':');
+    return socket.connect(
+        new InetSocketAddress(
+            check.to().substring(0, Math.max(0, colon)),
+            Integer.parseInt(check.to().substring(colon + 1))));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.network.NetworkFailure;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/**
+ * Small texts in {@code /proc}, {@code /etc} and {@code /run}. Changes throw {@link
+ * NetworkFailure}.
+ */
+final class HostFiles {
+  private static final Path IPV4 = Path.of("/proc/sys/net/ipv4");
+
+  private HostFiles() {}
+
+  /** Empty if it cannot be read. */
+  static String read(Path file) {
+    // Not Files.readString: a setting of the kernel tells nothing after the first read, of one
+    // byte.
+    try (InputStream in = Files.newInputStream(file)) {
+      ByteArrayOutputStream text = new ByteArrayOutputStream();
+      byte[] part = new byte[8192];
+      for (int count = in.read(part); count > 0; count = in.read(part)) {
+        text.write(part, 0, count);
+      }
+      return text.toString(StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  /** Replaces a file at once, for all to read; whether it had another content. */
+  static boolean replace(Path file, String text) {
+    if (Files.exists(file) && read(file).equals(text)) {
+      return false;
+    }
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    try {
+      Files.writeString(fresh, text);
+      Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      return true;
+    } catch (IOException e) {
+      throw new NetworkFailure("cannot write " + file + ": " + e, e);
+    }
+  }
+
+  static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw new NetworkFailure("cannot delete " + file + ": " + e, e);
+    }
+  }
+
+  /** A setting below {@code net.ipv4}, by its path; empty if there is none. */
+  static String setting(String name) {
+    return read(IPV4.resolve(name)).strip();
+  }
+
+  /** Changes such a setting, unless its device is gone. */
+  static void set(String name, String value) {
+    String now = setting(name);
+    try {
+      if (!now.isEmpty() && !now.equals(value)) {
+        Files.writeString(IPV4.resolve(name), value);
+      }
+    } catch (IOException e) {
+      throw new NetworkFailure(
+          "cannot change the kernel's setting: sysctl net/ipv4/" + name + "=" + value, e);
+    }
+  }
+}

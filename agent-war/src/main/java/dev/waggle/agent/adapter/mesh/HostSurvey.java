@@ -1,0 +1,92 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.HostAddresses;
+import dev.waggle.agent.core.network.HostAddresses.Owned;
+import dev.waggle.agent.core.network.HostAddresses.Routed;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import java.net.Inet4Address;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the host's addresses and routes; needs no privilege and no program. */
+public final class HostSurvey {
+  private static final int DESTINATION = 1;
+  private static final int MASK = 7;
+
+  private HostSurvey() {}
+
+  /**
+   * @throws NetworkFailure if the devices cannot be listed
+   */
+  public static HostAddresses look() {
+    List<Owned> addresses = new ArrayList<>();
+    try {
+      NetworkInterface.networkInterfaces().forEach(device -> add(device, addresses));
+    } catch (SocketException e) {
+      throw new NetworkFailure("cannot list the host's addresses: " + e.getMessage(), e);
+    }
+    return new HostAddresses(
+        addresses,
+        words("/proc/net/route")
+            .skip(1)
+            .filter(line -> line.length > MASK)
+            .map(
+                line ->
+                    new Routed(
+                        line[0],
+                        new Subnet(number(line[DESTINATION]), Long.bitCount(number(line[MASK])))))
+            .toList(),
+        words("/etc/resolv.conf")
+            .filter(line -> line.length > 1 && line[0].equals("nameserver"))
+            .map(line -> line[1])
+            .toList());
+  }
+
+  /** The names of this product's devices of a kind, of whatever swarm. */
+  static Set<String> devices(String kind) {
+    return words("/proc/net/dev")
+        .map(line -> line[0].replaceFirst(":.*", ""))
+        .filter(name -> Devices.is(kind, name))
+        .collect(Collectors.toSet());
+  }
+
+  private static void add(NetworkInterface device, List<Owned> addresses) {
+    try {
+      for (InterfaceAddress address : device.getInterfaceAddresses()) {
+        if (address.getAddress() instanceof Inet4Address own) {
+          String ip = own.getHostAddress();
+          addresses.add(
+              new Owned(
+                  device.getName(),
+                  ip,
+                  new Subnet(Ipv4.number(ip), address.getNetworkPrefixLength()),
+                  device.getMTU()));
+        }
+      }
+    } catch (SocketException e) {
+      return; // it went while the others were read
+    }
+  }
+
+  private static Stream<String[]> words(String file) {
+    return HostFiles.read(Path.of(file)).lines().map(line -> line.strip().split("\\s+"));
+  }
+
+  /** The kernel prints the bytes of an address as a number of this machine. */
+  private static long number(String hex) {
+    int bits = Integer.parseUnsignedInt(hex, 16);
+    return Integer.toUnsignedLong(
+        ByteOrder.nativeOrder().equals(ByteOrder.BIG_ENDIAN) ? bits : Integer.reverseBytes(bits));
+  }
+}

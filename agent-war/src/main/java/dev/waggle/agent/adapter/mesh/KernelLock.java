@@ -1,0 +1,89 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.network.NetworkFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Several nodes on one machine share its kernel. The one that holds this lock keeps the mesh for
+ * all, and writes down which tasks it has made room for. When it ends another takes over.
+ */
+final class KernelLock {
+  private static final Path RUN = Path.of("/run/waggle-networks");
+
+  private final Path directory = RUN.resolve(namespace());
+  private Optional<FileChannel> held = Optional.empty();
+
+  /** For the files of this kernel's mesh; they end with it. */
+  Path directory() {
+    return directory;
+  }
+
+  /** Whether this node holds it now. */
+  boolean take() {
+    if (held.isPresent()) {
+      return true;
+    }
+    try {
+      for (Path part : List.of(RUN, directory)) {
+        Files.createDirectories(part);
+        Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwxr-xr-x"));
+      }
+      FileChannel file =
+          FileChannel.open(
+              directory.resolve("lock"),
+              Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      try {
+        held = Optional.ofNullable(file.tryLock()).map(lock -> file);
+      } finally {
+        if (held.isEmpty()) {
+          file.close();
+        }
+      }
+      return held.isPresent();
+    } catch (IOException e) {
+      throw new NetworkFailure("cannot lock " + directory + ": " + e, e);
+    }
+  }
+
+  void release() {
+    try {
+      if (held.isPresent()) {
+        held.get().close();
+      }
+      held = Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException("unlocking " + directory, e);
+    }
+  }
+
+  /** The ids of the swarm, the networks and the members that the kernel is set up for. */
+  Set<String> kept() {
+    return HostFiles.read(directory.resolve("kept")).lines().collect(Collectors.toSet());
+  }
+
+  void tell(Stream<String> ids) {
+    HostFiles.replace(directory.resolve("kept"), ids.collect(Collectors.joining("\n")));
+  }
+
+  private static String namespace() {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc/self/ns/net"))
+          .toString()
+          .replaceAll("[^0-9]", "");
+    } catch (IOException e) {
+      return "host"; // a kernel without namespaces
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package dev.waggle.agent.adapter.mesh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.core.mesh.Rewiring;
+import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.network.Devices;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Keeps the devices, neighbours and routes of the mesh in the kernel. */
+final class Links {
+  private Optional<Wiring> made = Optional.empty();
+  private boolean strictArp;
+
+  /**
+   * A step that fails holds up none of the others.
+   *
+   * @param repair whether to look if what was made is still there
+   * @return why not all of it is there
+   */
+  Optional<String> keep(Wiring wanted, boolean repair) {
+    Optional<Wiring> known =
+        made.filter(
+            before ->
+                !repair
+                    && before.bridges().equals(wanted.bridges())
+                    && before.vxlans().equals(wanted.vxlans()));
+    made = Optional.empty();
+    if (known.isEmpty()) {
+      strictArp =
+          Stream.concat(Stream.of("all"), wanted.bridges().keySet().stream())
+              .map(device -> HostFiles.setting("conf/" + device + "/arp_ignore"))
+              .anyMatch(value -> value.matches("[1-9]"));
+      keepRule(wanted.wayBack().isPresent());
+    }
+    // An engine may take a bridge away between the look and the step.
+    Optional<String> fault =
+        rewire(known.orElseGet(this::look), wanted).flatMap(first -> rewire(look(), wanted));
+    made = Optional.of(wanted).filter(all -> fault.isEmpty());
+    return fault;
+  }
+
+  /** Lets each container get its own frames back: a task may be picked for its own connection. */
+  static void hairpin() {
+    List<String> steps = new ArrayList<>();
+    for (JsonNode link : Programs.run("ip -j -d link show type veth").json()) {
+      if (Devices.is(Devices.BRIDGES, link.path("master").asText())
+          && !link.at("/linkinfo/info_slave_data/hairpin").asBoolean()) {
+        steps.add("link set dev " + link.path("ifname").asText() + " hairpin on");
+      }
+    }
+    batch("bridge", steps); // it fails for a container that has just ended
+  }
+
+  private Optional<String> rewire(Wiring found, Wiring wanted) {
+    Rewiring steps = new Rewiring(found, wanted, strictArp);
+    Optional<String> first = batch("ip", steps.ip());
+    Optional<String> second = batch("bridge", steps.bridge());
+    return first.or(() -> second);
+  }
+
+  private static Optional<String> batch(String program, List<String> steps) {
+    if (steps.isEmpty()) {
+      return Optional.empty();
+    }
+    Programs.Ended ended =
+        Programs.run(program + " -force -batch -", String.join("\n", steps) + "\n");
+    Matcher line = Pattern.compile("Command failed -:([0-9]+)").matcher(ended.err());
+    String step = line.find() ? " (" + steps.get(Integer.parseInt(line.group(1)) - 1) + ")" : "";
+    return ended.isWell() ? Optional.empty() : Optional.of(ended.complaint() + step);
+  }
+
+  private static void keepRule(boolean wanted) {
+    if (Programs.run("ip rule show " + Rewiring.rule()).orThrow().isBlank() == wanted) {
+      Programs.run("ip rule " + (wanted ? "add " : "del ") + Rewiring.rule()).orThrow();
+    }
+  }
+
+  private Wiring look() {
+    Map<String, String> bridges = new HashMap<>();
+    Map<String, Wiring.Vxlan> vxlans = new HashMap<>();
+    for (JsonNode link : Programs.run("ip -j -d link show").json()) {
+      String name = link.path("ifname").asText();
+      JsonNode data = link.at("/linkinfo/info_data");
+      boolean up = link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"));
+      if (Devices.is(Devices.BRIDGES, name) && up && data.path("nf_call_iptables").asInt() == 1) {
+        bridges.put(name, link.path("address").asText());
+      } else if (Devices.is(Devices.VXLANS, name)) {
+        Wiring.Shape shape =
+            new Wiring.Shape(
+                data.path("id").asInt(),
+                data.path("port").asInt(),
+                text(data, "local"),
+                text(data, "link"));
+        vxlans.put(
+            name,
+            new Wiring.Vxlan(
+                shape, link.path("mtu").asInt(), text(link, "master").filter(bridge -> up)));
+      }
+    }
+    Map<At, String> arp = entries("ip -j -4 neigh show nud permanent", "dev", "dst", "lladdr");
+    JsonNode frames = Programs.run("bridge -j fdb show").json();
+    Map<At, String> fdb = entries(frames, "ifname", "mac", "dst");
+    boolean returns =
+        frames
+            .valueStream()
+            .anyMatch(entry -> entry.path("mac").asText().equals(Wiring.RETURN_MAC));
+    Set<At> locals = new HashSet<>();
+    Optional<String> wayBack = Optional.empty();
+    for (JsonNode route :
+        Programs.run("ip -j -4 route show table all proto " + Wiring.ROUTES).json()) {
+      At at = new At(route.path("dev").asText(), route.path("dst").asText());
+      if (at.address().equals("default")
+          && returns
+          && arp.containsKey(new At(at.device(), Wiring.RETURN_HOP))) {
+        wayBack = Optional.of(at.device());
+      } else if (route.path("type").asText().equals("local")
+          && Devices.is(Devices.BRIDGES, at.device())) {
+        locals.add(at);
+      }
+    }
+    return new Wiring(bridges, vxlans, arp, fdb, strictArp ? singleAddresses() : locals, wayBack);
+  }
+
+  private static Set<At> singleAddresses() {
+    return HostSurvey.look().addresses().stream()
+        .filter(owned -> Devices.is(Devices.BRIDGES, owned.device()) && owned.subnet().size() == 1)
+        .map(owned -> new At(owned.device(), owned.ip()))
+        .collect(Collectors.toSet());
+  }
+
+  private static Map<At, String> entries(String command, String device, String key, String value) {
+    return entries(Programs.run(command).json(), device, key, value);
+  }
+
+  private static Map<At, String> entries(JsonNode listed, String device, String key, String value) {
+    Map<At, String> entries = new HashMap<>();
+    for (JsonNode entry : listed) {
+      text(entry, value)
+          .map(to -> to + text(entry, "viaIf").map(" via "::concat).orElse(""))
+          .ifPresent(
+              text ->
+                  entries.put(new At(entry.path(device).asText(), entry.path(key).asText()), text));
+    }
+    return entries;
+  }
+
+  private static Optional<String> text(JsonNode object, String field) {
+    return Optional.ofNullable(object.path(field).textValue());
+  }
+}

@@ -1,0 +1,154 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan;
+import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
+import dev.waggle.agent.core.mesh.MeshRules;
+import dev.waggle.agent.core.mesh.NameView;
+import dev.waggle.agent.core.mesh.UdpFlows;
+import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.HostAddresses;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Brings all parts of the mesh to a site, in an order in which no packet is lost. Confined to one
+ * thread.
+ */
+final class MeshKernel {
+  private final boolean withoutEngine;
+  private final WireGuard tunnel;
+  private final Nftables rules;
+  private final Resolvers resolvers;
+  private final Links links = new Links();
+  private final HeldPorts ports = new HeldPorts();
+  private final Iptables firewall = new Iptables();
+  private final Conntrack flows = new Conntrack();
+  private HostAddresses host = HostAddresses.NONE;
+  private List<String> firewallTroubles = List.of();
+
+  /** Empty while it is not known what the kernel holds. */
+  private Optional<MeshPlan> inEffect = Optional.empty();
+
+  MeshKernel(Path directory, WireGuard tunnel, boolean withoutEngine) {
+    this.withoutEngine = withoutEngine;
+    this.tunnel = tunnel;
+    this.rules = new Nftables(directory);
+    this.resolvers = new Resolvers(directory);
+  }
+
+  /**
+   * @param site whose networks all have their bridges
+   * @return what does not work though the rest does
+   */
+  List<String> keep(Site site, boolean repair) {
+    MeshPlan asked = MeshPlan.of(site);
+    Optional<MeshPlan> before = inEffect;
+    inEffect = Optional.empty();
+    boolean looks = repair || before.isEmpty();
+    boolean rewires = looks || !before.orElseThrow().networks().equals(asked.networks());
+    if (looks) {
+      HostNeeds.loadBridgeFilter();
+      host = HostSurvey.look();
+    }
+    Map<HostPort, String> taken =
+        ports.keep(
+            asked.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet()));
+    MeshPlan plan = asked.without(taken.keySet());
+    List<String> troubles = new ArrayList<>(new TreeSet<>(taken.values()));
+    boolean ownsAddress = host.owns(plan.machines().here().address());
+
+    Map<NameView.Asker, NameView> views =
+        NameView.all(plan, site.table().services(), host.nameservers());
+    Map<NameView, MeshRules.Listener> listeners =
+        resolvers.start(Set.copyOf(views.values()), site.table(), looks);
+    troubles.addAll(resolvers.troubles());
+    Map<NameView.Asker, MeshRules.Listener> answered = new LinkedHashMap<>();
+    views.forEach(
+        (asker, view) ->
+            Optional.ofNullable(listeners.get(view)).ifPresent(one -> answered.put(asker, one)));
+    if (looks || !serving(before.orElseThrow()).containsAll(serving(plan))) {
+      Links.hairpin();
+    }
+    // Rules before devices: none is open unguarded. A task has its neighbours long before it
+    // serves.
+    boolean rewritten = rules.keep(MeshRules.of(plan, answered, ownsAddress), looks);
+    if (rewires) {
+      settings(plan);
+    }
+    if (looks || rewritten) {
+      firewallTroubles = new ArrayList<>();
+      despite(
+          firewallTroubles, () -> firewall.keep(withoutEngine).ifPresent(firewallTroubles::add));
+    }
+    troubles.addAll(firewallTroubles);
+    despite(troubles, () -> tunnel.keep(plan, looks));
+    links
+        .keep(Wiring.of(plan, ownsAddress, tunnel.device()), rewires)
+        .map("a network is not whole: "::concat)
+        .ifPresent(troubles::add);
+    resolvers.tell(listeners.keySet(), site.table());
+    despite(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));
+    inEffect = Optional.of(plan);
+    return troubles;
+  }
+
+  /** Takes away all but the bridges. */
+  void remove() {
+    inEffect = Optional.empty();
+    links.keep(Wiring.NOTHING, true);
+    tunnel.remove();
+    resolvers.remove();
+    HostSurvey.devices(Devices.BRIDGES)
+        .forEach(bridge -> HostFiles.set("conf/" + bridge + "/route_localnet", "0"));
+    rules.remove();
+    releasePorts();
+    flows.keep(UdpFlows.NONE, false, host);
+    firewall.remove();
+  }
+
+  void releasePorts() {
+    ports.keep(Set.of());
+  }
+
+  private static void settings(MeshPlan plan) {
+    HostFiles.set("ip_forward", "1");
+    // A task answers a client by its default route, which need not be the way that he came.
+    plan.networks()
+        .forEach(
+            network -> HostFiles.set("conf/" + Devices.bridge(network.id()) + "/rp_filter", "2"));
+    HostFiles.set("conf/docker0/rp_filter", "2");
+    // For answers to who asks a published port at 127.0.0.1.
+    plan.networks().stream()
+        .filter(network -> network.ingress() || !network.internal())
+        .forEach(
+            network ->
+                HostFiles.set("conf/" + Devices.bridge(network.id()) + "/route_localnet", "1"));
+  }
+
+  private static Set<String> serving(MeshPlan plan) {
+    return plan.own().stream()
+        .filter(member -> member.duty() == MemberRow.Duty.SERVING)
+        .map(MemberRow::id)
+        .collect(Collectors.toSet());
+  }
+
+  /** A part whose failure is told, and holds up no other. */
+  private static void despite(List<String> troubles, Runnable part) {
+    try {
+      part.run();
+    } catch (NetworkFailure e) {
+      troubles.add(e.text());
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.mesh.Machines;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.TableCorrections;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.NetworkId;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Networks that span machines: the runtime makes the bridges, and the kernel does the rest. */
+public final class MeshPlane implements DataPlane {
+  private final KernelLock lock = new KernelLock();
+  private final BridgeOrders bridges;
+  private final WireGuard tunnel;
+  private final MeshKernel kernel;
+
+  /**
+   * Touches nothing yet.
+   *
+   * @param keyFile where the node keeps the private key of its tunnel
+   */
+  public MeshPlane(Bridges bridges, Path keyFile) {
+    this.bridges = new BridgeOrders(bridges);
+    this.tunnel = new WireGuard(keyFile);
+    this.kernel = new MeshKernel(lock.directory(), tunnel, bridges.needsMasquerade());
+  }
+
+  @Override
+  public NetworkForm form() {
+    return NetworkForm.MESH;
+  }
+
+  @Override
+  public Optional<String> lack() {
+    return HostNeeds.lack();
+  }
+
+  @Override
+  public Optional<String> tunnelKey() {
+    return tunnel.publicKey();
+  }
+
+  @Override
+  public Result apply(Site site, boolean repair) {
+    if (site.table().networks().isEmpty()) {
+      clear(site, repair);
+      return Result.NOTHING;
+    }
+    if (!lock.take()) {
+      return keptByAnother(site);
+    }
+    if (!lock.kept().contains(site.swarm().value())) {
+      lock.tell(Stream.of(site.swarm().value())); // so that what is half made is found
+    }
+    BridgeOrders.Delivery delivery = bridges.order(site, repair);
+    Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
+    Set<String> kept = lock.kept();
+    Map<NetworkId, String> unready = new HashMap<>();
+    Set<NetworkId> absent = new HashSet<>();
+    for (NetworkRow network : site.table().networks()) {
+      NetworkId id = network.id();
+      // A bridge that is in use stays so whatever the engine says; a new one may be half made.
+      boolean whole = kept.contains(id.value()) || delivery.asked().contains(id);
+      if (!whole || !devices.contains(Devices.bridge(id))) {
+        absent.add(id);
+        unready.put(id, delivery.fault().orElse(UNDER_WAY));
+      }
+      Optional.ofNullable(delivery.refused().get(id)).ifPresent(why -> unready.put(id, why));
+    }
+    List<MemberRow> told = site.guests();
+    // The engine knows this node's guests before the leader does, and without one.
+    List<MemberRow> guests = delivery.asked().isEmpty() ? told : delivery.guests();
+    NetworkTable table = TableCorrections.without(site.table(), absent);
+    if (!guests.equals(told)) {
+      table =
+          table.changed(
+              NetworkTable.EMPTY.withMembers(guests), told.stream().map(MemberRow::id).toList());
+    }
+    Site possible = site.with(table);
+    List<String> troubles = kernel.keep(possible, bridges.takeChange() || repair);
+    lock.tell(ids(possible));
+    return new Result(unready, troubles, guests);
+  }
+
+  @Override
+  public void watch(Runnable changed) {
+    bridges.watch(changed);
+  }
+
+  @Override
+  public void close() {
+    bridges.close();
+    kernel.releasePorts();
+    lock.release();
+  }
+
+  private void clear(Site site, boolean repair) {
+    boolean made = lock.kept().contains(site.swarm().value());
+    if ((made || !HostSurvey.devices(Devices.BRIDGES).isEmpty()) && lock.take()) {
+      try {
+        bridges.order(site, repair);
+        if (made) {
+          kernel.remove();
+          lock.tell(Stream.empty());
+        }
+      } finally {
+        lock.release();
+      }
+    }
+  }
+
+  private Result keptByAnother(Site site) {
+    bridges.forget();
+    Set<String> kept = lock.kept();
+    if (!kept.isEmpty() && !kept.contains(site.swarm().value())) {
+      throw new NetworkFailure(
+          "a node of another swarm keeps the networks of this machine: stop it, or use another machine");
+    }
+    Map<NetworkId, String> unready = new HashMap<>();
+    for (MemberRow member : site.table().members()) {
+      for (MemberRow.Address address : member.addresses()) {
+        if (member.node().equals(site.self())
+            && !kept.containsAll(List.of(member.id(), address.network().value()))) {
+          unready.put(address.network(), UNDER_WAY);
+        }
+      }
+    }
+    return new Result(unready, List.of(), List.of());
+  }
+
+  private static Stream<String> ids(Site site) {
+    Machines machines = new Machines(site);
+    return Stream.of(
+            Stream.of(site.swarm().value()),
+            site.table().networks().stream().map(network -> network.id().value()),
+            site.table().members().stream()
+                .filter(member -> machines.isHere(member.node()))
+                .map(MemberRow::id))
+        .flatMap(Function.identity());
+  }
+}

@@ -1,0 +1,103 @@
+package dev.waggle.agent.adapter.mesh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.core.mesh.MeshRules;
+import dev.waggle.agent.core.mesh.RuleTable;
+import dev.waggle.agent.core.mesh.RuleTable.Found;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Keeps the tables of the mesh in the kernel. Each change is one transaction. */
+final class Nftables {
+  private static final Logger LOG = System.getLogger(Nftables.class.getName());
+
+  private final Path script;
+  private final Map<String, RuleTable> written = new HashMap<>();
+
+  Nftables(Path directory) {
+    script = directory.resolve("change.nft");
+  }
+
+  /**
+   * @param repair whether to look if what was written is still there
+   * @return whether a table had to be written whole
+   */
+  boolean keep(List<RuleTable> tables, boolean repair) {
+    StringBuilder change = new StringBuilder();
+    boolean whole = false;
+    for (RuleTable table : tables) {
+      // After a start the kernel may well hold just what is wanted.
+      RuleTable before = written.getOrDefault(table.family(), table);
+      Optional<Found> other =
+          repair || written.isEmpty()
+              ? Optional.of(look(table.family())).filter(found -> !found.equals(before.intact()))
+              : Optional.empty();
+      change.append(other.map(table::over).orElseGet(() -> table.after(before)));
+      whole |= other.isPresent();
+    }
+    if (whole && !written.isEmpty()) {
+      LOG.log(
+          Level.WARNING,
+          "somebody has changed the rules of overlay networks: they are written again");
+    }
+    written.clear();
+    Optional<Programs.Ended> refused =
+        Optional.of(change.toString())
+            .filter(text -> !text.isEmpty())
+            .map(this::load)
+            .filter(ended -> !ended.isWell());
+    if (refused.isPresent()) {
+      load(tables.stream()
+              .map(table -> RuleTable.deletion(table.family()) + table.over(Found.NOTHING))
+              .collect(Collectors.joining()))
+          .orThrow();
+      LOG.log(
+          Level.WARNING,
+          "the rules of overlay networks were made anew after {0}",
+          refused.get().complaint());
+    }
+    tables.forEach(table -> written.put(table.family(), table));
+    return whole || refused.isPresent();
+  }
+
+  void remove() {
+    written.clear();
+    load(MeshRules.FAMILIES.stream().map(RuleTable::deletion).collect(Collectors.joining()))
+        .orThrow();
+    HostFiles.delete(script);
+  }
+
+  /** From a file: of a pipe, nft would commit the half that came before this process was killed. */
+  private Programs.Ended load(String text) {
+    HostFiles.replace(script, text);
+    return Programs.run("nft -f " + script);
+  }
+
+  private static Found look(String family) {
+    Programs.Ended listed = Programs.run("nft -j list table " + family + " " + RuleTable.NAME);
+    if (!listed.isWell() && listed.err().contains("No such file")) {
+      return Found.NOTHING;
+    }
+    Map<String, Integer> rules = new HashMap<>();
+    Map<String, Integer> elements = new HashMap<>();
+    String stamp = "";
+    for (JsonNode item : listed.json().path("nftables")) {
+      if (item.has("chain")) {
+        rules.putIfAbsent(item.at("/chain/name").asText(), 0);
+      } else if (item.has("rule")) {
+        rules.merge(item.at("/rule/chain").asText(), 1, Integer::sum);
+        stamp = item.at("/rule/comment").asText(stamp);
+      } else if (item.has("set") || item.has("map")) {
+        JsonNode set = item.path(item.has("set") ? "set" : "map");
+        elements.put(set.path("name").asText(), set.path("elem").size());
+      }
+    }
+    return new Found(rules, elements, stamp);
+  }
+}

@@ -1,0 +1,149 @@
+package dev.waggle.agent.adapter.mesh;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.node.Threads;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs the host's programs. Calls block, for a minute at most, and throw {@link NetworkFailure}.
+ */
+final class Programs {
+  private static final long LIMIT_SECONDS = 60;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The streams of a program are served beside the caller, who can so be interrupted. */
+  private static final Executor BESIDE =
+      work -> Threads.daemon("waggle-network-pipe", work).start();
+
+  /** How a program ended. */
+  record Ended(String program, int status, String out, String err) {
+    boolean isWell() {
+      return status == 0;
+    }
+
+    /** The first line of what it has to complain of. */
+    String complaint() {
+      return program + ": " + err.strip().lines().findFirst().orElse("status " + status);
+    }
+
+    String orThrow() {
+      if (!isWell()) {
+        throw new NetworkFailure(complaint());
+      }
+      return out;
+    }
+
+    JsonNode json() {
+      try {
+        return JSON.readTree(orThrow());
+      } catch (JsonProcessingException e) {
+        throw new NetworkFailure(program + " answers no JSON: " + e.getOriginalMessage(), e);
+      }
+    }
+  }
+
+  private Programs() {}
+
+  /** On the PATH, or where Debian keeps root's programs. */
+  static Optional<Path> find(String program) {
+    String path =
+        Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin") + ":/usr/sbin:/sbin";
+    return Stream.of(path.split(":"))
+        .filter(directory -> directory.startsWith("/"))
+        .map(directory -> Path.of(directory, program))
+        .filter(Files::isExecutable)
+        .findFirst();
+  }
+
+  static String path(String program) {
+    return find(program)
+        .orElseThrow(() -> new NetworkFailure(program + " is not installed"))
+        .toString();
+  }
+
+  /** Runs a command whose words are separated by blanks; no shell reads it. */
+  static Ended run(String command) {
+    return run(command, "");
+  }
+
+  static Ended run(String command, String input) {
+    return run(List.of(command.split(" ")), input);
+  }
+
+  static Ended run(List<String> command, String input) {
+    String program = command.get(0);
+    List<String> found = new ArrayList<>(command);
+    found.set(0, path(program));
+    ProcessBuilder builder = new ProcessBuilder(found).directory(new File("/"));
+    // Some of them outlive the node: they get no join token, and all speak English.
+    builder.environment().keySet().retainAll(Set.of("PATH"));
+    try {
+      return ended(program, builder.start(), input);
+    } catch (IOException | ExecutionException e) {
+      throw new NetworkFailure("cannot run " + program + ": " + e.getMessage(), e);
+    } catch (java.util.concurrent.TimeoutException e) {
+      throw new NetworkFailure(program + " has not ended within " + LIMIT_SECONDS + " s", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NetworkFailure(program + " was broken off", e);
+    }
+  }
+
+  private static Ended ended(String program, Process process, String input)
+      throws InterruptedException, ExecutionException, java.util.concurrent.TimeoutException {
+    try {
+      CompletableFuture<String> out = read(process.getInputStream());
+      CompletableFuture<String> err = read(process.getErrorStream());
+      BESIDE.execute(() -> feed(process, input));
+      if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+        throw new java.util.concurrent.TimeoutException();
+      }
+      return new Ended(
+          program,
+          process.exitValue(),
+          out.get(LIMIT_SECONDS, TimeUnit.SECONDS),
+          err.get(LIMIT_SECONDS, TimeUnit.SECONDS));
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private static void feed(Process process, String input) {
+    try (OutputStream in = process.getOutputStream()) {
+      in.write(input.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      return; // it has ended early, and its status says why
+    }
+  }
+
+  private static CompletableFuture<String> read(InputStream stream) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (stream) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        },
+        BESIDE);
+  }
+}

@@ -1,0 +1,201 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.mesh.Machines;
+import dev.waggle.agent.core.mesh.MeshPlan;
+import dev.waggle.agent.core.mesh.PeerChecks;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NodeRow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The tunnel of encrypted networks. The node's private key never leaves its data directory.
+ * WireGuard itself changes the keys of the traffic every two minutes.
+ */
+final class WireGuard {
+  static final String MISSING =
+      "encrypted networks need WireGuard: apt-get install wireguard-tools wireguard-go";
+
+  /** What VXLAN adds to a packet, in bytes. */
+  private static final int WRAPPING = 50;
+
+  private final Path keyFile;
+  private Optional<String> publicKey = Optional.empty();
+  private Optional<Boolean> inKernel = Optional.empty();
+  private Optional<Setup> made = Optional.empty();
+
+  /**
+   * @param peers by their public keys
+   */
+  private record Setup(String device, String address, int mtu, Map<String, Peer> peers) {}
+
+  private record Peer(String endpoint, String inside) {}
+
+  WireGuard(Path keyFile) {
+    this.keyFile = keyFile;
+  }
+
+  /** Makes the pair if there is none; empty on a host without WireGuard. */
+  Optional<String> publicKey() {
+    if (!Files.exists(keyFile)) {
+      publicKey = Optional.empty();
+    }
+    if (publicKey.isEmpty() && isInstalled()) {
+      Programs.Ended derived = Programs.run("wg pubkey", HostFiles.read(keyFile));
+      publicKey =
+          Optional.of(
+              (derived.isWell() ? derived : Programs.run("wg pubkey", newKey())).orThrow().strip());
+    }
+    return publicKey;
+  }
+
+  /**
+   * Makes the tunnel what the plan needs.
+   *
+   * @throws NetworkFailure if one is needed and not there
+   */
+  void keep(MeshPlan plan, boolean repair) {
+    OptionalInt mtu =
+        plan.networks().stream().filter(NetworkRow::encrypted).mapToInt(NetworkRow::mtu).max();
+    if (mtu.isEmpty() || plan.machines().others().isEmpty()) {
+      if (repair || made.isPresent()) {
+        remove();
+      }
+      return;
+    }
+    NodeRow here = plan.machines().here();
+    if (publicKey().isEmpty()) {
+      throw new NetworkFailure(MISSING);
+    }
+    if (!publicKey.equals(here.tunnelKey())) {
+      throw new NetworkFailure(
+          "other machines do not know this node's key: wait for a leader, and run only one node on this machine");
+    }
+    Setup wanted =
+        new Setup(
+            Devices.tunnel(here.id()),
+            Machines.tunnelAddress(here),
+            mtu.getAsInt() + WRAPPING,
+            peers(plan.machines()));
+    if (repair || !made.equals(Optional.of(wanted))) {
+      made = Optional.empty();
+      make(wanted);
+      made = Optional.of(wanted);
+    }
+  }
+
+  /** Empty if there is none. */
+  Optional<String> device() {
+    return made.map(Setup::device)
+        .or(() -> HostSurvey.devices(Devices.TUNNELS).stream().findFirst());
+  }
+
+  void remove() {
+    made = Optional.empty();
+    HostSurvey.devices(Devices.TUNNELS).forEach(device -> Programs.run("ip link del " + device));
+  }
+
+  private void make(Setup wanted) {
+    String device = wanted.device();
+    if (!HostSurvey.devices(Devices.TUNNELS).contains(device)) {
+      remove();
+      if (!Programs.run("ip link add " + device + " type wireguard").isWell()) {
+        Programs.run(List.of("setsid", "--wait", Programs.path("wireguard-go"), device), "")
+            .orThrow();
+      }
+    }
+    configure(wanted);
+    Programs.run(
+            "ip -batch -",
+            "address replace %1$s/16 dev %2$s\nlink set %2$s mtu %3$s up\n"
+                .formatted(wanted.address(), device, wanted.mtu()))
+        .orThrow();
+  }
+
+  /** Sets only what differs: a port or a peer that is set again loses packets meanwhile. */
+  private void configure(Setup wanted) {
+    List<String[]> dump =
+        Programs.run("wg show " + wanted.device() + " dump")
+            .orThrow()
+            .lines()
+            .map(line -> line.split("\t"))
+            .toList();
+    List<String> change = new ArrayList<>();
+    String port = String.valueOf(PeerChecks.TUNNEL_PORT);
+    if (!publicKey.equals(Optional.of(dump.get(0)[1])) || !port.equals(dump.get(0)[2])) {
+      // Not by the file's name: AppArmor keeps wg out of other directories than its own.
+      change.addAll(List.of("private-key", "/dev/stdin", "listen-port", port));
+    }
+    Map<String, Peer> found = new HashMap<>();
+    dump.stream().skip(1).forEach(line -> found.put(line[0], new Peer(line[2], line[3])));
+    found.keySet().stream()
+        .filter(key -> !wanted.peers().containsKey(key))
+        .forEach(key -> change.addAll(List.of("peer", key, "remove")));
+    wanted
+        .peers()
+        .forEach(
+            (key, peer) -> {
+              if (!peer.equals(found.get(key))) {
+                change.addAll(
+                    List.of(
+                        "peer", key, "endpoint", peer.endpoint(), "allowed-ips", peer.inside()));
+              }
+            });
+    if (!change.isEmpty()) {
+      change.addAll(0, List.of("wg", "set", wanted.device()));
+      Programs.run(change, HostFiles.read(keyFile)).orThrow();
+    }
+  }
+
+  private static Map<String, Peer> peers(Machines machines) {
+    Map<String, Peer> peers = new HashMap<>();
+    for (NodeRow other : machines.others()) {
+      other
+          .tunnelKey()
+          .ifPresent(
+              key ->
+                  peers.put(
+                      key,
+                      new Peer(
+                          other.address() + ":" + PeerChecks.TUNNEL_PORT,
+                          Machines.tunnelAddress(other) + "/32")));
+    }
+    return peers;
+  }
+
+  private boolean isInstalled() {
+    if (Programs.find("wg").isEmpty()) {
+      return false;
+    }
+    if (Programs.find("wireguard-go").isPresent()) {
+      return true;
+    }
+    inKernel = inKernel.or(() -> Optional.of(HostNeeds.kernelHasWireGuard()));
+    return inKernel.orElseThrow();
+  }
+
+  private String newKey() {
+    String key = Programs.run("wg genkey").orThrow();
+    try {
+      Files.deleteIfExists(keyFile);
+      Files.createFile(
+          keyFile,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.writeString(keyFile, key, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      return key;
+    } catch (IOException e) {
+      throw new NetworkFailure("cannot write " + keyFile + ": " + e, e);
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.waggle.agent.adapter.store;
+
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.json.SummedJson;
+import dev.waggle.node.AgentDirectory;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * {@code <data>/agent/network.json}: the last network table, which holds while no manager answers,
+ * also through a restart. Confined to one thread; nothing here fails.
+ */
+public final class NetworkFile {
+  private static final Logger LOG = System.getLogger(NetworkFile.class.getName());
+  private static final String NAME = "network.json";
+
+  private final Path directory;
+  private boolean failing;
+
+  /** The table as its file has it. */
+  record KeptSite(int format, Site site) {}
+
+  /**
+   * @param data the node's data directory
+   */
+  public NetworkFile(Path data) {
+    directory = data.resolve(AgentDirectory.NAME);
+  }
+
+  /** Where the private key of the node's tunnel is kept. */
+  public Path tunnelKey() {
+    return directory.resolve("tunnel.key");
+  }
+
+  /** Empty if there is none, or it is damaged. */
+  public Optional<Site> read() {
+    return LocalTaskStore.read(directory.resolve(NAME), KeptSite.class).map(KeptSite::site);
+  }
+
+  /** Where that fails no table is kept: an old one would undo what the kernel holds. */
+  public void write(Site site) {
+    try {
+      DurableFiles.write(
+          directory, Map.of(NAME, SummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, site))));
+      failing = false;
+    } catch (IOException e) {
+      LOG.log(
+          failing ? Level.DEBUG : Level.WARNING,
+          "the network table is not written down: {0}",
+          e.toString());
+      failing = true;
+      delete(directory.resolve(NAME));
+    }
+  }
+
+  /** Deletes table and key: they belong to one membership. */
+  public void forget() {
+    delete(tunnelKey());
+    delete(directory.resolve(NAME));
+  }
+
+  private static void delete(Path file) {
+    try {
+      DurableFiles.delete(file);
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "{0} stays: {1}", file, e.toString());
+    }
+  }
+}

@@ -1,0 +1,273 @@
+package dev.waggle.agent.app.network;
+
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Network;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Where the agent's loop, the keeper of networks and the tasks meet: what is wanted, and what is in
+ * effect. Thread-safe; only the methods that say so block.
+ */
+public final class NetworkDesk {
+  private Wish wish =
+      new Wish(
+          Optional.empty(), 0, false, Optional.empty(), Set.of(), Set.of(), Map.of(), List.of(), 0);
+  private Optional<Standing> standing = Optional.empty();
+  private boolean hasWhole;
+  private boolean inSession;
+  private long apartSinceNanos = System.nanoTime();
+  private volatile Runnable reported = () -> {};
+
+  /**
+   * Who this node is.
+   *
+   * @param address of its data path
+   */
+  public record Self(NodeId node, String address) {
+    public static Self of(NodeIdentity identity) {
+      NodeIdentity.Doors doors = identity.doors();
+      return new Self(
+          identity.nodeId(),
+          doors.dataPath().orElseGet(() -> doors.advertise().replaceFirst(":[0-9]+$", "")));
+    }
+  }
+
+  /**
+   * All that the keeper acts on.
+   *
+   * @param told the leader's table; empty until one has come to this process
+   * @param index of its fence
+   * @param left whether the node is in no swarm, and its last task is gone
+   * @param ended ids of this node's tasks that run no more
+   * @param stopping ids of those that are about to get their stop signal
+   * @param alive by address, what the node has found out about other machines without a leader
+   * @param closed the ways to other machines that do not work
+   * @param hints counts the times that the host may have changed
+   */
+  @RecordBuilder
+  record Wish(
+      Optional<Site> told,
+      long index,
+      boolean left,
+      Optional<Self> self,
+      Set<String> ended,
+      Set<String> stopping,
+      Map<String, Boolean> alive,
+      List<String> closed,
+      long hints)
+      implements NetworkDeskWishBuilder.With {}
+
+  /**
+   * What the keeper has made of it.
+   *
+   * @param lack why the host can carry no network
+   * @param site what is in effect, without the networks that are not
+   * @param unready why those are not
+   * @param fault why a newer site is not in effect
+   */
+  record Standing(
+      Optional<String> lack,
+      Optional<Site> site,
+      Map<NetworkId, String> unready,
+      Optional<String> fault,
+      Optional<NetworkReport> report) {}
+
+  /** Tells, on the keeper's thread, that there is another {@link #report}. */
+  public void onReport(Runnable told) {
+    reported = told;
+  }
+
+  /** What the next heartbeat says. */
+  public synchronized Optional<NetworkReport> report() {
+    return standing.flatMap(Standing::report);
+  }
+
+  /**
+   * How the node stands.
+   *
+   * @param self empty if it is in no swarm
+   */
+  public synchronized void node(
+      Optional<Self> self, boolean hasSession, Collection<LocalTask> tasks) {
+    if (inSession && !hasSession) {
+      apartSinceNanos = System.nanoTime();
+      notifyAll();
+    }
+    inSession = hasSession;
+    Set<String> ended = new HashSet<>();
+    Set<String> stopping = new HashSet<>();
+    for (LocalTask task : tasks) {
+      if (task.withdrawn() || task.state().isTerminal()) {
+        ended.add(task.id().value());
+      } else if (wish.stopping().contains(task.id().value())) {
+        stopping.add(task.id().value());
+      }
+    }
+    want(
+        wish.with()
+            .self(self)
+            .left(self.isEmpty() && tasks.isEmpty())
+            .ended(ended)
+            .stopping(stopping)
+            .build());
+  }
+
+  /** A session begins, or a message was refused: the next table must be a whole one. */
+  public synchronized void expectWhole() {
+    hasWhole = false;
+  }
+
+  /**
+   * Takes what the leader says.
+   *
+   * @return false if it is a change of a table that this node does not hold
+   */
+  public synchronized boolean told(ManagerMessage.Networks message, NodeId self) {
+    hasWhole |= message.whole();
+    if (hasWhole) {
+      NetworkTable held =
+          wish.told().filter(site -> !message.whole()).map(Site::table).orElse(NetworkTable.EMPTY);
+      Site site =
+          new Site(message.fence().swarm(), self, held.changed(message.put(), message.removed()));
+      want(wish.with().told(Optional.of(site)).index(message.fence().index()).build());
+    }
+    return hasWhole;
+  }
+
+  synchronized void hint() {
+    want(wish.withHints(wish.hints() + 1));
+  }
+
+  synchronized void found(Map<String, Boolean> alive, List<String> closed) {
+    want(wish.with().alive(alive).closed(closed).build());
+  }
+
+  /** For how long the node has had no session. */
+  synchronized Duration apart() {
+    return inSession ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - apartSinceNanos);
+  }
+
+  synchronized Optional<Site> inEffect() {
+    return standing.flatMap(Standing::site);
+  }
+
+  /** Blocks until something else is wanted than {@code known}, at most so long. */
+  synchronized Wish next(Optional<Wish> known, Duration most) throws InterruptedException {
+    until(() -> !known.equals(Optional.of(wish)), most);
+    return wish;
+  }
+
+  void stand(Standing now) {
+    boolean news;
+    synchronized (this) {
+      news = !report().equals(now.report());
+      standing = Optional.of(now);
+      notifyAll();
+    }
+    if (news) {
+      reported.run();
+    }
+  }
+
+  /** Whether the host can carry networks; blocks until it was looked at, at most so long. */
+  synchronized boolean carries(Duration most) throws InterruptedException {
+    until(() -> standing.isPresent(), most);
+    return standing.filter(now -> now.lack().isEmpty()).isPresent();
+  }
+
+  /** Blocks until the task can join these networks, at most so long; why it cannot. */
+  synchronized Optional<String> awaitRoom(TaskId task, List<Network> networks, Duration most)
+      throws InterruptedException {
+    until(() -> obstacle(task, networks).isEmpty(), most);
+    return obstacle(task, networks);
+  }
+
+  /**
+   * Takes a task out of this node's balancers, and blocks until all nodes have done so, at most so
+   * long. Without a session nobody would say so.
+   *
+   * @return whether it may have been given connections until now
+   */
+  synchronized boolean drain(TaskId task, Duration most) throws InterruptedException {
+    if (wish.ended().contains(task.value())
+        || duty(wish.told().or(this::inEffect), task).orElse(Duty.COMING) == Duty.COMING) {
+      return false;
+    }
+    Set<String> stopping = new HashSet<>(wish.stopping());
+    stopping.add(task.value());
+    want(wish.withStopping(stopping));
+    until(() -> !inSession || duty(wish.told(), task).orElse(Duty.DRAINED) == Duty.DRAINED, most);
+    return true;
+  }
+
+  private Optional<String> obstacle(TaskId task, List<Network> networks) {
+    Set<NetworkId> there =
+        inEffect().stream()
+            .flatMap(site -> site.table().networks().stream())
+            .map(NetworkRow::id)
+            .collect(Collectors.toSet());
+    boolean known = duty(inEffect(), task).isPresent();
+    return networks.stream()
+        .filter(network -> !known || !there.contains(network.id()))
+        .findFirst()
+        .map(
+            network ->
+                "network "
+                    + network.name()
+                    + ": "
+                    + standing
+                        .flatMap(
+                            now ->
+                                now.lack()
+                                    .or(now::fault)
+                                    .or(() -> Optional.ofNullable(now.unready().get(network.id()))))
+                        .orElse(DataPlane.UNDER_WAY));
+  }
+
+  private static Optional<Duty> duty(Optional<Site> site, TaskId task) {
+    return site.flatMap(
+            one ->
+                one.table().members().stream()
+                    .filter(member -> member.id().equals(task.value()))
+                    .findFirst())
+        .map(MemberRow::duty);
+  }
+
+  private void want(Wish next) {
+    if (!next.equals(wish)) {
+      wish = next;
+      notifyAll();
+    }
+  }
+
+  private void until(BooleanSupplier done, Duration most) throws InterruptedException {
+    long end = System.nanoTime() + most.toNanos();
+    for (long left = most.toNanos();
+        left > 0 && !done.getAsBoolean();
+        left = end - System.nanoTime()) {
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+  }
+}

@@ -1,0 +1,298 @@
+package dev.waggle.agent.app.network;
+
+import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.app.network.NetworkDesk.Standing;
+import dev.waggle.agent.app.network.NetworkDesk.Wish;
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.HostAddresses;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.network.TableCorrections;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkReportBuilder;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The one thread that puts the network table into effect: with each change, and every five seconds
+ * to mend what others took away. Without a table it leaves the host as it is.
+ */
+public final class NetworkKeeper implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(NetworkKeeper.class.getName());
+  private static final Duration REPAIR = Duration.ofSeconds(5);
+  private static final Duration AGAIN = Duration.ofSeconds(1);
+  private static final Duration SOON = Duration.ofMillis(200);
+
+  /** The file may be a second behind the kernel: a leader gets so long to send something better. */
+  private static final Duration FOR_A_LEADER = Duration.ofSeconds(3);
+
+  /** In a large swarm a look at the host takes long. The pause after it is so many times longer. */
+  private static final int REST = 20;
+
+  private final NetworkDesk desk;
+  private final DataPlane plane;
+  private final NetworkFile file;
+  private final Supplier<HostAddresses> survey;
+  private final PeerWatch peers;
+  private final Thread thread = Threads.daemon("waggle-network", this::run);
+  private final long begunNanos = System.nanoTime();
+  private volatile boolean closed;
+
+  private HostAddresses host = HostAddresses.NONE;
+  private Optional<String> lack = Optional.of("the node has not looked at its host yet");
+  private Optional<String> tunnelKey = Optional.empty();
+  private Optional<Site> held = Optional.empty();
+  private Optional<Site> former = Optional.empty();
+  private Optional<Site> written = Optional.empty();
+  private Optional<Site> applied = Optional.empty();
+  private DataPlane.Result result = DataPlane.Result.NOTHING;
+  private Map<NetworkId, String> unready = Map.of();
+  private Optional<String> fault = Optional.empty();
+  private List<String> said = List.of();
+  private List<Subnet> used = List.of();
+  private long appliedIndex;
+  private long appliedHints;
+  private long repairAtNanos = begunNanos;
+  private long writeAtNanos = begunNanos;
+
+  /** Nothing happens before {@link #start}. */
+  public NetworkKeeper(
+      NetworkDesk desk, DataPlane plane, NetworkFile file, Supplier<HostAddresses> survey) {
+    this.desk = desk;
+    this.plane = plane;
+    this.file = file;
+    this.survey = survey;
+    this.peers = new PeerWatch(desk);
+  }
+
+  public void start() {
+    plane.watch(desk::hint);
+    thread.start();
+    if (plane.form() == NetworkForm.MESH) {
+      peers.start();
+    }
+  }
+
+  /** Lets the change that is under way end; what works without the agent stays. */
+  @Override
+  public void close() {
+    closed = true;
+    peers.close();
+    desk.hint();
+    try {
+      thread.join(REPAIR.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    Threads.end(AGAIN, thread);
+  }
+
+  private void run() {
+    written = file.read();
+    held = written;
+    try {
+      Wish wish = desk.next(Optional.empty(), Duration.ZERO);
+      while (!closed) {
+        turn(wish);
+        wish = desk.next(Optional.of(wish), pause());
+      }
+      write();
+    } catch (InterruptedException e) {
+      LOG.log(Level.DEBUG, "the keeper of networks ends");
+    } finally {
+      plane.close();
+    }
+  }
+
+  private Duration pause() {
+    if (fault.isEmpty() && unready.containsValue(DataPlane.UNDER_WAY)) {
+      return SOON;
+    }
+    boolean behind =
+        fault.isPresent() || !held.equals(written) || held.isPresent() && applied.isEmpty();
+    return behind ? AGAIN : Duration.ofNanos(repairAtNanos - System.nanoTime());
+  }
+
+  private void turn(Wish wish) {
+    long now = System.nanoTime();
+    boolean repair = now - repairAtNanos >= 0;
+    try {
+      follow(wish);
+      if (repair) {
+        look();
+      }
+      boolean trusted = wish.told().isPresent() || now - begunNanos >= FOR_A_LEADER.toNanos();
+      if (held.isPresent() && trusted && lack(wish).isEmpty()) {
+        apply(held.get(), wish, repair);
+      } else if (held.isEmpty() && repair) {
+        former.ifPresent(this::clear); // a guest may have kept a bridge in use
+      }
+      fault = Optional.empty();
+    } catch (NetworkFailure e) {
+      fault = Optional.of(e.text());
+    } catch (RuntimeException | Error e) {
+      LOG.log(
+          fault.isEmpty() ? Level.ERROR : Level.DEBUG,
+          "a fault of this node: its networks are tried again",
+          e);
+      fault = Optional.of("a fault of this node: " + e);
+    }
+    if (repair) {
+      long rest = Math.min(REST * (System.nanoTime() - now), 3 * REPAIR.toNanos());
+      repairAtNanos = System.nanoTime() + Math.max(REPAIR.toNanos(), rest);
+    }
+    Optional<Site> inEffect =
+        applied.map(site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
+    desk.stand(
+        new Standing(
+            lack(wish), inEffect, unready, fault, wish.self().map(self -> report(self, wish))));
+    if (now - writeAtNanos >= 0) {
+      write();
+    }
+  }
+
+  /** What was made for an earlier membership goes: after its tasks, or when the next one begins. */
+  private void follow(Wish wish) {
+    Predicate<Site> over =
+        site ->
+            wish.left() || wish.self().filter(self -> !self.node().equals(site.self())).isPresent();
+    if (held.filter(over).isPresent()) {
+      look();
+      clear(held.get());
+      former = held;
+      file.forget();
+      held = Optional.empty();
+      written = Optional.empty();
+      applied = Optional.empty();
+      appliedIndex = 0;
+      result = DataPlane.Result.NOTHING;
+      unready = Map.of();
+      look();
+    }
+    held = wish.told().filter(over.negate()).or(() -> held);
+  }
+
+  private void clear(Site site) {
+    if (lack.isEmpty()) {
+      plane.apply(site.with(NetworkTable.EMPTY), true);
+    }
+  }
+
+  private void look() {
+    lack = lack.flatMap(before -> plane.lack());
+    try {
+      host = survey.get();
+      used =
+          host.used(
+              Stream.of(held, applied)
+                  .flatMap(Optional::stream)
+                  .flatMap(site -> site.table().networks().stream())
+                  .map(NetworkRow::id)
+                  .toList());
+      tunnelKey = lack.isEmpty() ? plane.tunnelKey() : Optional.empty();
+    } catch (NetworkFailure e) {
+      LOG.log(Level.WARNING, "{0}", e.text()); // networks go on with what was known
+    }
+  }
+
+  private Optional<String> lack(Wish wish) {
+    return lack.or(
+        () ->
+            wish.self()
+                .filter(
+                    self ->
+                        plane.form() == NetworkForm.MESH && Ipv4.parse(self.address()).isEmpty())
+                .map(
+                    self ->
+                        "overlay networks need an IPv4 address between machines: leave, and join again with --data-path-addr"));
+  }
+
+  private void apply(Site told, Wish wish, boolean repair) {
+    NetworkTable needed = TableCorrections.needed(told.table());
+    Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
+    Set<String> gone = new HashSet<>(wish.ended());
+    gone.addAll(wish.stopping());
+    Site site =
+        told.with(
+            TableCorrections.living(
+                TableCorrections.without(needed, missing.keySet()),
+                told.self(),
+                gone,
+                wish.alive()));
+    if (repair
+        || fault.isPresent()
+        || !result.unready().isEmpty()
+        || wish.hints() != appliedHints
+        || !applied.equals(Optional.of(site))) {
+      result = plane.apply(site, repair || applied.isEmpty());
+    }
+    missing.putAll(result.unready());
+    unready = missing;
+    applied = Optional.of(site);
+    appliedIndex = wish.index();
+    appliedHints = wish.hints();
+  }
+
+  private NetworkReport report(NetworkDesk.Self self, Wish wish) {
+    // The guests of before the start are still there, and must not leave the others' names.
+    List<MemberRow> guests =
+        applied.isPresent() ? result.guests() : held.map(Site::guests).orElse(List.of());
+    return NetworkReportBuilder.builder()
+        .form(Optional.of(plane.form()).filter(form -> lack(wish).isEmpty()))
+        .lack(lack(wish))
+        .address(self.address())
+        .otherAddresses(host.addressesBeside(self.address()))
+        .mtu(host.mtu(self.address()))
+        .used(used.stream().map(Subnet::toString).toList())
+        .tunnelKey(tunnelKey)
+        .guests(guests)
+        .stopping(wish.stopping().stream().sorted().toList())
+        .troubles(troubles(wish))
+        .applied(appliedIndex)
+        .build();
+  }
+
+  /** Each is written to the log when it begins. */
+  private List<String> troubles(Wish wish) {
+    List<String> troubles = new ArrayList<>(fault.stream().toList());
+    for (NetworkRow network : held.map(site -> site.table().networks()).orElse(List.of())) {
+      Optional.ofNullable(unready.get(network.id()))
+          .filter(why -> !why.equals(DataPlane.UNDER_WAY))
+          .ifPresent(why -> troubles.add("network " + network.name() + ": " + why));
+    }
+    troubles.addAll(result.troubles());
+    troubles.addAll(wish.closed());
+    troubles.stream()
+        .filter(trouble -> !said.contains(trouble))
+        .forEach(trouble -> LOG.log(Level.WARNING, "{0}", trouble));
+    said = troubles;
+    return troubles;
+  }
+
+  private void write() {
+    if (!held.equals(written)) {
+      held.ifPresent(file::write);
+      written = held;
+      writeAtNanos = System.nanoTime() + AGAIN.toNanos();
+    }
+  }
+}

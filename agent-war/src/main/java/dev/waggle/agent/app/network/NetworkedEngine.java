@@ -1,0 +1,158 @@
+package dev.waggle.agent.app.network;
+
+import dev.waggle.agent.adapter.engine.Engine;
+import dev.waggle.agent.adapter.engine.EngineFacts;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.StopRule;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.PluginDescription;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
+/**
+ * An engine whose tasks start only when their networks are in effect, and stop only when no node
+ * sends them new connections.
+ */
+public final class NetworkedEngine implements Engine {
+  /** After that the task's status says what it waits for, and it waits again. */
+  private static final Duration ROOM = Duration.ofSeconds(10);
+
+  /** A node that does not answer holds up a stop no longer. */
+  private static final Duration DRAIN = Duration.ofSeconds(5);
+
+  private final Engine engine;
+  private final NetworkDesk desk;
+
+  /**
+   * For the last connections to be accepted. In the small form clients hold a task's own address.
+   */
+  private final Duration quiet;
+
+  public NetworkedEngine(Engine engine, NetworkDesk desk, NetworkForm form) {
+    this.engine = engine;
+    this.desk = desk;
+    this.quiet = Duration.ofMillis(form == NetworkForm.LOCAL ? 1_000 : 300);
+  }
+
+  /**
+   * With the plugin {@code overlay}, by which the scheduler knows that the node carries networks.
+   */
+  @Override
+  public EngineFacts describe() {
+    EngineFacts facts = engine.describe();
+    try {
+      return desk.carries(ROOM)
+          ? facts.withPlugin(new PluginDescription("Network", OverlayLabels.DRIVER))
+          : facts;
+    } catch (InterruptedException e) {
+      throw brokenOff(e);
+    }
+  }
+
+  @Override
+  public void accept(AssignedTask task) {
+    engine.accept(task);
+  }
+
+  /**
+   * Waits here, where it takes no other task's turn to start, and asks no registry again and again.
+   */
+  @Override
+  public void pull(AssignedTask task) {
+    awaitRoom(task, ROOM);
+    engine.pull(task);
+  }
+
+  @Override
+  public ContainerView create(AssignedTask task) {
+    return engine.create(task);
+  }
+
+  @Override
+  public ContainerView start(AssignedTask task, List<ContainerFile> files) {
+    awaitRoom(task, Duration.ofSeconds(2));
+    return engine.start(task, files);
+  }
+
+  @Override
+  public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
+    try {
+      if (desk.drain(task.task(), DRAIN)) {
+        Thread.sleep(quiet.toMillis());
+      }
+    } catch (InterruptedException e) {
+      throw brokenOff(e);
+    }
+    return engine.stop(task, rule);
+  }
+
+  @Override
+  public void remove(TaskRef task, StopRule rule) {
+    engine.remove(task, rule);
+  }
+
+  @Override
+  public void recall(TaskRef task, String container) {
+    engine.recall(task, container);
+  }
+
+  @Override
+  public Optional<ContainerView> inspect(TaskRef task) {
+    return engine.inspect(task);
+  }
+
+  @Override
+  public Set<TaskId> tasksOf(NodeId node) {
+    return engine.tasksOf(node);
+  }
+
+  @Override
+  public Map<TaskId, Boolean> runningOf(NodeId node) {
+    return engine.runningOf(node);
+  }
+
+  @Override
+  public SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node) {
+    return engine.tasksBeside(node);
+  }
+
+  @Override
+  public Engine.Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
+    return engine.watch(node, changed, broken);
+  }
+
+  private void awaitRoom(AssignedTask task, Duration most) {
+    List<Network> overlays =
+        task.task().attachmentsOrEmpty().stream()
+            .filter(attachment -> !attachment.addresses().isEmpty())
+            .map(NetworkAttachment::network)
+            .toList();
+    try {
+      Optional<String> obstacle = desk.awaitRoom(task.id(), overlays, most);
+      if (obstacle.isPresent()) {
+        throw EngineFailure.unclear(obstacle.get());
+      }
+    } catch (InterruptedException e) {
+      throw brokenOff(e);
+    }
+  }
+
+  private static EngineFailure brokenOff(InterruptedException e) {
+    Thread.currentThread().interrupt();
+    return EngineFailure.temporary("broken off", e);
+  }
+}

@@ -1,0 +1,64 @@
+package dev.waggle.agent.app.network;
+
+import dev.waggle.agent.adapter.mesh.Connects;
+import dev.waggle.agent.core.mesh.PeerChecks;
+import dev.waggle.agent.core.mesh.PeerChecks.Check;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** The thread that does the {@link PeerChecks}: each second without a leader, else every third. */
+final class PeerWatch implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(PeerWatch.class.getName());
+  private static final Duration ROUND = Duration.ofSeconds(1);
+  private static final int ROUNDS_WITH_LEADER = 3;
+
+  /** An election is over sooner. */
+  private static final Duration LEADERLESS = Duration.ofSeconds(5);
+
+  private final NetworkDesk desk;
+  private final PeerChecks checks = new PeerChecks();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          work -> Threads.daemon("waggle-network-peers", work));
+  private long round;
+
+  /** Nothing happens before {@link #start}. */
+  PeerWatch(NetworkDesk desk) {
+    this.desk = desk;
+  }
+
+  void start() {
+    thread.scheduleAtFixedRate(
+        this::round, ROUND.toMillis(), ROUND.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+
+  private void round() {
+    boolean led = desk.apart().compareTo(LEADERLESS) < 0;
+    if (led && ++round % ROUNDS_WITH_LEADER != 0) {
+      return;
+    }
+    try {
+      List<Check> due = desk.inEffect().map(site -> checks.due(site, led)).orElse(List.of());
+      if (due.isEmpty()) {
+        desk.found(Map.of(), List.of());
+      } else {
+        checks.answered(due, Connects.answered(due));
+        desk.found(led ? Map.of() : checks.alive(), led ? checks.troubles() : List.of());
+      }
+    } catch (RuntimeException e) {
+      LOG.log(Level.DEBUG, "other machines are asked again: {0}", e.toString());
+    }
+  }
+}

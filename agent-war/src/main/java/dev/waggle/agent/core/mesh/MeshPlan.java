@@ -1,0 +1,72 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Where packets go on one machine.
+ *
+ * @param own the members on this machine
+ * @param neighbours all addresses on other machines: nothing is flooded or learned
+ */
+public record MeshPlan(
+    Machines machines,
+    List<NetworkRow> networks,
+    List<MemberRow> own,
+    Set<Neighbour> neighbours,
+    List<Virtual> virtuals,
+    List<Published> published) {
+
+  /**
+   * An address on another machine.
+   *
+   * @param via where its frames are sent
+   */
+  public record Neighbour(NetworkId network, String ip, String mac, String via) {}
+
+  /** A virtual address, and those of the tasks that take its connections in turn. */
+  public record Virtual(NetworkId network, String ip, List<String> targets) {}
+
+  /** A port of the host. */
+  public record HostPort(PortProtocol protocol, int number) {
+    @Override
+    public String toString() {
+      return number + "/" + protocol.apiName();
+    }
+  }
+
+  /** A task behind a published port, by its address on ingress. */
+  public record Backend(String ip, int port, NodeId node) {}
+
+  /** A port, and the tasks that take its connections in turn. */
+  public record Published(HostPort port, boolean keepsClientAddress, List<Backend> backends) {}
+
+  /**
+   * @throws NetworkFailure if the table does not name this node
+   */
+  public static MeshPlan of(Site site) {
+    return new MeshPlanner(site).plan();
+  }
+
+  public Optional<NetworkRow> ingress() {
+    return networks.stream().filter(NetworkRow::ingress).findFirst();
+  }
+
+  /** The same where other programs have these ports. */
+  public MeshPlan without(Set<HostPort> taken) {
+    return new MeshPlan(
+        machines,
+        networks,
+        own,
+        neighbours,
+        virtuals,
+        published.stream().filter(one -> !taken.contains(one.port())).toList());
+  }
+}

@@ -1,0 +1,206 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.Backend;
+import dev.waggle.agent.core.mesh.MeshPlan.Published;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The rules of published ports. The asked machine translates only the destination, so the task sees
+ * the client. The task's machine notes in the connection who was asked, and sends the answers back
+ * there: only that one can translate them.
+ */
+final class PortRules {
+  /** Marks a connection that another machine was asked for; the low half is its number. */
+  static final String ASKED = "0x80000000";
+
+  /** Marks a connection whose task is to see this machine in place of the client. */
+  private static final String HIDDEN = "0x40000000";
+
+  private final MeshPlan plan;
+  private final RuleTable ip;
+  private final RuleTable ip6;
+  private final RuleTable bridge;
+
+  PortRules(MeshPlan plan, RuleTable ip, RuleTable ip6, RuleTable bridge) {
+    this.plan = plan;
+    this.ip = ip;
+    this.ip6 = ip6;
+    this.bridge = bridge;
+  }
+
+  void write(boolean ownsAddress) {
+    ports();
+    machines();
+    answersByUdp();
+    plan.ingress()
+        .ifPresent(
+            ingress -> {
+              wayBack(ingress);
+              NodeRow here = plan.machines().here();
+              here.ingressAddress()
+                  .ifPresent(own -> sources(ingress, own, ownsAddress ? here.address() : own));
+            });
+  }
+
+  private void ports() {
+    String type = "type inet_proto . inet_service";
+    BiConsumer<String, String> ports = ip.map("ports", type + " : verdict");
+    Consumer<String> published = ip.set("published", type).andThen(ip6.set("published", type));
+    for (Published one : plan.published()) {
+      String protocol = one.port().protocol().apiName();
+      String key = protocol + " . " + one.port().number();
+      published.accept(key);
+      if (!one.backends().isEmpty()) {
+        String chain = "p-" + protocol + "-" + one.port().number();
+        ports.accept(key, "goto " + chain);
+        if (!one.keepsClientAddress()) {
+          ip.rules(chain, "ct mark set " + HIDDEN);
+        }
+        ip.rules(
+            chain,
+            MeshRules.LONG_LIVED,
+            "meta l4proto " + protocol + " " + translation(one.backends()));
+      }
+    }
+    String balance = "fib daddr type local meta l4proto . th dport vmap @ports";
+    ip.rules("pre", balance);
+    ip.rules("out", balance);
+    // Without a task, and by IPv6, a client is refused at once and can try the next address.
+    String unserved = "ct state new meta l4proto . th dport @published ";
+    for (RuleTable table : List.of(ip, ip6)) {
+      table.rules(
+          "nobody", unserved + "meta l4proto tcp reject with tcp reset", unserved + "reject");
+    }
+  }
+
+  private static String translation(List<Backend> backends) {
+    return backends.size() == 1
+        ? "dnat to " + backends.get(0).ip() + ":" + backends.get(0).port()
+        : "dnat ip addr . port to "
+            + MeshRules.inTurn(
+                backends.stream().map(one -> one.ip() + " . " + one.port()).toList());
+  }
+
+  private void machines() {
+    BiConsumer<String, String> marks = ip.map("asked", "type ether_addr : mark");
+    BiConsumer<String, String> zones = ip.map("zones", "typeof ether saddr : ct zone");
+    BiConsumer<String, String> macs = bridge.map("asked", "type mark : ether_addr");
+    for (NodeRow other : plan.machines().others()) {
+      String mark = "0x" + Long.toHexString(Long.decode(ASKED) + other.number());
+      marks.accept(Machines.mac(other), mark);
+      zones.accept(Machines.mac(other), String.valueOf(other.number()));
+      macs.accept(mark, Machines.mac(other));
+    }
+    Consumer<String> home = ip.set("home", "type ipv4_addr . ipv4_addr");
+    for (Published one : plan.published()) {
+      for (Backend backend : one.backends()) {
+        plan.machines()
+            .of(backend.node())
+            .ifPresent(
+                machine -> {
+                  home.accept(machine.address() + " . " + backend.ip());
+                  machine
+                      .otherAddresses()
+                      .forEach(other -> home.accept(other + " . " + backend.ip()));
+                });
+      }
+    }
+  }
+
+  /**
+   * A server of UDP answers from its address on the network of its default route, not from the one
+   * that was asked.
+   */
+  private void answersByUdp() {
+    BiConsumer<String, String> answers =
+        ip.map("answers", "type ipv4_addr . inet_service : ipv4_addr");
+    Set<NetworkId> used = new HashSet<>();
+    for (MemberRow task : plan.own()) {
+      Optional<String> asked = plan.ingress().map(NetworkRow::id).flatMap(task::addressOn);
+      for (MeshPort port : task.ports()) {
+        if (port.protocol() == PortProtocol.UDP
+            && MeshPlanner.isPort(port.target())
+            && asked.isPresent()) {
+          task.addresses()
+              .forEach(own -> answers.accept(own.ip() + " . " + port.target(), asked.get()));
+          task.addresses().forEach(own -> used.add(own.network()));
+        }
+      }
+    }
+    for (NetworkRow network : plan.networks()) {
+      if (used.contains(network.id()) && !network.ingress()) {
+        ip.rules(
+            "first",
+            "iifname "
+                + MeshRules.device(network.id())
+                + " ip daddr != "
+                + network.subnet()
+                + " ip saddr set ip saddr . udp sport map @answers");
+      }
+    }
+  }
+
+  private void wayBack(NetworkRow ingress) {
+    String from = "iifname " + MeshRules.device(ingress.id());
+    String to = "oifname " + MeshRules.device(ingress.id());
+    // A client may use one source port towards two machines, which may pick the same task. In zones
+    // of their own these are two connections, and the kernel gives one another port.
+    ip.rules("first", from + " ct original zone set ether saddr map @zones");
+    ip.rules(
+        "remember",
+        from + " ct state new " + MeshRules.LONG_LIVED,
+        from + " ct state new ct mark set ether saddr map @asked",
+        "ip saddr "
+            + ingress.subnet()
+            + " ct direction reply ct mark & "
+            + ASKED
+            + " != 0 meta mark set ct mark");
+    // The mark must be gone before the frame is wrapped, or the wrapped one is routed by it, too.
+    bridge.rules(
+        "post",
+        "ether daddr " + Wiring.RETURN_MAC + " ether daddr set meta mark map @asked",
+        "oifname " + MeshRules.ANY_VXLAN + " meta mark set 0");
+    ip.rules(
+        "guard",
+        from + " " + to + " ct state new ct status & dnat == 0 ct mark & " + ASKED + " == 0 drop",
+        to
+            + " tcp flags syn tcp option maxseg size > "
+            + segment(ingress)
+            + " tcp option maxseg size set "
+            + segment(ingress));
+  }
+
+  private static int segment(NetworkRow network) {
+    return network.mtu() - 40; // the headers of IP and TCP
+  }
+
+  /** Who calls from inside is seen as this machine: an answer to him would take a short cut. */
+  private void sources(NetworkRow ingress, String onIngress, String machine) {
+    String to = "oifname " + MeshRules.device(ingress.id());
+    String translated = "ct status dnat " + to + " ";
+    ip.rules("post", translated + "ct mark " + HIDDEN + " snat to " + onIngress);
+    for (String inside :
+        List.of(
+            "fib saddr type local",
+            "iifname " + MeshRules.ANY_BRIDGE,
+            "ip saddr " + ingress.subnet(),
+            "iifname \"docker0\"",
+            "ip saddr . ip daddr @home")) {
+      ip.rules("post", translated + inside + " snat to " + machine);
+    }
+    // Else the engine gives its own networks' containers the gateway's address, which every machine
+    // has.
+    ip.rules("post", translated + "snat to ip saddr");
+  }
+}

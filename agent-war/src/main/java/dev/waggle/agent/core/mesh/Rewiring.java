@@ -1,0 +1,166 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.mesh.Wiring.Shape;
+import dev.waggle.agent.core.mesh.Wiring.Vxlan;
+import dev.waggle.agent.core.network.Devices;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The steps from one {@link Wiring} to another. What is right already is not touched. */
+public final class Rewiring {
+  private final Wiring found;
+  private final Wiring wanted;
+  private final List<String> ip = new ArrayList<>();
+  private final List<String> bridge = new ArrayList<>();
+
+  /** VXLAN devices that stay, with their entries. */
+  private final Set<String> kept = new HashSet<>();
+
+  /**
+   * @param strictArp whether the host answers ARP only for addresses of its devices, and not for
+   *     routes
+   */
+  public Rewiring(Wiring found, Wiring wanted, boolean strictArp) {
+    this.found = found;
+    this.wanted = wanted;
+    devices();
+    boolean devicesChange = !ip.isEmpty();
+    entries(
+        found.arp(),
+        wanted.arp(),
+        at -> ip.add("neigh del " + on(at)),
+        (at, mac) -> ip.add("neigh replace " + on(at) + " lladdr " + mac + " nud permanent"));
+    entries(
+        found.fdb(),
+        wanted.fdb(),
+        at -> bridge.add("fdb del " + on(at) + " self"),
+        (at, via) -> bridge.add("fdb replace " + on(at) + " dst " + via + " self permanent"));
+    locals(strictArp);
+    if (devicesChange || !wanted.wayBack().equals(found.wayBack())) {
+      wanted.wayBack().ifPresent(this::wayBack);
+    }
+  }
+
+  /** Lines for {@code ip -batch}. */
+  public List<String> ip() {
+    return List.copyOf(ip);
+  }
+
+  /** Lines for {@code bridge -batch}, after those for {@code ip}. */
+  public List<String> bridge() {
+    return List.copyOf(bridge);
+  }
+
+  /** What follows {@code ip rule add} or {@code del}: marked answers take the way back. */
+  public static String rule() {
+    return "pref %s fwmark %s/0xffff0000 lookup %s"
+        .formatted(Wiring.RULE, PortRules.ASKED, Wiring.ROUTES);
+  }
+
+  private void devices() {
+    found
+        .vxlans()
+        .forEach(
+            (name, device) -> {
+              Vxlan next = wanted.vxlans().get(name);
+              if (next != null
+                  && next.shape().equals(device.shape())
+                  && device.bridge().isPresent()) {
+                kept.add(name);
+              } else {
+                ip.add("link del " + name);
+              }
+            });
+    wanted
+        .bridges()
+        .forEach(
+            (name, mac) -> {
+              if (!mac.equals(found.bridges().get(name))) {
+                ip.add("link set " + name + " address " + mac + " up");
+                ip.add("link set " + name + " type bridge nf_call_iptables 1");
+              }
+            });
+    wanted
+        .vxlans()
+        .forEach(
+            (name, device) -> {
+              if (!kept.contains(name)) {
+                ip.add("link add " + name + " type vxlan " + options(device.shape()));
+              }
+              if (!device.equals(found.vxlans().get(name))) {
+                ip.add(
+                    "link set "
+                        + name
+                        + " mtu "
+                        + device.mtu()
+                        + " master "
+                        + device.bridge().orElseThrow()
+                        + " up");
+              }
+            });
+  }
+
+  private static String options(Shape shape) {
+    return "id "
+        + shape.vni()
+        + " dstport "
+        + shape.port()
+        + shape.local().map(" local "::concat).orElse("")
+        + shape.tunnel().map(" dev "::concat).orElse("")
+        + " nolearning proxy";
+  }
+
+  private void entries(
+      Map<At, String> held,
+      Map<At, String> needed,
+      Consumer<At> delete,
+      BiConsumer<At, String> put) {
+    held.keySet().stream()
+        .filter(at -> !needed.containsKey(at) && kept.contains(at.device()))
+        .forEach(delete);
+    needed.forEach(
+        (at, value) -> {
+          if (!value.equals(held.get(at)) || !kept.contains(at.device())) {
+            put.accept(at, value);
+          }
+        });
+  }
+
+  /** A route is better than an address: no program of the host takes it for one of its own. */
+  private void locals(boolean strictArp) {
+    String command =
+        strictArp ? "address %s %s" : "route %s local %s table local proto " + Wiring.ROUTES;
+    found.locals().stream()
+        .filter(at -> !wanted.locals().contains(at))
+        .forEach(at -> ip.add(command.formatted("del", alone(at))));
+    wanted.locals().stream()
+        .filter(at -> !found.locals().contains(at))
+        .forEach(at -> ip.add(command.formatted("replace", alone(at))));
+  }
+
+  private void wayBack(String ingress) {
+    ip.add(
+        "neigh replace %s dev %s lladdr %s nud permanent"
+            .formatted(Wiring.RETURN_HOP, ingress, Wiring.RETURN_MAC));
+    ip.add(
+        "route replace default via %1$s dev %2$s onlink table %3$s proto %3$s"
+            .formatted(Wiring.RETURN_HOP, ingress, Wiring.ROUTES));
+    bridge.add(
+        "fdb replace %s dev %s master static"
+            .formatted(Wiring.RETURN_MAC, ingress.replace(Devices.BRIDGES, Devices.VXLANS)));
+  }
+
+  private static String on(At at) {
+    return at.address() + " dev " + at.device();
+  }
+
+  private static String alone(At at) {
+    return at.address() + "/32 dev " + at.device();
+  }
+}

@@ -1,0 +1,192 @@
+package dev.waggle.agent.core.mesh;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** One table of nftables, and the transactions that lead to it. Filled once, then only read. */
+public final class RuleTable {
+  /** The name of this product's table in each family. */
+  public static final String NAME = "waggle";
+
+  /**
+   * A chain that no packet passes. Its comment tells a table from an older one that was saved and
+   * loaded.
+   */
+  private static final String STAMP = "stamp";
+
+  private final String family;
+  private final List<String> objects = new ArrayList<>();
+  private final Map<String, Elements> sets = new LinkedHashMap<>();
+  private final Map<String, Chain> chains = new LinkedHashMap<>();
+
+  private record Elements(String kind, String type, Map<String, String> byKey) {}
+
+  private record Chain(String hook, List<String> rules) {}
+
+  /**
+   * A table as the kernel has it.
+   *
+   * @param rules how many each chain has
+   * @param elements how many each set and map has
+   * @param stamp the comment that was written with it
+   */
+  public record Found(Map<String, Integer> rules, Map<String, Integer> elements, String stamp) {
+    public static final Found NOTHING = new Found(Map.of(), Map.of(), "");
+  }
+
+  RuleTable(String family) {
+    this.family = family;
+  }
+
+  public String family() {
+    return family;
+  }
+
+  void object(String declaration) {
+    objects.add(declaration);
+  }
+
+  /** Declares a set; the result adds to it. */
+  Consumer<String> set(String name, String type) {
+    Map<String, String> byKey = new LinkedHashMap<>();
+    sets.put(name, new Elements("set", type, byKey));
+    return key -> byKey.put(key, "");
+  }
+
+  /** Declares a map; the result puts into it. */
+  BiConsumer<String, String> map(String name, String type) {
+    Map<String, String> byKey = new LinkedHashMap<>();
+    sets.put(name, new Elements("map", type, byKey));
+    return byKey::put;
+  }
+
+  /** Declares a chain that the kernel calls. */
+  void hook(String name, String hook) {
+    chains.put(name, new Chain(hook + ";", new ArrayList<>()));
+  }
+
+  /** Appends to a chain, which need not be declared. */
+  void rules(String chain, String... rules) {
+    Collections.addAll(
+        chains.computeIfAbsent(chain, none -> new Chain("", new ArrayList<>())).rules(), rules);
+  }
+
+  /** What is found of this table while nobody else has touched it. */
+  public Found intact() {
+    Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1));
+    chains.forEach((name, chain) -> rules.put(name, chain.rules().size()));
+    Map<String, Integer> elements = new HashMap<>();
+    sets.forEach((name, set) -> elements.put(name, set.byKey().size()));
+    return new Found(rules, elements, stamp());
+  }
+
+  /** Takes away the table of a family, if it is there. */
+  public static String deletion(String family) {
+    return "add table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(family, NAME);
+  }
+
+  /** Writes all of it over what was found. Hooks and the time limits of open connections stay. */
+  public String over(Found found) {
+    StringBuilder script = new StringBuilder("table " + family + " " + NAME + " {\n");
+    objects.forEach(object -> script.append(object).append('\n'));
+    sets.forEach(
+        (name, set) -> script.append("%s %s { %s; }\n".formatted(set.kind(), name, set.type())));
+    script.append("chain " + STAMP + " {\n}\n}\n");
+    RuleTable emptied = new RuleTable(family);
+    if (!found.equals(Found.NOTHING)) {
+      say(script, "flush table", "");
+    }
+    sets.forEach(
+        (name, set) -> {
+          if (found.elements().containsKey(name)) {
+            say(script, "flush " + set.kind(), name);
+          }
+        });
+    found.rules().keySet().stream()
+        .filter(name -> !chains.containsKey(name) && !name.equals(STAMP))
+        .sorted()
+        .forEach(emptied::rules);
+    return script + after(emptied);
+  }
+
+  /** Writes only what differs from the table before; empty if nothing does. */
+  public String after(RuleTable before) {
+    StringBuilder script = new StringBuilder();
+    chains.forEach(
+        (name, chain) -> {
+          if (!before.chains.containsKey(name)) {
+            say(
+                script,
+                "add chain",
+                chain.hook().isEmpty() ? name : name + " { " + chain.hook() + " }");
+          }
+        });
+    chains.forEach(
+        (name, chain) -> {
+          if (!chain.equals(before.chains.get(name))) {
+            if (before.chains.containsKey(name)) {
+              say(script, "flush chain", name);
+            }
+            chain.rules().forEach(rule -> say(script, "add rule", name + " " + rule));
+          }
+        });
+    sets.forEach(
+        (name, set) -> {
+          Elements held = before.sets.get(name);
+          elements(script, name, held == null ? Map.of() : held.byKey(), set.byKey());
+        });
+    before.chains.keySet().stream()
+        .filter(name -> !chains.containsKey(name))
+        .forEach(name -> say(script, "delete chain", name));
+    if (!script.isEmpty()) {
+      say(script, "flush chain", STAMP);
+      say(script, "add rule", STAMP + " return comment \"" + stamp() + "\"");
+    }
+    return script.toString();
+  }
+
+  private void elements(
+      StringBuilder script, String set, Map<String, String> held, Map<String, String> wanted) {
+    List<String> gone = new ArrayList<>();
+    held.forEach(
+        (key, value) -> {
+          if (!value.equals(wanted.get(key))) {
+            gone.add(key);
+          }
+        });
+    List<String> fresh = new ArrayList<>();
+    wanted.forEach(
+        (key, value) -> {
+          if (!value.equals(held.get(key))) {
+            fresh.add(value.isEmpty() ? key : key + " : " + value);
+          }
+        });
+    if (!gone.isEmpty()) {
+      say(script, "delete element", set + " { " + String.join(", ", gone) + " }");
+    }
+    if (!fresh.isEmpty()) {
+      say(script, "add element", set + " { " + String.join(", ", fresh) + " }");
+    }
+  }
+
+  private String stamp() {
+    return Integer.toHexString(Objects.hash(sets, chains));
+  }
+
+  private void say(StringBuilder script, String command, String rest) {
+    script
+        .append(command)
+        .append(' ')
+        .append(family)
+        .append(" " + NAME + " ")
+        .append(rest)
+        .append('\n');
+  }
+}

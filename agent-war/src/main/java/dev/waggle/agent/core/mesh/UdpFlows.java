@@ -1,0 +1,61 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.model.spec.PortProtocol;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Which flows of UDP the kernel must forget. A flow has no end: as long as its sender goes on it
+ * would keep its task, or its lack of one, for ever.
+ */
+public final class UdpFlows {
+  public static final UdpFlows NONE = new UdpFlows();
+
+  private final Map<String, List<String>> byVip = new HashMap<>();
+  private final Map<Integer, List<String>> byPort = new HashMap<>();
+
+  /**
+   * Flows that the kernel tracks.
+   *
+   * @param asked the address that their senders use
+   * @param answering the one that it is translated to
+   */
+  public record Flow(String asked, int port, String answering) {}
+
+  private UdpFlows() {}
+
+  public UdpFlows(MeshPlan plan) {
+    plan.virtuals().forEach(one -> byVip.put(one.ip(), one.targets()));
+    plan.published().stream()
+        .filter(one -> one.port().protocol() == PortProtocol.UDP)
+        .forEach(
+            one ->
+                byPort.put(
+                    one.port().number(),
+                    one.backends().stream().map(MeshPlan.Backend::ip).toList()));
+  }
+
+  /** Whether the change from {@code before} can have left a flow behind. */
+  public boolean mayStrand(UdpFlows before) {
+    return !byPort.equals(before.byPort)
+        || before.byVip.entrySet().stream()
+            .anyMatch(
+                held -> !byVip.getOrDefault(held.getKey(), List.of()).containsAll(held.getValue()));
+  }
+
+  /**
+   * Whether it leads elsewhere than a new one would.
+   *
+   * @param own tells the host's addresses: its questions to the same port elsewhere are left alone
+   */
+  public boolean isStranded(Flow flow, UdpFlows before, Predicate<String> own) {
+    if (byVip.containsKey(flow.asked()) || before.byVip.containsKey(flow.asked())) {
+      return !byVip.getOrDefault(flow.asked(), List.of()).contains(flow.answering());
+    }
+    return (byPort.containsKey(flow.port()) || before.byPort.containsKey(flow.port()))
+        && own.test(flow.asked())
+        && !byPort.getOrDefault(flow.port(), List.of()).contains(flow.answering());
+  }
+}

@@ -1,0 +1,125 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.model.id.NetworkId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Devices, neighbours and routes of the mesh on one host: as they should be, or as they were found.
+ *
+ * @param bridges the MAC address of each bridge that hands its frames to the firewall, by name
+ * @param vxlans by name
+ * @param arp from a device and an IP address to a MAC address
+ * @param fdb from a device and a MAC address to the machine that has it, as {@code bridge fdb} says
+ *     it after {@code dst}
+ * @param locals addresses for which the host answers, without owning them
+ * @param wayBack the bridge into which answers to other machines' clients are routed
+ */
+public record Wiring(
+    Map<String, String> bridges,
+    Map<String, Vxlan> vxlans,
+    Map<At, String> arp,
+    Map<At, String> fdb,
+    Set<At> locals,
+    Optional<String> wayBack) {
+  public static final Wiring NOTHING =
+      new Wiring(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Optional.empty());
+
+  /** The number of this product's routing table, and of the protocol of its routes. */
+  public static final String ROUTES = "187";
+
+  /** The priority of its routing rule. */
+  public static final String RULE = "5187";
+
+  /** A neighbour that does not exist. The bridge puts the asked machine in its place. */
+  public static final String RETURN_HOP = "169.254.187.1";
+
+  public static final String RETURN_MAC = "02:57:ff:ff:ff:ff";
+
+  /** An address on a device. */
+  public record At(String device, String address) {}
+
+  /**
+   * What is fixed for the life of a VXLAN device.
+   *
+   * @param local the source of its packets; empty for the kernel's choice
+   * @param tunnel the device with which it ends
+   */
+  public record Shape(int vni, int port, Optional<String> local, Optional<String> tunnel) {}
+
+  /**
+   * @param bridge the one that it is in; empty if it is in none, or down
+   */
+  public record Vxlan(Shape shape, int mtu, Optional<String> bridge) {}
+
+  /**
+   * What a plan needs.
+   *
+   * @param ownsAddress whether a device of this host has the address of its data path
+   * @param tunnel the device of encrypted networks; without it they end at this machine
+   */
+  public static Wiring of(MeshPlan plan, boolean ownsAddress, Optional<String> tunnel) {
+    NodeRow here = plan.machines().here();
+    Map<String, String> bridges = new HashMap<>();
+    Map<String, Vxlan> vxlans = new HashMap<>();
+    Map<NetworkId, String> devices = new HashMap<>();
+    Map<NetworkId, String> ways = new HashMap<>();
+    for (NetworkRow network : plan.networks()) {
+      String bridge = Devices.bridge(network.id());
+      bridges.put(bridge, Machines.mac(here));
+      // A machine that is alone opens no port for others.
+      if (!plan.machines().others().isEmpty() && (!network.encrypted() || tunnel.isPresent())) {
+        Shape shape =
+            network.encrypted()
+                ? new Shape(
+                    network.vni(), port(network), Optional.of(Machines.tunnelAddress(here)), tunnel)
+                : new Shape(
+                    network.vni(),
+                    port(network),
+                    Optional.of(here.address()).filter(own -> ownsAddress),
+                    Optional.empty());
+        // Each entry must name the tunnel: else its frames take the default route while that is
+        // down.
+        shape.tunnel().ifPresent(only -> ways.put(network.id(), " via " + only));
+        devices.put(network.id(), Devices.vxlan(network.id()));
+        vxlans.put(
+            Devices.vxlan(network.id()), new Vxlan(shape, network.mtu(), Optional.of(bridge)));
+      }
+    }
+    Map<At, String> arp = new HashMap<>();
+    Map<At, String> fdb = new HashMap<>();
+    for (Neighbour one : plan.neighbours()) {
+      String device = devices.get(one.network());
+      if (device != null) {
+        arp.put(new At(device, one.ip()), one.mac());
+        fdb.put(new At(device, one.mac()), one.via() + ways.getOrDefault(one.network(), ""));
+      }
+    }
+    Set<At> locals = new HashSet<>();
+    plan.virtuals().forEach(one -> locals.add(new At(Devices.bridge(one.network()), one.ip())));
+    Optional<NetworkId> ingress = plan.ingress().map(NetworkRow::id);
+    ingress.ifPresent(
+        id -> here.ingressAddress().ifPresent(ip -> locals.add(new At(Devices.bridge(id), ip))));
+    return new Wiring(
+        bridges,
+        vxlans,
+        arp,
+        fdb,
+        locals,
+        ingress.filter(devices::containsKey).map(Devices::bridge));
+  }
+
+  /**
+   * Encrypted networks have a port of their own, so that one rule refuses what comes in the clear.
+   */
+  public static int port(NetworkRow network) {
+    return network.encrypted() ? network.port() + 1 : network.port();
+  }
+}

@@ -1,0 +1,142 @@
+package dev.waggle.agent.core.network;
+
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The IPv4 side of a host at one moment.
+ *
+ * @param routes of its main table
+ * @param nameservers of its {@code resolv.conf}
+ */
+public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<String> nameservers) {
+  public static final HostAddresses NONE = new HostAddresses(List.of(), List.of(), List.of());
+
+  private static final int ETHERNET = 1500;
+  private static final int MOST_ADDRESSES = 16;
+  private static final Subnet LOOPBACK = Subnet.of("127.0.0.0/8");
+
+  /**
+   * A route to so much or more says nothing of where machines are, as that of a VPN to 10.0.0.0/8.
+   */
+  private static final int WIDE = 8;
+
+  /** Devices whose addresses never leave the host, and are the same on many. */
+  private static final Pattern INNER = Pattern.compile("docker.*|br-[0-9a-f]{12}|virbr.*");
+
+  /**
+   * An address of a device.
+   *
+   * @param mtu of the device, in bytes
+   */
+  public record Owned(String device, String ip, Subnet subnet, int mtu) {}
+
+  /** Addresses that are reached through a device. */
+  public record Routed(String device, Subnet subnet) {}
+
+  /** Whether other machines can reach it here: not so on loopback, nor behind NAT. */
+  public boolean owns(String ip) {
+    return outer().anyMatch(owned -> owned.ip().equals(ip));
+  }
+
+  /** Whether packets to it end on this host, gateways of overlays aside. */
+  public boolean isLocal(String ip) {
+    return owns(ip) || LOOPBACK.contains(Ipv4.number(ip));
+  }
+
+  /**
+   * Of the device with this address, else of that of the default route. At most Ethernet's: large
+   * frames seldom get far.
+   */
+  public int mtu(String ip) {
+    Stream<Owned> ofDefault =
+        outer().filter(owned -> routes.contains(new Routed(owned.device(), new Subnet(0, 0))));
+    return Math.min(
+        ETHERNET,
+        Stream.concat(outer().filter(owned -> owned.ip().equals(ip)), ofDefault)
+            .findFirst()
+            .map(Owned::mtu)
+            .orElse(ETHERNET));
+  }
+
+  /** The addresses that other machines may see it by, beside this one. */
+  public List<String> addressesBeside(String ip) {
+    return outer()
+        .filter(owned -> !INNER.matcher(owned.device()).matches())
+        .map(Owned::ip)
+        .filter(other -> !other.equals(ip))
+        .distinct()
+        .sorted()
+        .limit(MOST_ADDRESSES)
+        .toList();
+  }
+
+  /** The subnets that the host needs for other ends than these networks, in order. */
+  public List<Subnet> used(Collection<NetworkId> networks) {
+    Set<String> ours = networks.stream().map(Devices::bridge).collect(Collectors.toSet());
+    Stream<Routed> reached =
+        Stream.concat(
+            addresses.stream().map(owned -> new Routed(owned.device(), owned.subnet())),
+            routes.stream().filter(route -> route.subnet().length() > WIDE));
+    return Stream.concat(
+            reached
+                .filter(
+                    route ->
+                        !ours.contains(route.device())
+                            && !Devices.is(Devices.TUNNELS, route.device()))
+                .map(Routed::subnet),
+            nameservers.stream().flatMap(one -> Subnet.parse(one + "/32").stream()))
+        .filter(subnet -> !subnet.overlaps(LOOPBACK))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * The networks that would cut the host off from a part of its own, each with the reason. One that
+   * is there already stays: a route that comes later stops no task.
+   */
+  public Map<NetworkId, String> clashes(List<NetworkRow> networks) {
+    Map<NetworkId, String> clashes = new HashMap<>();
+    HostAddresses plain =
+        new HostAddresses(
+            outer().toList(),
+            routes.stream().filter(route -> !Devices.is(Devices.BRIDGES, route.device())).toList(),
+            nameservers);
+    List<Subnet> used = plain.used(List.of());
+    Set<String> devices = addresses.stream().map(Owned::device).collect(Collectors.toSet());
+    for (NetworkRow network : networks) {
+      if (!devices.contains(Devices.bridge(network.id()))) {
+        used.stream()
+            .filter(Subnet.of(network.subnet())::overlaps)
+            .findFirst()
+            .ifPresent(
+                own ->
+                    clashes.put(
+                        network.id(),
+                        own
+                            + " is this node's own network: make the overlay anew with another --subnet"));
+      }
+    }
+    return clashes;
+  }
+
+  private Stream<Owned> outer() {
+    return addresses.stream()
+        .filter(
+            owned ->
+                !LOOPBACK.contains(Ipv4.number(owned.ip()))
+                    && !Devices.is(Devices.BRIDGES, owned.device())
+                    && !Devices.is(Devices.TUNNELS, owned.device()));
+  }
+}

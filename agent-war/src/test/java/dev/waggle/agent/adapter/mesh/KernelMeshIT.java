@@ -1,0 +1,367 @@
+package dev.waggle.agent.adapter.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.waggle.agent.core.mesh.MeshContract;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.Shop;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.model.spec.PortProtocol;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The contract on three real kernels' namespaces, and what only a kernel can show. */
+class KernelMeshIT extends MeshContract {
+  private static final Duration BUDGET = Duration.ofSeconds(60);
+  private static final Map<Integer, MeshHost> HOSTS = new TreeMap<>();
+  private static Namespaces world;
+  @TempDir private static Path directory;
+
+  @BeforeAll
+  static void three_machines_and_a_client() throws IOException {
+    assumeTrue(
+        Stream.of(
+                    "nft",
+                    "conntrack",
+                    "dnsmasq",
+                    "wg",
+                    "wireguard-go",
+                    "iptables",
+                    "python3",
+                    "unshare")
+                .allMatch(one -> Programs.find(one).isPresent())
+            && Programs.run("unshare --net true").isWell(),
+        "needs root, nftables, conntrack, dnsmasq-base, wireguard-tools, wireguard-go, iptables, python3");
+    world = new Namespaces();
+    List.of(1, 2, 3, 9).forEach(world::machine);
+    world.sh("host3", "sysctl -qw net.ipv4.conf.all.arp_ignore=1");
+    world.sh(
+        "host9",
+        "dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --pid-file= --address=/#/10.71.0.9");
+    for (int machine = 1; machine <= 3; machine++) {
+      start(machine);
+    }
+    HOSTS.keySet().forEach(KernelMeshIT::boot);
+  }
+
+  @AfterAll
+  static void nothing_stays() {
+    HOSTS.values().forEach(MeshHost::close);
+    Optional.ofNullable(world).ifPresent(Namespaces::close);
+  }
+
+  @Override
+  protected void tell(NetworkTable table) {
+    HOSTS.keySet().forEach(machine -> assertThat(apply(machine, table, false)).isEmpty());
+  }
+
+  @Override
+  protected Set<String> ask(String from, String address, int port) {
+    String command = "ask " + address + " " + port;
+    String first = world.peer(from, command);
+    return new HashSet<>(List.of(first, first.equals(SILENCE) ? first : world.peer(from, command)));
+  }
+
+  @Override
+  protected List<String> resolve(String task, String name) {
+    String answer = dig(task, name + " A");
+    assertThat(answer).matches("(NOERROR|NXDOMAIN).*");
+    return Stream.of(answer.split(" ")).skip(1).toList();
+  }
+
+  @Test
+  void known_names_and_single_words_are_never_asked_outside() {
+    assertThat(dig("shopdb", "web A tcp")).isEqualTo("NOERROR 10.200.1.2");
+    for (String question : List.of("web AAAA", "web MX", "tasks.web AAAA", "bank.example MX")) {
+      assertThat(dig("shopdb", question)).as(question).isEqualTo("NOERROR");
+    }
+    assertThat(dig("shopdb", "nobody A")).isEqualTo("NXDOMAIN");
+    assertThat(dig("shopdb", "12.1.200.10.in-addr.arpa PTR")).isEqualTo("NOERROR web2");
+    assertThat(dig("shopdb", "99.1.200.10.in-addr.arpa PTR")).isEqualTo("NXDOMAIN");
+  }
+
+  @Test
+  void the_world_and_its_names_are_open_to_all_but_internal_networks() {
+    for (String name : List.of("far.example", "www.bank.example", "shop.web")) {
+      assertThat(resolve("shopdb", name)).as(name).containsOnly("10.71.0.9");
+    }
+    assertThat(ask("web2", "10.71.0.9", 80)).containsOnly("host9 sees 10.71.0.2");
+    assertThat(dig("vault1", "far.example A")).isEqualTo("REFUSED");
+    assertThat(ask("vault1", "10.71.0.9", 80)).containsOnly(SILENCE);
+  }
+
+  @Test
+  void one_source_port_towards_all_machines_makes_as_many_connections_to_one_task() {
+    tell(Shop.with("web1", Duty.LEAVING));
+    for (int asked = 1; asked <= 3; asked++) {
+      assertThat(
+              world.peer(
+                  "host9", "open same%1$d tcp 10.71.0.%1$d 8080 10.71.0.9 20000".formatted(asked)))
+          .isEqualTo("web2 sees 10.71.0.9");
+    }
+    for (int asked = 1; asked <= 3; asked++) {
+      assertThat(world.peer("host9", "again same" + asked)).isEqualTo("web2 sees 10.71.0.9");
+    }
+  }
+
+  @Test
+  void a_machine_reaches_its_own_task_through_another_one_from_any_of_its_addresses() {
+    tell(Shop.with("web1", Duty.LEAVING));
+
+    assertThat(world.peer("host2", "open second tcp 10.71.0.3 8080 10.71.0.102 0"))
+        .isEqualTo("web2 sees 10.71.0.3");
+  }
+
+  @Test
+  void an_open_connection_outlasts_the_hosts_idle_limit_its_tasks_leaving_and_the_node()
+      throws Exception {
+    HOSTS
+        .keySet()
+        .forEach(
+            machine ->
+                world.sh(
+                    "host" + machine,
+                    "sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_established=1"));
+    tell(Shop.with("web1", Duty.LEAVING));
+    assertThat(world.peer("host9", "open kept tcp 10.71.0.3 8080")).startsWith("web2");
+    assertThat(world.peer("blogdb", "open kept tcp 10.200.1.2 80")).startsWith("web2");
+
+    HOSTS.get(3).close();
+    assertThat(resolve("blogdb", "web")).containsOnly("10.200.1.2");
+    start(3);
+    tell(Shop.with("web2", Duty.LEAVING));
+    assertThat(world.peer("host9", "again kept")).startsWith("web2");
+    Thread.sleep(2_000);
+
+    assertThat(world.peer("host9", "again kept 1000000")).startsWith("web2");
+    assertThat(world.peer("blogdb", "again kept 1000000")).startsWith("web2");
+  }
+
+  @Test
+  void a_sender_of_udp_moves_on_when_its_task_is_gone_also_after_the_last_one() {
+    NetworkTable one = Shop.with("web1", Duty.LEAVING);
+    tell(one);
+    assertThat(world.peer("host9", "open flow udp 10.71.0.3 8080"))
+        .isEqualTo("web2 sees 10.71.0.9");
+    assertThat(world.peer("blogdb", "open flow udp 10.200.1.2 80")).startsWith("web2");
+
+    tell(one.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+    assertThat(world.peer("host9", "again flow")).isEqualTo(REFUSED);
+    tell(Shop.with("web2", Duty.LEAVING));
+
+    assertThat(world.peer("host9", "again flow")).startsWith("web1");
+    assertThat(world.peer("blogdb", "again flow")).startsWith("web1");
+  }
+
+  @Test
+  void a_port_of_the_host_is_said_and_not_stolen_and_a_published_one_is_not_given_away() {
+    ServiceRow greedy =
+        Shop.TABLE.services().get(0).withPorts(List.of(new MeshPort(PortProtocol.TCP, 80, 80)));
+
+    assertThat(
+            apply(
+                1,
+                Shop.TABLE.changed(NetworkTable.EMPTY.withServices(List.of(greedy)), List.of()),
+                false))
+        .startsWith("port 80/tcp is used by another program");
+    assertThat(ask("host9", "10.71.0.1", 80)).containsOnly("host1 sees 10.71.0.9");
+    assertThat(world.peer("host1", "serve 8080")).isEqualTo("EADDRINUSE");
+  }
+
+  @Test
+  void a_guest_has_names_and_is_reached_before_anybody_is_told_of_it() {
+    world.plug(guest("early", MemberRow.Address.of(Shop.FRONT.id(), "10.200.1.249")), "host3");
+
+    assertThat(world.peer("early", "dig 10.200.1.1 db A").split(" "))
+        .containsOnly("NOERROR", "10.200.1.3", "10.200.1.4");
+    assertThat(ask("web1", "10.200.1.249", 80)).containsOnly("early sees 10.200.1.11");
+  }
+
+  @Test
+  void only_its_own_machine_needs_to_know_a_guests_random_mac_address() {
+    // Of a second node of the machine: this runtime would say that it has no guest itself.
+    NodeRow beside = Shop.machine(3).withId(Shop.node(4)).withReachable(false);
+    MemberRow guest =
+        guest(
+                "dice",
+                new MemberRow.Address(
+                    Shop.FRONT.id(), "10.200.1.250", Optional.of("6a:01:02:03:04:05"), List.of()))
+            .withNode(beside.id());
+    world.plug(guest, "host3");
+
+    assertThat(
+            apply(
+                3,
+                Shop.with(beside)
+                    .changed(NetworkTable.EMPTY.withMembers(List.of(guest)), List.of()),
+                false))
+        .isEmpty();
+
+    assertThat(ask("web1", "10.200.1.250", 80)).containsOnly("dice sees 10.200.1.11");
+  }
+
+  @Test
+  void an_encrypted_network_sends_and_takes_nothing_in_the_clear() {
+    world.sh(
+        "host1",
+        "nft 'add table ip spy; add chain ip spy in { type filter hook prerouting priority -400; }; add rule ip spy in iifname eth0 udp dport 4790 counter'");
+    an_encrypted_network_carries_connections();
+    world.sh(
+        "host3",
+        "nft flush ruleset; ip route add default via 10.71.0.1; ip address add 198.19.0.3/32 dev lo; ip link set "
+            + Devices.tunnel(Shop.node(3))
+            + " down");
+
+    assertThat(ask("blogdb", "10.200.3.13", 80)).containsOnly(SILENCE);
+    assertThat(world.sh("host1", "nft list table ip spy")).contains("counter packets 0 ");
+    world.peer("host9", "open plain udp 10.71.0.1 4790");
+    assertThat(world.sh("host1", "nft list chain ip waggle nobody")).contains("counter packets 1 ");
+
+    world.sh("host3", "ip route del default; ip address del 198.19.0.3/32 dev lo");
+    apply(3, Shop.TABLE, true);
+    allWorks();
+  }
+
+  @Test
+  void a_look_at_a_sound_host_changes_nothing() {
+    String all =
+        "nft -a -s list table ip waggle; ip -o link | cut -d : -f 1,2; ip rule; iptables -S";
+    for (int machine : HOSTS.keySet()) {
+      String before = world.sh("host" + machine, all);
+
+      assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
+      assertThat(world.sh("host" + machine, all)).isEqualTo(before);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "nft flush ruleset; iptables -P FORWARD DROP",
+        "nft flush chain ip waggle p-tcp-8080",
+        "nft flush map bridge waggle asked",
+        "iptables -F",
+        "ip link del wx-ingress00000",
+        "ip link set wx-front0000000 down",
+        "ip neigh flush nud permanent",
+        "ip rule del pref 5187",
+        "ip route flush table all proto 187",
+        "sysctl -qw net.ipv4.ip_forward=0"
+      })
+  void what_somebody_took_away_is_back_after_a_look(String damage) {
+    world.sh("host1", damage);
+
+    apply(1, Shop.TABLE, true);
+
+    allWorks();
+  }
+
+  @Test
+  void a_leave_takes_everything_away_and_after_a_reboot_all_is_made_anew() throws IOException {
+    world.sh("host2", "for one in web2i web2f vpn1i vault1b; do ip link del $one; done");
+    assertThat(apply(2, NetworkTable.EMPTY, true)).isEmpty();
+    await()
+        .atMost(BUDGET)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        world.sh(
+                            "host2", "ip link; ip rule; nft list tables; iptables -S; ss -lnup"))
+                    .doesNotContain("wb-", "wx-", "wt-", "lookup 187", "waggle", "dnsmasq"));
+
+    HOSTS.get(2).close();
+    start(2);
+    boot(2);
+
+    allWorks();
+  }
+
+  @Test
+  void a_resolver_that_was_killed_is_started_again() {
+    world.kill("host3", "dnsmasq");
+
+    await()
+        .atMost(BUDGET)
+        .untilAsserted(
+            () -> {
+              apply(3, Shop.TABLE, true);
+              names_stand_for_virtual_addresses_and_tasks();
+            });
+  }
+
+  private void allWorks() {
+    await()
+        .atMost(BUDGET)
+        .untilAsserted(
+            () -> {
+              every_machine_answers_on_a_published_port_and_the_task_sees_the_client();
+              a_virtual_address_leads_to_the_tasks_in_turn();
+              an_encrypted_network_carries_connections();
+              names_stand_for_virtual_addresses_and_tasks();
+            });
+  }
+
+  private static MemberRow guest(String name, MemberRow.Address address) {
+    return new MemberRow(
+        name,
+        Optional.empty(),
+        Shop.node(3),
+        Duty.SERVING,
+        List.of(address),
+        List.of(name),
+        List.of(),
+        List.of());
+  }
+
+  private static String dig(String task, String question) {
+    return world.peer(
+        task,
+        "dig "
+            + Namespaces.gateway(Shop.member(Shop.TABLE, task).addresses().get(0))
+            + " "
+            + question);
+  }
+
+  private static void start(int machine) throws IOException {
+    HOSTS.put(
+        machine, new MeshHost(world.name("host" + machine), directory.resolve("host" + machine)));
+    assertThat(HOSTS.get(machine).tunnelKey()).hasSize(44);
+  }
+
+  private static void boot(int machine) {
+    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
+    Shop.TABLE.members().stream()
+        .filter(member -> member.node().equals(Shop.node(machine)))
+        .forEach(member -> world.plug(member, "host" + machine));
+    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
+  }
+
+  private static String apply(int machine, NetworkTable table, boolean repair) {
+    List<NodeRow> keyed =
+        table.nodes().stream()
+            .map(node -> node.withTunnelKey(Optional.of(HOSTS.get(node.number()).tunnelKey())))
+            .toList();
+    return HOSTS.get(machine).apply(Shop.site(machine, table.withNodes(keyed)), repair);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.waggle.agent.adapter.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.model.net.Ipv4;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Machines and tasks as network namespaces, without a way to anything else. Each has a peer in it
+ * that answers and asks.
+ */
+final class Namespaces implements AutoCloseable {
+  private final String prefix = "mesh" + ProcessHandle.current().pid();
+  private final List<String> made = new ArrayList<>();
+  private final Map<String, Process> peers = new HashMap<>();
+
+  Namespaces() {
+    add("hub");
+    sh("hub", "ip link add hub up type bridge; sysctl -qw net.bridge.bridge-nf-call-iptables=0");
+  }
+
+  String name(String of) {
+    return prefix + of;
+  }
+
+  /**
+   * A machine {@code hostN} with the addresses 10.71.0.N and 10.71.0.10N, as strict as hosts come.
+   */
+  void machine(int number) {
+    String host = "host" + number;
+    add(host);
+    sh(
+        "hub",
+        "ip link add %s up master hub type veth peer name eth0 netns %s"
+            .formatted(host, name(host)));
+    sh(
+        host,
+        """
+        ip address add 10.71.0.%1$d/24 dev eth0; ip address add 10.71.0.10%1$d/24 dev eth0
+        ip link set eth0 up; iptables -P FORWARD DROP
+        sysctl -qw net.ipv4.conf.all.rp_filter=1 net.bridge.bridge-nf-call-iptables=0
+        """
+            .formatted(number));
+    startPeer(host);
+  }
+
+  /** Puts a task on the bridges of its machine; its way out is its last network's. */
+  void plug(MemberRow member, String host) {
+    String task = member.names().get(0);
+    if (!made.contains(task)) {
+      add(task);
+      startPeer(task);
+    }
+    for (MemberRow.Address address : member.addresses()) {
+      String device = task + address.network().value().charAt(0);
+      sh(
+          host,
+          "ip link del %1$s || true; ip link add %1$s up mtu 1450 master %2$s type veth peer name %1$s netns %3$s"
+              .formatted(device, Devices.bridge(address.network()), name(task)));
+      sh(
+          task,
+          "ip link set %1$s address %2$s mtu 1450 up; ip address add %3$s/24 dev %1$s; ip route replace default via %4$s"
+              .formatted(
+                  device,
+                  address.mac().orElse(Ipv4.mac(address.ip())),
+                  address.ip(),
+                  gateway(address)));
+    }
+  }
+
+  static String gateway(MemberRow.Address address) {
+    return address.ip().replaceFirst("[0-9]+$", "1");
+  }
+
+  String sh(String in, String script) {
+    return Programs.run(List.of("nsenter", "--net=/run/netns/" + name(in), "sh", "-ec", script), "")
+        .orThrow()
+        .strip();
+  }
+
+  /** Has the peer of a namespace do one of the commands of {@code peer.py}. */
+  String peer(String in, String command) {
+    try {
+      Process peer = peers.get(in);
+      peer.outputWriter(StandardCharsets.UTF_8).append(command).append('\n').flush();
+      return peer.inputReader(StandardCharsets.UTF_8).readLine();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Kills the programs of this name in one of these namespaces; all for an empty name. */
+  void kill(String in, String program) {
+    Programs.run("ip netns pids " + name(in))
+        .out()
+        .lines()
+        .filter(pid -> HostFiles.read(Path.of("/proc", pid, "comm")).startsWith(program))
+        .forEach(
+            pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly));
+  }
+
+  @Override
+  public void close() {
+    for (String one : made) {
+      kill(one, "");
+      Programs.run("ip netns del " + name(one));
+    }
+  }
+
+  private void add(String one) {
+    Programs.run("ip netns add " + name(one)).orThrow();
+    made.add(one);
+    sh(one, "ip link set lo up");
+  }
+
+  private void startPeer(String in) {
+    try (InputStream script = Namespaces.class.getResourceAsStream("/mesh/peer.py")) {
+      peers.put(
+          in,
+          new ProcessBuilder(
+                  "nsenter",
+                  "--net=/run/netns/" + name(in),
+                  "python3",
+                  "-uc",
+                  new String(script.readAllBytes(), StandardCharsets.UTF_8),
+                  in)
+              .redirectErrorStream(true)
+              .start());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    assertThat(peer(in, "ask 127.0.0.1 80")).startsWith(in);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.Shop;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Follows a connection through the plans of all machines, without a kernel. */
+class PlayedMeshTest extends MeshContract {
+  private NetworkTable table = NetworkTable.EMPTY;
+  private List<MeshPlan> plans = List.of();
+
+  @Override
+  protected void tell(NetworkTable told) {
+    table = told;
+    plans = Stream.of(1, 2, 3).map(machine -> MeshPlan.of(Shop.site(machine, told))).toList();
+  }
+
+  @Override
+  protected Set<String> ask(String from, String address, int port) {
+    String machine =
+        from.startsWith("host")
+            ? from.replace("host", "10.71.0.")
+            : planOf(from).machines().here().address();
+    Stream<String> answers =
+        planAt(address.equals("127.0.0.1") ? machine : address)
+            .map(asked -> byPort(asked, port, machine))
+            .orElseGet(() -> byOverlay(from, address));
+    Set<String> all = answers.collect(Collectors.toSet());
+    return all.isEmpty() ? Set.of(REFUSED) : all;
+  }
+
+  @Override
+  protected List<String> resolve(String task, String name) {
+    String own = Shop.member(table, task).addresses().get(0).ip();
+    NameView view =
+        NameView.all(planOf(task), table.services(), List.of())
+            .get(new NameView.Asker(own, networkOf(own).gateway()));
+    return new Zone(Zone.Source.of(view, table)).addresses(name);
+  }
+
+  private Stream<String> byPort(MeshPlan asked, int port, String client) {
+    return asked.published().stream()
+        .filter(one -> one.port().equals(new MeshPlan.HostPort(PortProtocol.TCP, port)))
+        .flatMap(
+            one ->
+                one.backends().stream()
+                    .map(
+                        task ->
+                            deliver(
+                                asked,
+                                task.ip(),
+                                one.keepsClientAddress()
+                                    ? client
+                                    : asked.machines().here().ingressAddress().orElseThrow())));
+  }
+
+  private Stream<String> byOverlay(String task, String address) {
+    MeshPlan plan = planOf(task);
+    NetworkRow network = networkOf(address);
+    Optional<String> own =
+        Shop.member(table, task).addressOn(network.id()).filter(ip -> !network.ingress());
+    Optional<List<String>> targets =
+        plan.virtuals().stream()
+            .filter(one -> one.ip().equals(address))
+            .map(MeshPlan.Virtual::targets)
+            .findFirst();
+    if (own.isEmpty()) {
+      return Stream.of(targets.isPresent() ? REFUSED : SILENCE);
+    }
+    return targets.orElse(List.of(address)).stream()
+        .map(
+            target ->
+                deliver(plan, target, target.equals(own.get()) ? network.gateway() : own.get()));
+  }
+
+  private String deliver(MeshPlan from, String ip, String source) {
+    Wiring wiring = Wiring.of(from, true, Optional.of("tunnel"));
+    String device = Devices.vxlan(networkOf(ip).id());
+    MeshPlan there =
+        Optional.ofNullable(wiring.arp().get(new Wiring.At(device, ip)))
+            .map(mac -> wiring.fdb().get(new Wiring.At(device, mac)))
+            .flatMap(via -> planAt(via.split(" ")[0]))
+            .orElse(from);
+    return there.own().stream()
+        .filter(member -> member.addressOn(networkOf(ip).id()).equals(Optional.of(ip)))
+        .map(member -> member.names().get(0) + " sees " + source)
+        .findFirst()
+        .orElse(SILENCE);
+  }
+
+  private Optional<MeshPlan> planAt(String address) {
+    return plans.stream()
+        .filter(
+            plan ->
+                List.of(
+                        plan.machines().here().address(),
+                        Machines.tunnelAddress(plan.machines().here()))
+                    .contains(address))
+        .findFirst();
+  }
+
+  private MeshPlan planOf(String task) {
+    return plans.stream()
+        .filter(plan -> plan.own().contains(Shop.member(table, task)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private NetworkRow networkOf(String ip) {
+    return table.networks().stream()
+        .filter(row -> Subnet.of(row.subnet()).contains(Ipv4.number(ip)))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.waggle.agent.core.network;
+
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkRowBuilder;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.dispatch.network.NodeRowBuilder;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The network table of a small swarm of three machines, 10.71.0.1 to 10.71.0.3. */
+public final class Shop {
+  public static final ClusterId SWARM = new ClusterId(id("swarm"));
+  public static final NetworkRow INGRESS = network("ingress", 0).withIngress(true);
+  public static final NetworkRow FRONT =
+      network("front", 1)
+          .withAttachable(true)
+          .withSlices(Map.of(node(3).value(), "10.200.1.248/29"));
+  public static final NetworkRow BACK = network("back", 2).withInternal(true);
+  public static final NetworkRow SECRET = network("secret", 3).withEncrypted(true).withMtu(1390);
+
+  private static final List<MeshPort> WEB =
+      List.of(new MeshPort(PortProtocol.TCP, 8080, 80), new MeshPort(PortProtocol.UDP, 8080, 80));
+
+  private static final ServiceRow SHOP_WEB = service("shop_web", 2, WEB, INGRESS, FRONT);
+  private static final ServiceRow SHOP_DB = service("shop_db", 3, List.of(), FRONT, BACK, SECRET);
+  private static final ServiceRow BLOG_DB = service("blog_db", 4, List.of(), FRONT, SECRET);
+  private static final ServiceRow VPN =
+      service("blog_vpn", 5, List.of(new MeshPort(PortProtocol.TCP, 8081, 80)), INGRESS)
+          .withKeepsClientAddress(false);
+  private static final ServiceRow IDLE =
+      service("shop_idle", 6, List.of(new MeshPort(PortProtocol.TCP, 8082, 80)), INGRESS, FRONT);
+  private static final ServiceRow VAULT =
+      service("shop_vault", 7, List.of())
+          .withNetworks(
+              List.of(
+                  new ServiceRow.Presence(
+                      BACK.id(), Optional.empty(), List.of("vault", "Bank.example"))));
+
+  public static final NetworkTable TABLE =
+      NetworkTable.EMPTY.changed(
+          new NetworkTable(
+              List.of(machine(1), machine(2), machine(3)),
+              List.of(INGRESS, FRONT, BACK, SECRET),
+              List.of(SHOP_WEB, SHOP_DB, BLOG_DB, VPN, IDLE, VAULT),
+              List.of(
+                  task("web1", SHOP_WEB, 1, 11),
+                  task("web2", SHOP_WEB, 2, 12),
+                  task("shopdb", SHOP_DB, 1, 13),
+                  task("blogdb", BLOG_DB, 3, 14),
+                  task("vpn1", VPN, 2, 15),
+                  task("vault1", VAULT, 2, 16))),
+          List.of());
+
+  private Shop() {}
+
+  /** The id of what has this name. */
+  public static String id(String name) {
+    return (name.replace("_", "") + "0".repeat(25)).substring(0, 25);
+  }
+
+  public static NodeId node(int machine) {
+    return new NodeId(id("node" + machine));
+  }
+
+  public static Site site(int machine, NetworkTable table) {
+    return new Site(SWARM, node(machine), table);
+  }
+
+  public static MemberRow member(NetworkTable table, String name) {
+    return table.members().stream()
+        .filter(row -> row.id().equals(id(name)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** The table with one member changed. */
+  public static NetworkTable with(
+      NetworkTable table, String name, UnaryOperator<MemberRow> change) {
+    return table.changed(
+        NetworkTable.EMPTY.withMembers(List.of(change.apply(member(table, name)))), List.of());
+  }
+
+  public static NetworkTable with(String name, Duty duty) {
+    return with(TABLE, name, row -> row.withDuty(duty));
+  }
+
+  public static NetworkTable with(NodeRow... nodes) {
+    return TABLE.changed(NetworkTable.EMPTY.withNodes(List.of(nodes)), List.of());
+  }
+
+  public static NodeRow machine(int number) {
+    return NodeRowBuilder.builder()
+        .id(node(number))
+        .hostname("host" + number)
+        .number(number)
+        .address("10.71.0." + number)
+        .otherAddresses(List.of("10.71.0.10" + number))
+        .ingressAddress(Optional.of("10.200.0.25" + number))
+        .probe(Optional.of("10.71.0." + number + ":9"))
+        .reachable(true)
+        .build();
+  }
+
+  private static NetworkRow network(String name, int third) {
+    return NetworkRowBuilder.builder()
+        .id(new NetworkId(id(name)))
+        .name(name)
+        .vni(4096 + third)
+        .port(4789)
+        .subnet("10.200." + third + ".0/24")
+        .gateway("10.200." + third + ".1")
+        .mtu(1450)
+        .slices(Map.of())
+        .build();
+  }
+
+  private static ServiceRow service(
+      String name, int last, List<MeshPort> ports, NetworkRow... networks) {
+    String[] parts = name.split("_");
+    return new ServiceRow(
+        new ServiceId(id("s" + name)),
+        name,
+        Optional.of(parts[0]),
+        true,
+        Stream.of(networks)
+            .map(
+                network ->
+                    new ServiceRow.Presence(
+                        network.id(), Optional.of(address(network.id(), last)), List.of(parts[1])))
+            .toList(),
+        ports);
+  }
+
+  private static MemberRow task(String name, ServiceRow service, int machine, int last) {
+    return new MemberRow(
+        id(name),
+        Optional.of(service.id()),
+        node(machine),
+        Duty.SERVING,
+        service.networks().stream()
+            .map(on -> MemberRow.Address.of(on.network(), address(on.network(), last)))
+            .toList(),
+        List.of(name),
+        List.of("10.71.0.9"),
+        service.ports());
+  }
+
+  private static String address(NetworkId network, int last) {
+    return "10.200."
+        + Stream.of(INGRESS, FRONT, BACK, SECRET).map(NetworkRow::id).toList().indexOf(network)
+        + "."
+        + last;
+  }
+}

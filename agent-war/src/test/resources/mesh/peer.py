@@ -1,0 +1,94 @@
+"""Answers "NAME sees ADDRESS" on port 80, by TCP and UDP, and does one command for each line of its input."""
+import errno
+import socket
+import struct
+import sys
+import threading
+
+KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
+TYPES = {"A": 1, "PTR": 12, "MX": 15, "AAAA": 28}
+CODES = {0: "NOERROR", 2: "SERVFAIL", 3: "NXDOMAIN", 5: "REFUSED"}
+PATIENCE = 2.5
+kept = {}
+
+
+def beside(work, *arguments):
+    def quietly():
+        try:
+            work(*arguments)
+        except OSError:
+            pass  # the client went away
+
+    threading.Thread(target=quietly, daemon=True).start()
+
+
+def greeting(client, line):
+    return f"{sys.argv[1]} sees {client[0]}".encode() + line
+
+
+def serve(port):
+    def talk(connection, client):
+        for line in connection.makefile("rb"):
+            connection.sendall(greeting(client, line))
+
+    def accept():
+        while True:
+            beside(talk, *tcp.accept())
+
+    def echo():
+        while True:
+            line, client = udp.recvfrom(100)
+            udp.sendto(greeting(client, line), client)
+
+    tcp = socket.create_server(("", int(port)))
+    udp = socket.socket(type=socket.SOCK_DGRAM)
+    udp.bind(("", int(port)))
+    beside(accept)
+    beside(echo)
+
+
+def connect(protocol, address, port, source="", source_port=0):
+    connection = socket.socket(type=KINDS[protocol])
+    connection.settimeout(PATIENCE)
+    connection.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    connection.bind((source, int(source_port)))
+    connection.connect((address, int(port)))
+    return connection
+
+
+def keep(name, *where):
+    kept[name] = connect(*where)
+    return again(name)
+
+
+def again(name, size=0):
+    kept[name].sendall(b" " * int(size) + b"\n")
+    return kept[name].makefile().readline().strip()
+
+
+def dig(server, name, kind, protocol="udp"):
+    labels = b"".join(bytes([len(label)]) + label.encode() for label in name.split("."))
+    question = struct.pack("!6H", 1, 0x100, 1, 0, 0, 0) + labels + struct.pack("!BHH", 0, TYPES[kind], 1)
+    length = struct.pack("!H", len(question)) if protocol == "tcp" else b""
+    with connect(protocol, server, 53) as connection:
+        connection.sendall(length + question)
+        answer = connection.recv(4096)[len(length):]
+    said, rest = [CODES[answer[3] & 15]], answer[len(question):]
+    for _ in range(answer[7]):
+        data, rest = rest[12:12 + rest[11]], rest[12 + rest[11]:]
+        said.append(socket.inet_ntoa(data) if kind == "A" else data[1:1 + data[0]].decode())
+    return " ".join(said)
+
+
+COMMANDS = {"ask": lambda *where: keep("", "tcp", *where), "open": keep, "again": again, "dig": dig, "serve": serve}
+serve(80)
+for order in sys.stdin:
+    command, *words = order.split()
+    try:
+        print(COMMANDS[command](*words))
+    except ConnectionRefusedError:
+        print("refused")
+    except socket.timeout:
+        print("silence")
+    except OSError as fault:
+        print(errno.errorcode[fault.errno])
