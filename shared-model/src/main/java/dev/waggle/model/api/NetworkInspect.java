@@ -3,12 +3,14 @@ package dev.waggle.model.api;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.ConfigFrom;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A network as {@code GET /networks} shows it. */
+@RecordBuilder
 public record NetworkInspect(
     String name,
     String id,
@@ -27,7 +29,8 @@ public record NetworkInspect(
     Optional<Map<String, String>> options,
     Optional<Map<String, String>> labels,
     Optional<List<NetworkPeer>> peers,
-    Extra extra) {
+    Extra extra)
+    implements NetworkInspectBuilder.With {
   public NetworkInspect {
     containers = containers.map(Copies::of);
     options = options.map(Copies::of);

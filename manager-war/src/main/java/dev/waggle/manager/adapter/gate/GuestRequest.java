@@ -4,15 +4,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.NetworkInspect;
-import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.net.Subnet;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -62,41 +60,41 @@ record GuestRequest(NetworkSources sources) {
         || !sources.hasEngine()) {
       return completedFuture(Optional.empty());
     }
-    return await(reference, Duration.ZERO)
+    String ip = Tree.text(endpoint, "IPAMConfig", "IPv4Address");
+    return await(reference, ip, Duration.ZERO)
         .thenApply(
             standIn -> {
-              standIn
-                  .filter(ListedNetwork::isMesh)
-                  .ifPresent(
-                      mesh -> checkAddress(mesh, Tree.text(endpoint, "IPAMConfig", "IPv4Address")));
+              // Without a slice the engine's range is the gateway alone.
+              if (ip.isEmpty()
+                  && standIn.flatMap(found -> found.pool("IPRange")).orElse("").endsWith("/32")) {
+                throw refusal(
+                    503,
+                    reference,
+                    "it has no addresses left for this node: create it with a larger --subnet");
+              }
               return standIn;
             });
   }
 
-  private CompletableFuture<Optional<ListedNetwork>> await(String reference, Duration waited) {
+  private CompletableFuture<Optional<ListedNetwork>> await(
+      String reference, String ip, Duration waited) {
     return new NetworkSearch(sources, "")
-        .find(reference)
+        .find(reference, false, Boolean.toString(!ip.isEmpty()))
         .thenCompose(
             meant -> {
               if (meant instanceof NetworkSearch.OfSwarm found) {
-                if (!found.network().attachable()) {
-                  throw refusal(
-                      403,
-                      reference,
-                      "rpc error: code = PermissionDenied desc = network "
-                          + reference
-                          + " not manually attachable");
-                }
+                check(reference, found.network(), ip);
                 return awaitStandIn(found.network(), found.standIn(), waited);
               }
               if (meant instanceof NetworkSearch.Unknown unknown) {
-                if (unknown.leftover().isPresent()) {
-                  throw refusal(403, reference, "the network was removed from the swarm");
-                }
                 if (!sources.isManager() && waited.compareTo(UNKNOWN) < 0) {
                   return sources
                       .pause(STEP)
-                      .thenCompose(over -> await(reference, waited.plus(STEP)));
+                      .thenCompose(over -> await(reference, ip, waited.plus(STEP)));
+                }
+                if (unknown.leftover().isPresent()) {
+                  // Clients take a 404 for a missing image.
+                  throw refusal(400, reference, "network " + reference + " not found");
                 }
               }
               return completedFuture(Optional.empty());
@@ -129,28 +127,31 @@ record GuestRequest(NetworkSources sources) {
         .thenCompose(found -> awaitStandIn(network, found, waited.plus(STEP)));
   }
 
-  /** Addresses outside this node's slice belong to tasks and to the guests of other nodes. */
-  private static void checkAddress(ListedNetwork standIn, String asked) {
-    Subnet slice =
-        standIn
-            .pool("IPRange")
-            .flatMap(Subnet::parse)
-            .filter(range -> range.size() > 1)
-            .orElseThrow(
-                () ->
-                    refusal(
-                        503,
-                        standIn.swarmName(),
-                        "it has no addresses left for this node: create it with a larger --subnet"));
-    OptionalLong address = Ipv4.parse(asked);
-    if (address.isPresent() && !slice.contains(address.getAsLong())) {
+  private static void check(String reference, NetworkInspect network, String ip) {
+    if (!network.attachable()) {
       throw refusal(
-          400,
-          standIn.swarmName(),
-          "containers of this node take their addresses from "
-              + slice
-              + ": choose one of these, or leave out --ip");
+          403,
+          reference,
+          "rpc error: code = PermissionDenied desc = network "
+              + reference
+              + " not manually attachable");
     }
+    String services = network.extra().fields().getOrDefault("Services", "{}");
+    Tree.parse(services.getBytes(StandardCharsets.UTF_8))
+        .forEach(
+            (name, service) -> {
+              if (hasAddress(service, ip)) {
+                throw refusal(
+                    409, reference, "Address already in use: service " + name + " has " + ip);
+              }
+            });
+  }
+
+  /** Reads a service as a verbose inspection shows it. */
+  private static boolean hasAddress(@Nullable Object service, String ip) {
+    return Tree.text(service, "VIP").equals(ip)
+        || Tree.list(Tree.object(service).get("Tasks")).stream()
+            .anyMatch(task -> Tree.text(task, "EndpointIP").equals(ip));
   }
 
   private static Onward.Stop refusal(int status, String network, String why) {

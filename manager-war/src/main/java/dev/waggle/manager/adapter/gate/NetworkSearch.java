@@ -20,6 +20,11 @@ import java.util.concurrent.CompletableFuture;
  * @param version what precedes the path in the client's request, such as {@code /v1.41}
  */
 record NetworkSearch(NetworkSources sources, String version) {
+  /**
+   * No list shows the engine's id of a stand-in, so a word like "db" is not meant as its beginning.
+   */
+  private static final int SHORT_ID = 12;
+
   /** What a reference means. */
   sealed interface Meant {}
 
@@ -36,7 +41,7 @@ record NetworkSearch(NetworkSources sources, String version) {
   /**
    * None that this node knows.
    *
-   * @param leftover the stand-in of a removed network, which the engine would take for it
+   * @param leftover a stand-in that the engine would take for it, such as that of a removed network
    */
   record Unknown(Optional<ListedNetwork> leftover) implements Meant {}
 
@@ -126,7 +131,9 @@ record NetworkSearch(NetworkSources sources, String version) {
     }
     Optional<ListedNetwork> standIn = standIn(reference, standIns);
     return answer.status() == 404 || standIn.isEmpty()
-        ? new Unknown(standIn)
+        ? new Unknown(
+            standIn.or(
+                () -> standIns.stream().filter(n -> n.id().startsWith(reference)).findFirst()))
         : new OfSwarm(standIn.get().asOfSwarm(), standIn);
   }
 
@@ -138,7 +145,10 @@ record NetworkSearch(NetworkSources sources, String version) {
             .max(Comparator.comparing(ListedNetwork::created));
     List<ListedNetwork> begun =
         standIns.stream()
-            .filter(n -> n.swarmId().startsWith(reference) || n.id().startsWith(reference))
+            .filter(
+                n ->
+                    n.swarmId().startsWith(reference)
+                        || reference.length() >= SHORT_ID && n.id().startsWith(reference))
             .toList();
     if (named.isEmpty() && begun.size() > 1) {
       throw ambiguous(reference, begun.size());

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.network.NetworkGuests;
 import dev.waggle.manager.core.network.NetworkUsers;
 import dev.waggle.manager.core.network.PredefinedNetworks;
 import dev.waggle.manager.core.query.NetworkList;
@@ -15,7 +16,9 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.NetworkSpec;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
@@ -33,6 +36,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** {@code /networks} of the swarm's own. The gate merges them with those of the host's engine. */
 @RestResource
@@ -76,9 +82,11 @@ public class NetworksResource {
       @Context ContainerRequestContext request,
       @PathParam("id") String id,
       @QueryParam("verbose") @DefaultValue("") String verbose) {
-    QueryFlag.strict("verbose", verbose);
-    return NetworkForms.shown(
-        References.network(proposals.read(), id).orThrow(), ApiVersionFilter.of(request));
+    boolean withServices = QueryFlag.strict("verbose", verbose);
+    ClusterState state = proposals.read();
+    Network network = References.network(state, id).orThrow();
+    return new NetworkDetails(state, network.id())
+        .addedTo(NetworkForms.shown(network, ApiVersionFilter.of(request)), withServices);
   }
 
   @POST
@@ -109,8 +117,21 @@ public class NetworksResource {
   @DELETE
   @Path("{id}")
   public Response remove(@PathParam("id") String id) {
+    if (Ids.isWellFormed(id)) {
+      awaitNoGuests(proposals::stale, new NetworkId(id));
+    }
     proposals.submit(NetworkCommands.remove(id));
     return Response.noContent().build();
+  }
+
+  /**
+   * Waits up to 3 s. {@code docker compose down} removes a network right after its containers,
+   * before their node has reported that they are gone.
+   */
+  static void awaitNoGuests(Supplier<ClusterState> state, NetworkId network) {
+    for (int looks = 0; looks < 60 && !NetworkGuests.on(state.get(), network).isEmpty(); looks++) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    }
   }
 
   @POST

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.history;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Cluster;
@@ -114,7 +115,10 @@ public final class HistoryRows {
     } else if (object instanceof Config config) {
       return Optional.of(HistoryFacts.named(config.name()));
     } else if (object instanceof Network network) {
-      return Optional.of(HistoryFacts.named(network.name()));
+      return Optional.of(
+          HistoryFacts.named(network.name())
+              .withMessage(
+                  Overlay.of(network).map(overlay -> "subnet " + overlay.subnet()).orElse("")));
     } else if (object instanceof Volume volume) {
       return Optional.of(HistoryFacts.named(volume.name()));
     }

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.network;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.SpecFaults;
+import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.net.Ipv4;
@@ -25,8 +26,7 @@ import java.util.stream.Stream;
  * such a network then wait without a word.
  */
 final class NetworkSpecs {
-  private static final String VXLAN_ID = "com.docker.network.driver.overlay.vxlanid_list";
-  private static final String MTU = "com.docker.network.driver.mtu";
+
   private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,8}");
   private static final Set<String> HOST_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
   private static final Set<String> NETWORK_MODES = Set.of("container", "default", "none");
@@ -99,8 +99,8 @@ final class NetworkSpecs {
     require(
         text <= MOST_TEXT,
         "labels and options of a network must not take more than " + MOST_TEXT + " characters");
-    checkNumber(options, MTU, 68, 65_000);
-    checkNumber(options, VXLAN_ID, 1, (1 << 24) - 1);
+    checkNumber(options, Overlay.MTU, 68, 65_000);
+    checkNumber(options, Overlay.VNI, 1, (1 << 24) - 1);
   }
 
   private static void checkNumber(Map<String, String> options, String name, int least, int most) {
@@ -165,7 +165,7 @@ final class NetworkSpecs {
   }
 
   static Optional<String> vxlanId(Optional<Driver> driver) {
-    return Optional.ofNullable(options(driver).get(VXLAN_ID));
+    return Optional.ofNullable(options(driver).get(Overlay.VNI));
   }
 
   private static List<IpamConfig> pools(Optional<IpamOptions> ipam) {

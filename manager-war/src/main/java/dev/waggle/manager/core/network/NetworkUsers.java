@@ -2,6 +2,8 @@ package dev.waggle.manager.core.network;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeNetwork;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.EndpointSpec;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 
 /** What keeps networks from being removed, found in one pass over the state. */
 public final class NetworkUsers {
-  /** By the id of a network, its first user as Docker names it. */
+  /** By the id of a network, its first user . */
   private final Map<String, String> users = new TreeMap<>();
 
   private final Optional<Service> publisher;
@@ -23,6 +25,7 @@ public final class NetworkUsers {
   public NetworkUsers(ClusterState state) {
     state.services().stream().forEach(this::add);
     state.tasks().stream().forEach(task -> add(state, task));
+    state.nodes().stream().forEach(this::addGuests);
     publisher = state.services().stream().filter(NetworkUsers::publishes).findFirst();
   }
 
@@ -43,6 +46,13 @@ public final class NetworkUsers {
     }
     task.attachmentsOrEmpty()
         .forEach(on -> users.putIfAbsent(on.network().key(), "task " + task.id()));
+  }
+
+  private void addGuests(Node node) {
+    for (NodeNetwork.Guest guest : NetworkGuests.of(node)) {
+      String user = "container " + guest.id().substring(0, 12) + " on node " + node.hostname();
+      guest.addresses().forEach(at -> users.putIfAbsent(at.network().value(), user));
+    }
   }
 
   private static boolean publishes(Service service) {

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 
 /** The rows of nodes, networks and services. */
 final class ObjectRows {
-  private static final String MTU = "com.docker.network.driver.mtu";
+
   private static final int VXLAN_BYTES = 50;
   private static final int ENCRYPTED_BYTES = 110;
 
@@ -98,7 +98,7 @@ final class ObjectRows {
                       .ifPresent(slice -> slices.put(node.id().value(), slice.toString())));
     }
     int mtu =
-        Optional.ofNullable(Overlay.optionsOf(overlay.network()).get(MTU))
+        Optional.ofNullable(Overlay.optionsOf(overlay.network()).get(Overlay.MTU))
             .map(Integer::valueOf)
             .orElse(linkMtu - (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES));
     boolean hasSuccessor =

@@ -20,6 +20,9 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
   /** The driver's option that holds the VNI. */
   public static final String VNI = "com.docker.network.driver.overlay.vxlanid_list";
 
+  /** The driver's option that sets the MTU, in bytes. */
+  public static final String MTU = "com.docker.network.driver.mtu";
+
   /** Empty for a network of another driver, and for one that waits for its subnet. */
   public static Optional<Overlay> of(Network network) {
     Optional<String> vni = network.driverState().flatMap(Driver::options).map(all -> all.get(VNI));

@@ -68,6 +68,34 @@ class ForwardingTest {
   }
 
   @Test
+  void networks_come_from_the_leader_and_from_here_while_it_is_silent() throws IOException {
+    follower.swarm = Optional.of("cluster1");
+    follower.engineSocket = Optional.empty();
+    leader.server.on("/networks", asked -> FakeServer.answer(asked, 200, "[{\"Name\":\"fresh\"}]"));
+    follower.server.on(
+        "/networks",
+        asked ->
+            FakeServer.answer(
+                asked,
+                200,
+                "[{\"Name\":\"" + asked.getRequestHeaders().getFirst("X-Waggle-Read") + "\"}]"));
+    try (Wire wire = follower.connect()) {
+      assertThat(wire.post("/networks/create", "{\"Driver\":\"overlay\"}").text())
+          .startsWith("server two")
+          .contains("body 20")
+          .containsIgnoringCase("X-Waggle-Request");
+      while (!wire.get("/networks").text().contains("fresh")) {
+        // On a busy machine the leader may be too late once.
+      }
+      leader.server.on("/networks", unanswered -> {});
+      assertThat(wire.get("/networks").text()).contains("stale");
+      follower.leaders.nobody();
+      assertThat(wire.get("/networks").text()).contains("stale");
+    }
+    assertThat(leader.engine.seen).isEmpty();
+  }
+
+  @Test
   void what_is_the_nodes_own_and_what_may_be_stale_stays_here() throws IOException {
     List<String> own =
         List.of(

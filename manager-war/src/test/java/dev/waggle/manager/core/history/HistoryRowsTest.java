@@ -10,9 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -52,6 +55,18 @@ class HistoryRowsTest {
     assertThat(row.id()).isEqualTo(serviceId("web").value());
     assertThat(row.facts().name()).contains("web");
     assertThat(row.facts().image()).contains("nginx");
+  }
+
+  @Test
+  void a_networks_rows_tell_its_subnet() {
+    Network ingress = new NetworkedSwarm().with("n1").network("ingress").withVersion(Version.NONE);
+
+    HistoryRow made = row(log.put(ingress));
+
+    assertThat(made.type()).isEqualTo("network");
+    assertThat(made.facts().name()).contains("ingress");
+    assertThat(made.facts().message()).contains("subnet 10.0.0.0/24");
+    assertThat(row(log.remove(ingress)).action()).isEqualTo("remove");
   }
 
   @Test
