@@ -2,6 +2,7 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan.Backend;
 import dev.waggle.agent.core.mesh.MeshPlan.Published;
+import dev.waggle.agent.core.network.Devices;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkRow;
@@ -171,6 +172,14 @@ final class PortRules {
         "post",
         "ether daddr " + Wiring.RETURN_MAC + " ether daddr set meta mark map @asked",
         "oifname " + MeshRules.ANY_VXLAN + " meta mark set 0");
+    // What a task on ingress asks of its own machine is not routed, and would keep the task's MAC
+    // address.
+    bridge.rules(
+        "post",
+        "oifname \""
+            + Devices.vxlan(ingress.id())
+            + "\" ether type ip ether saddr set "
+            + Machines.mac(plan.machines().here()));
     ip.rules(
         "guard",
         from + " " + to + " ct state new ct status & dnat == 0 ct mark & " + ASKED + " == 0 drop",
