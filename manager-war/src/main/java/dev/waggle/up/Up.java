@@ -71,7 +71,7 @@ public final class Up {
     start(plan, setup);
     setup.gather();
     setup.runService();
-    sayHowToGoOn(planned.get(0).api().socket());
+    sayHowToGoOn(planned.get(0).api().socket(), plan.runtime().equals("docker"));
     attend();
   }
 
@@ -112,7 +112,7 @@ public final class Up {
     List<String> options = new ArrayList<>(List.of("--runtime", plan.runtime()));
     boolean docker = plan.runtime().equals("docker");
     if (docker) {
-      options.addAll(List.of("--engine", engine));
+      options.addAll(List.of("--engine", engine, "--networks", "local"));
     }
     LocalEngine.Capacity whole =
         docker ? engineApi().capacity().orElseGet(Share::ofThisMachine) : Share.ofThisMachine();
@@ -140,7 +140,7 @@ public final class Up {
     }
   }
 
-  private static void sayHowToGoOn(Path socket) throws InterruptedException {
+  private static void sayHowToGoOn(Path socket, boolean containers) throws InterruptedException {
     String host = "unix://" + socket;
     System.out.println(
         String.join(
@@ -151,6 +151,12 @@ public final class Up {
             "  docker service ls",
             "  docker service scale " + SwarmSetup.SERVICE + "=10",
             ""));
+    if (containers) {
+      System.out.println("  docker service create --name web --publish 8080:80 nginx");
+      System.out.println("  curl localhost:8080");
+      System.out.println("  docker stack deploy -c compose.yml shop");
+      System.out.println();
+    }
     try {
       Process docker =
           new ProcessBuilder("docker", "--host", host, "service", "ls").inheritIO().start();
@@ -161,7 +167,10 @@ public final class Up {
       Console.say(
           "no docker command is on the PATH: curl --unix-socket " + socket + " http://x/services");
     }
-    Console.say("Ctrl-C stops the nodes, not the tasks; bin/waggle up goes on where they stopped");
+    Console.say(
+        "Ctrl-C stops the nodes"
+            + (containers ? " and their published ports" : "")
+            + ", not the tasks; bin/waggle up goes on where they stopped");
   }
 
   /** Stays until every node that was started here has ended, and tells of each that ends. */

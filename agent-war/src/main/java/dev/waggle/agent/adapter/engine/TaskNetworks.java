@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
 import dev.waggle.agent.core.localnet.ServiceAliases;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.network.NetworkForm;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -75,11 +77,15 @@ final class TaskNetworks {
    */
   String create(AssignedTask task, CreateContainerCmd request) {
     List<EngineNetwork> all = questions.networks();
-    ContainerEndpoint first = endpoints(task, all).get(0);
+    List<ContainerEndpoint> endpoints = endpoints(task, all);
     if (form == NetworkForm.MESH) {
-      nameserver(task, all).ifPresent(Objects.requireNonNull(request.getHostConfig())::withDns);
+      HostConfig host = Objects.requireNonNull(request.getHostConfig());
+      nameserver(task, all).ifPresent(host::withDns);
+      if (endpoints.size() > 1 && endpoints.stream().anyMatch(ContainerEndpoint::ingress)) {
+        allowOtherWayBack(host);
+      }
     }
-    return requests.createContainer(request, first);
+    return requests.createContainer(request, endpoints.get(0));
   }
 
   /**
@@ -143,6 +149,16 @@ final class TaskNetworks {
     return EngineNetwork.find(network.id(), all)
         .filter(own -> Subnet.parse(own.subnet()).filter(s -> s.contains(address)).isPresent())
         .orElseThrow(() -> notYet(network));
+  }
+
+  /**
+   * Clients come by ingress, and answers may leave by another network. A container inherits the
+   * host's reverse path filter, and a strict one would drop those clients.
+   */
+  private static void allowOtherWayBack(HostConfig host) {
+    Map<String, String> sysctls = new TreeMap<>(Map.of("net.ipv4.conf.all.rp_filter", "2"));
+    Optional.ofNullable(host.getSysctls()).ifPresent(sysctls::putAll);
+    host.withSysctls(sysctls);
   }
 
   /** The mesh answers names at each gateway. */

@@ -2,15 +2,15 @@ package dev.waggle.agent.adapter.engine;
 
 import static dev.waggle.agent.adapter.engine.Attached.task;
 import static dev.waggle.agent.adapter.engine.Attached.to;
-import static dev.waggle.agent.core.localnet.Sites.APP;
-import static dev.waggle.agent.core.localnet.Sites.INGRESS;
-import static dev.waggle.agent.core.localnet.Sites.site;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.site;
 import static dev.waggle.dispatch.network.NetworkForm.LOCAL;
 import static dev.waggle.dispatch.network.NetworkForm.MESH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.agent.core.localnet.Sites;
+import dev.waggle.agent.core.localnet.LocalSites;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.AssignedTask;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What engines of each version are asked for networks, and what is made of their answers. */
 class NetworkRequestsTest {
-  private static final NetworkRow VAULT = Sites.network(2, "vault").withInternal(true);
+  private static final NetworkRow VAULT = LocalSites.network(2, "vault").withInternal(true);
   private static final String NAMESERVER = ",'DNSConfig':{'Nameservers':['192.0.2.53']}";
 
   private final AnsweringEngine answering = new AnsweringEngine();
@@ -106,6 +106,15 @@ class NetworkRequestsTest {
   }
 
   @Test
+  void in_the_mesh_a_task_may_answer_by_another_network_than_ingress() {
+    String strict = ",'Sysctls':{'net.ipv4.conf.all.rp_filter':'1'}";
+    assertThat(created(MESH, task(5, to(INGRESS, 5), to(APP, 5)))).contains("rp_filter':'2'");
+    assertThat(created(MESH, task(5, strict, to(INGRESS, 5), to(APP, 5))))
+        .contains("rp_filter':'1'");
+    assertThat(created(MESH, task(5, to(VAULT, 5), to(APP, 5)))).doesNotContain("rp_filter");
+  }
+
+  @Test
   void in_the_small_form_a_task_starts_with_its_names_unless_its_health_is_awaited() {
     String names = "'Aliases':['web','tasks.web','www','tasks.www']";
     AssignedTask checked = task(5, ",'Healthcheck':{'Test':['CMD','true']}", to(APP, 5));
@@ -146,7 +155,7 @@ class NetworkRequestsTest {
     Site open = site(APP.withAttachable(true));
     assertThat(bridges.guests(open).get(0).addresses().get(0).mac()).contains("7a:01:02:03:04:05");
 
-    List<MemberRow> tasks = List.of(Sites.member(9, MemberRow.Duty.SERVING));
+    List<MemberRow> tasks = List.of(LocalSites.member(9, MemberRow.Duty.SERVING));
     assertThat(bridges.guests(site(open.table().withMembers(tasks)))).isEmpty();
   }
 

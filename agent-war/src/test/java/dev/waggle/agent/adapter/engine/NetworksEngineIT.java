@@ -3,9 +3,9 @@ package dev.waggle.agent.adapter.engine;
 import static dev.waggle.agent.adapter.engine.Attached.task;
 import static dev.waggle.agent.adapter.engine.Attached.to;
 import static dev.waggle.agent.adapter.engine.Attached.toLocal;
-import static dev.waggle.agent.core.localnet.Sites.APP;
-import static dev.waggle.agent.core.localnet.Sites.INGRESS;
-import static dev.waggle.agent.core.localnet.Sites.site;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.AliasPlan;
-import dev.waggle.agent.core.localnet.Sites;
+import dev.waggle.agent.core.localnet.LocalSites;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Site;
@@ -145,7 +145,7 @@ class NetworksEngineIT {
     AssignedTask old = task(5, to(APP, 5));
     run(old);
     NetworkRow moved = APP.withSubnet("10.9.3.0/24").withGateway("10.9.3.1");
-    Site next = site(moved, Sites.network(2, "app"));
+    Site next = site(moved, LocalSites.network(2, "app"));
     assertThat(bridges.keep(next)).containsOnlyKeys(APP.id());
     assertThat(networks()).containsExactly("app", "app-002wwwwwwwww");
     AssignedTask task = task(6, to(moved, 6));
@@ -193,9 +193,9 @@ class NetworksEngineIT {
   void nodes_that_share_the_engine_make_one_network_and_leave_it_alone() throws IOException {
     Bridges mates = engine.bridges();
     Map<String, String> slices =
-        Map.of(TestTasks.NODE.value(), "10.9.1.248/29", Sites.MATE.value(), "10.9.1.240/29");
+        Map.of(TestTasks.NODE.value(), "10.9.1.248/29", LocalSites.MATE.value(), "10.9.1.240/29");
     Site own = site(INGRESS, OPEN.withSlices(slices));
-    Site theirs = new Site(own.swarm(), Sites.MATE, own.table());
+    Site theirs = new Site(own.swarm(), LocalSites.MATE, own.table());
     Bridges behind = engine.bridges();
     behind.keep(site());
     CompletableFuture<?> race = CompletableFuture.runAsync(() -> mates.keep(theirs));
@@ -232,7 +232,7 @@ class NetworksEngineIT {
   }
 
   private static int reconnects(TaskAliases aliases, MemberRow.Duty duty) {
-    Site site = Sites.web(List.of(), Sites.member(5, duty));
+    Site site = LocalSites.web(List.of(), LocalSites.member(5, duty));
     List<TaskAliases.Reconnect> steps = AliasPlan.steps(site, aliases.look(site.table().members()));
     steps.forEach(step -> assertThat(aliases.reconnect(step)).isEmpty());
     return steps.size();

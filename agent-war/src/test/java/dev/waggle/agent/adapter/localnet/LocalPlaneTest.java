@@ -1,13 +1,13 @@
 package dev.waggle.agent.adapter.localnet;
 
-import static dev.waggle.agent.core.localnet.Sites.APP;
-import static dev.waggle.agent.core.localnet.Sites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.localnet.Sites;
+import dev.waggle.agent.core.localnet.LocalSites;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.localnet.TaskAliases.Connected;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
@@ -46,7 +46,7 @@ class LocalPlaneTest {
   }
 
   private MemberRow serving(int number, ServerSocket task) {
-    return Sites.member(
+    return LocalSites.member(
             number, Duty.SERVING, new MeshPort(PortProtocol.TCP, port, task.getLocalPort()))
         .withAddresses(
             List.of(
@@ -56,8 +56,9 @@ class LocalPlaneTest {
 
   private Site site(MemberRow... members) {
     NetworkTable table =
-        Sites.web(List.of(new MeshPort(PortProtocol.TCP, port, 80)), members).table();
-    return Sites.site(table.withNodes(List.of(Sites.node(Sites.MATE, Loopback.HERE))));
+        LocalSites.web(List.of(new MeshPort(PortProtocol.TCP, port, 80)), members).table();
+    return LocalSites.site(
+        table.withNodes(List.of(LocalSites.node(LocalSites.MATE, Loopback.HERE))));
   }
 
   @Test
@@ -65,7 +66,7 @@ class LocalPlaneTest {
       throws IOException {
     ServerSocket own = net.listen(0);
     ServerSocket other = net.listen(0);
-    Site site = site(serving(5, own), serving(6, other).withNode(Sites.MATE));
+    Site site = site(serving(5, own), serving(6, other).withNode(LocalSites.MATE));
     AtomicInteger told = new AtomicInteger();
     plane.watch(told::incrementAndGet);
     plane.apply(site, true);

@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.localnet;
 
-import static dev.waggle.agent.core.localnet.Sites.APP;
-import static dev.waggle.agent.core.localnet.Sites.INGRESS;
-import static dev.waggle.agent.core.localnet.Sites.member;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.localnet.TaskAliases.Connected;
@@ -38,7 +38,7 @@ class AliasPlanTest {
       """)
   void aliases_follow_the_duty(Duty duty, boolean named, boolean hostPorts, String given) {
     MemberRow task = member(5, duty);
-    Site site = Sites.web(List.of(), task);
+    Site site = LocalSites.web(List.of(), task);
     List<Reconnect> steps = AliasPlan.steps(site, Map.of(task.id(), connected(named, hostPorts)));
     assertThat(
             steps.stream().filter(s -> AliasPlan.isDue(site, s)).map(Reconnect::aliases).toList())
@@ -51,7 +51,7 @@ class AliasPlanTest {
     MemberRow next = member(6, Duty.SERVING);
     Map<String, Connected> running =
         Map.of(old.id(), connected(true, false), next.id(), connected(false, false));
-    assertThat(AliasPlan.steps(Sites.web(List.of(), old, next), running))
+    assertThat(AliasPlan.steps(LocalSites.web(List.of(), old, next), running))
         .extracting(Reconnect::task)
         .containsExactly(next, old);
   }

@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Rows of a swarm whose nodes share one machine. Network N has the subnet 10.9.N.0/24. */
-public final class Sites {
+public final class LocalSites {
   public static final NodeId MATE = new NodeId("m".repeat(25));
   public static final ServiceId WEB = new ServiceId("v".repeat(25));
   public static final NetworkRow INGRESS = network(0, "ingress").withIngress(true);
   public static final NetworkRow APP = network(1, "app");
 
-  private Sites() {}
+  private LocalSites() {}
 
   public static NetworkRow network(int number, String name) {
     String net = "10.9." + number;

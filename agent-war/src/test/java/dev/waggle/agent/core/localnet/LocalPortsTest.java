@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.localnet;
 
-import static dev.waggle.agent.core.localnet.Sites.APP;
-import static dev.waggle.agent.core.localnet.Sites.INGRESS;
-import static dev.waggle.agent.core.localnet.Sites.member;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.TestTasks;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-class ForwardingTest {
+class LocalPortsTest {
   private static final MeshPort WEB = new MeshPort(PortProtocol.TCP, 80, 8000);
   private static final Entrance OPEN =
       new Entrance(TestTasks.SWARM, PortProtocol.TCP, "0.0.0.0", 80);
@@ -30,10 +30,11 @@ class ForwardingTest {
   @Test
   void a_port_leads_to_the_serving_tasks_of_this_machine_each_at_its_own_target() {
     Site site =
-        Sites.web(
+        LocalSites.web(
             List.of(WEB),
             member(2, Duty.SERVING, WEB, new MeshPort(PortProtocol.UDP, 80, 53)),
-            member(3, Duty.SERVING, new MeshPort(PortProtocol.TCP, 80, 9000)).withNode(Sites.MATE),
+            member(3, Duty.SERVING, new MeshPort(PortProtocol.TCP, 80, 9000))
+                .withNode(LocalSites.MATE),
             member(4, Duty.SERVING, WEB).withNode(FAR),
             member(5, Duty.COMING, WEB),
             member(6, Duty.LEAVING, WEB));
@@ -47,24 +48,28 @@ class ForwardingTest {
   @Test
   void a_swarm_on_loopback_is_closed_to_other_machines() {
     NetworkTable table =
-        Sites.web(List.of(WEB)).table().withNodes(List.of(Sites.node(TestTasks.NODE, "127.0.0.1")));
-    assertThat(Forwarding.of(Sites.site(table), INGRESS.id(), Set.of()).keySet())
+        LocalSites.web(List.of(WEB))
+            .table()
+            .withNodes(List.of(LocalSites.node(TestTasks.NODE, "127.0.0.1")));
+    assertThat(Forwarding.of(LocalSites.site(table), INGRESS.id(), Set.of()).keySet())
         .extracting(Entrance::address)
         .containsExactly("127.0.0.1");
   }
 
   @Test
   void what_the_small_form_cannot_do_is_said() {
-    assertThat(LocalLimits.of(Sites.web(List.of(WEB)), false)).isEmpty();
+    assertThat(LocalLimits.of(LocalSites.web(List.of(WEB)), false)).isEmpty();
     assertThat(LocalLimits.closed(OPEN, "web", "Permission denied"))
         .isEqualTo("port 80/tcp of service web needs root: publish 8080 instead, or use mode=host");
     Site site =
-        Sites.site(
-            Sites.web(List.of(new MeshPort(PortProtocol.SCTP, 9, 9)))
+        LocalSites.site(
+            LocalSites.web(List.of(new MeshPort(PortProtocol.SCTP, 9, 9)))
                 .table()
                 .withNetworks(List.of(APP.withEncrypted(true)))
                 .withNodes(
-                    List.of(Sites.node(TestTasks.NODE, "10.8.0.1"), Sites.node(FAR, "10.8.0.2"))));
+                    List.of(
+                        LocalSites.node(TestTasks.NODE, "10.8.0.1"),
+                        LocalSites.node(FAR, "10.8.0.2"))));
     assertThat(String.join("\n", LocalLimits.of(site, false)))
         .contains("at-10.8.0.2 is on another", "app is not encrypted", "9/sctp is closed");
     assertThat(Forwarding.of(site, INGRESS.id(), Set.of())).isEmpty();
