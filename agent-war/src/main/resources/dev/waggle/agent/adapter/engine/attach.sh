@@ -37,6 +37,8 @@ done
 
 # As in a container: every user may listen on port 80.
 echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start
+# A client may come by another link than the default route's, whatever the host thinks of that.
+echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter
 
 # Only the task sees the standard input in place of /etc/$1.
 cover() {

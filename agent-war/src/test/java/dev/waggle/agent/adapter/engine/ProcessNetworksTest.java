@@ -75,13 +75,14 @@ class ProcessNetworksTest {
     String said =
         said(
             started(
-                "ip address; ip route; cat /etc/resolv.conf; grep -H . /proc/sys/net/ipv4/ip_unpriv*",
+                "ip address; ip route; cat /etc/resolv.conf; "
+                    + "cd /proc/sys/net/ipv4; grep . ip_unpriv* conf/all/rp_filter",
                 INNER,
                 OUTER));
     assertThat(said)
         .containsSubsequence("eth0", "mtu 1400", "02:42:0a:c8:01:05", "10.200.1.5/24")
         .containsSubsequence("eth1", "mtu 1400", "02:42:0a:c8:02:05", "10.200.2.5/24")
-        .contains("default via 10.200.2.1", "nameserver 10.200.1.1", "port_start:0");
+        .contains("default via 10.200.2.1", "nameserver 10.200.1.1", "port_start:0", "rp_filter:2");
     assertThat(Files.readString(Path.of("/etc/resolv.conf"))).isEqualTo(hosts);
     await().atMost(EngineContractTest.BUDGET).until(() -> masters().isEmpty());
   }
