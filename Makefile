@@ -11,7 +11,7 @@ RELEASED = 1c6774b
 RELEASED_DIR = target/released/$(RELEASED)
 COMPAT = $(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
-.PHONY: help quick verify sim engine compat compat-record faults upgrade bench jmh format reproducible
+.PHONY: help quick verify sim engine compat compat-record faults networks upgrade bench jmh format reproducible
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST)
@@ -41,6 +41,10 @@ compat-record: ## plays the scripts on a real swarm and keeps its answers for th
 faults: ## every fault on real hosts, also in pairs: an hour (needs dockerd and root); FAULTS=KILL,CUT only those and their pairs, PART=2/3 the second third
 	$(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test='*FaultsIT' -Dfailsafe.failIfNoSpecifiedTests=false \
 	  -Dwaggle.faults=$(or $(FAULTS),all) $(if $(PART),-Dwaggle.faults.part=$(PART)) -Dwaggle.excluded.tests=none
+
+networks: ## overlay networks on real hosts under load, faults and unusual settings: half an hour (needs dockerd and root)
+	$(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test='Overlay*IT' -Dfailsafe.failIfNoSpecifiedTests=false \
+	  -Dwaggle.excluded.tests=none -Dwaggle.test.jvms=1
 
 upgrade: $(RELEASED_DIR)/built ## a swarm of the released version, which it builds once, is replaced node by node under load (needs dockerd and root)
 	$(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=RollingUpgradeIT -Dfailsafe.failIfNoSpecifiedTests=false \

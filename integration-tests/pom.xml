@@ -12,7 +12,7 @@
   <packaging>jar</packaging>
 
   <properties>
-    <!-- Only `make faults` and `make upgrade` run these. -->
+    <!-- Only `make faults`, `make networks` and `make upgrade` run these. -->
     <waggle.excluded.tests>broad</waggle.excluded.tests>
   </properties>
 

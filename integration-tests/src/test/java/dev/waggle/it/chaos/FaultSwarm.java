@@ -72,6 +72,11 @@ final class FaultSwarm implements AutoCloseable {
         new FaultSwarm(new WaggleSwarm(hosts, Swarms.released()), 3, 1), HEARTBEAT.multipliedBy(3));
   }
 
+  /** A manager and two workers that the caller starts and joins. */
+  static FaultSwarm unformed(Hosts hosts) {
+    return new FaultSwarm(hosts, 1, 2);
+  }
+
   private static FaultSwarm begun(FaultSwarm swarm) {
     return begun(swarm, HEARTBEAT);
   }

@@ -50,10 +50,13 @@ public final class Hosts {
   /** Skips the test, saying why, where there can be no machines. */
   public static void assumePossible() throws IOException {
     assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
-    for (String program :
-        new String[] {
-          "docker", "dockerd", "ip", "iptables", "busybox", "nsenter", "unshare", "setsid"
-        }) {
+    assumeInstalled(
+        "docker", "dockerd", "ip", "iptables", "busybox", "nsenter", "unshare", "setsid");
+  }
+
+  /** Skips the test unless all these programs are there. */
+  public static void assumeInstalled(String... programs) {
+    for (String program : programs) {
       assumeTrue(onPath(program), program + " is not installed");
     }
   }
@@ -75,6 +78,28 @@ public final class Hosts {
     } else {
       tool("up", String.valueOf(count), "--bare");
     }
+  }
+
+  /**
+   * Makes machines that have {@link #traffic}, also as an image of that name, and one more without
+   * an engine. That one is the nameserver of all.
+   */
+  public void upWithOutside(int count) throws IOException {
+    up(count);
+    if (engines) {
+      tool("traffic");
+    }
+    tool("up", String.valueOf(count + 1), "--bare");
+    Files.copy(script.resolveSibling("traffic"), traffic());
+    for (int host = 1; host <= count + 1; host++) {
+      Files.writeString(
+          directory(host).resolve("resolv.conf"), "nameserver " + address(count + 1) + "\n");
+    }
+  }
+
+  /** A copy of {@code tools/traffic} that every user may run. */
+  public Path traffic() {
+    return directory(1).resolve("traffic");
   }
 
   public String name(int host) {
@@ -101,6 +126,11 @@ public final class Hosts {
   /** The machine starts, with its engine and nothing else. */
   void powerOn(int host) {
     tool("poweron", name(host));
+  }
+
+  /** The kernel of a machine that is off forgets its devices, routes and rules. */
+  public void wipe(int host) {
+    tool("wipe", name(host));
   }
 
   /** Starts the engine of a machine again. */
