@@ -16,6 +16,7 @@ import dev.waggle.model.spec.RestartPolicy;
 import dev.waggle.model.spec.ServiceMode;
 import dev.waggle.model.spec.UpdateOrder;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.testing.NetworkInvariants;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,10 @@ final class Invariants {
           .forEach(service -> updates.checkPace(before, service));
       state.nodes().forEach(nodes::check);
       state.nodes().forEach(starts::looksAt);
+      if (world.hasNetworks()) {
+        List<String> doubles = NetworkInvariants.doubles(state.objects());
+        require(doubles.isEmpty(), () -> "held twice: " + doubles);
+      }
     }
   }
 

@@ -33,10 +33,12 @@ final class SimAgent {
   private final SecretReach reach;
   private final SimSession session;
   private final SimAlarm nextTick;
+  private final SimTable table;
 
   SimAgent(Simulation world, SimHost host) {
     this.world = world;
     this.host = host;
+    this.table = new SimTable(world, host);
     this.reach = new SecretReach(world);
     boolean forgets = world.has(Bug.FENCE_NOT_KEPT);
     this.tasks =
@@ -53,6 +55,10 @@ final class SimAgent {
     list();
     lookEvery();
     session.start();
+  }
+
+  SimTable table() {
+    return table;
   }
 
   boolean hasSession() {
@@ -125,6 +131,7 @@ final class SimAgent {
 
   void sessionStarted() {
     tasks.sessionStarted();
+    table.sessionStarted();
     session.report();
   }
 
@@ -173,6 +180,13 @@ final class SimAgent {
   private void told(ManagerMessage message) {
     if (message instanceof ManagerMessage.NodeRemoved removed) {
       if (!removed(removed)) {
+        session.resync();
+      }
+      return;
+    }
+    if (message instanceof ManagerMessage.Networks news) {
+      if (AssignmentReducer.isAdmitted(tasks.work(), news.fence())
+          && !table.told(news, session::beatNow)) {
         session.resync();
       }
       return;

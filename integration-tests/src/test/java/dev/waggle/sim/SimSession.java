@@ -251,7 +251,14 @@ final class SimSession {
         };
     host.later(SessionStepper.BEAT_LIMIT.toMillis(), () -> beaten.accept(false));
     byte[] bytes =
-        Wire.of(new Heartbeat(tasks.sequence(), tasks.refused(), notReady(), tasks.beside()));
+        Wire.of(
+            new Heartbeat(
+                tasks.sequence(),
+                tasks.refused(),
+                notReady(),
+                tasks.beside(),
+                Optional.empty(),
+                agent.table().report()));
     world
         .network()
         .request(
@@ -274,6 +281,11 @@ final class SimSession {
                                       beaten.accept(true);
                                     }))),
             () -> beaten.accept(false));
+  }
+
+  /** A heartbeat beside those that are due. */
+  void beatNow() {
+    session.ifPresent(open -> beat(open, false));
   }
 
   private Optional<String> notReady() {

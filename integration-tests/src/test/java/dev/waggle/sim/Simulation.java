@@ -1,5 +1,7 @@
 package dev.waggle.sim;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -29,6 +31,7 @@ final class Simulation {
   private final SimSwarm swarm = new SimSwarm(this);
   private final Trouble trouble = new Trouble(this);
   private SimLog log;
+  private boolean withNetworks;
   private final Invariants invariants;
   private final List<SimHost> hosts = new ArrayList<>();
 
@@ -53,6 +56,15 @@ final class Simulation {
   private void crash() {
     hosts.stream().filter(SimHost::isPowered).forEach(host -> host.engine().endSome());
     queue.after(CRASH_LOOK, this::crash);
+  }
+
+  /** From now on agents report on networks; until then they are as those of the version before. */
+  void beginNetworks() {
+    withNetworks = true;
+  }
+
+  boolean hasNetworks() {
+    return withNetworks;
   }
 
   long seed() {

@@ -1,7 +1,9 @@
 package dev.waggle.it.chaos;
 
 import static dev.waggle.it.chaos.FaultSwarm.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import java.io.IOException;
@@ -20,6 +22,12 @@ import org.junit.jupiter.api.Timeout;
 @Tag("broad")
 @Timeout(3600)
 class RollingUpgradeIT {
+  /** The released version takes it, and lets its tasks wait. */
+  private static final String PORTED =
+      """
+      {"Name":"ported","TaskTemplate":{"ContainerSpec":{"Image":"alpine","Command":["sleep","86400"]}},
+       "Mode":{"Replicated":{"Replicas":2}},"EndpointSpec":{"Ports":[{"TargetPort":80}]}}""";
+
   private final Set<Integer> replaced = new TreeSet<>();
 
   @Test
@@ -37,12 +45,16 @@ class RollingUpgradeIT {
     try (FaultSwarm swarm = FaultSwarm.ofReleased(engines)) {
       Running running = Running.steady(swarm);
       Map<Integer, Map<String, String>> before = running.processes(swarm.machines());
+      swarm.post(1, "/services/create", PORTED);
       Writers writers = Writers.start(swarm, "upgrade");
       try (writers) {
         swarm.patiently(
             () -> {
               replaceAll(swarm, writers);
+              JsonNode given = swarm.get(1, "/services/ported").path("Endpoint");
               restartAll(swarm);
+              assertThat(swarm.get(1, "/services/ported").path("Endpoint")).isEqualTo(given);
+              checkNetworks(swarm);
             });
         swarm.managers().forEach(host -> writers.awaitMore(host, 5));
       }
@@ -64,9 +76,21 @@ class RollingUpgradeIT {
         if (swarm.managers().stream().anyMatch(manager -> replaced.contains(manager) == present)) {
           letLead(swarm, present);
           worksUnder(swarm, writers, (present ? "present-" : "released-") + host);
+          checkNetworks(swarm);
         }
       }
     }
+  }
+
+  /** They begin with the last manager, while the worker still runs the released version. */
+  private void checkNetworks(FaultSwarm swarm) {
+    boolean begun = replaced.containsAll(swarm.managers());
+    if (begun) {
+      Running.of(swarm, "ported", 2).awaitOnly(replaced, 1);
+    }
+    JsonNode endpoint = swarm.get(1, "/services/ported").path("Endpoint");
+    assertThat(endpoint.at("/Ports/0/PublishedPort").asInt()).isEqualTo(begun ? 30_000 : 0);
+    assertThat(endpoint.has("VirtualIPs")).isEqualTo(begun);
   }
 
   /** Managers that lead are paused until one of that version does. */

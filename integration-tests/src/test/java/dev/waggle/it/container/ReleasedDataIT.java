@@ -81,8 +81,8 @@ class ReleasedDataIT {
       assertThat(answer(door, "/waggle/v1/history?limit=1000&until=" + stored))
           .isEqualTo(stored(version, "history"));
     }
-    // The third node is paused; the last two wait for a place and for published ports.
-    awaitRunning(Map.of("hello", 10, "web", 4, "all", 2, "job", 0, "never", 0, "ported", 0));
+    // The third node is paused; one service waits for a place. The last has waited for ingress.
+    awaitRunning(Map.of("hello", 10, "web", 4, "all", 2, "job", 0, "never", 0, "ported", 1));
   }
 
   private void unpack(String version) throws IOException {
@@ -130,6 +130,7 @@ class ReleasedDataIT {
   private static JsonNode comparable(JsonNode answer) {
     Iterable<JsonNode> objects = answer.isArray() ? answer : List.of(answer);
     objects.forEach(object -> ((ObjectNode) object).remove(List.of("Version", "UpdatedAt")));
+    answer.findValues("Endpoint").forEach(endpoint -> ((ObjectNode) endpoint).remove("VirtualIPs"));
     return answer;
   }
 

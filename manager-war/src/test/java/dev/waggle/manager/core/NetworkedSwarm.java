@@ -48,6 +48,8 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.testing.NetworkFixtures;
+import dev.waggle.testing.NetworkInvariants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -317,7 +319,7 @@ public final class NetworkedSwarm {
     leader.applied(
         StateReducer.apply(state(), state().appliedIndex() + 1, term, proposal.transaction()));
     leader.proposalDone(proposal.number(), new Outcome.Committed(state().appliedIndex()));
-    assertThat(NetworkInvariants.doubles(state())).isEmpty();
+    assertThat(NetworkInvariants.doubles(state().objects())).isEmpty();
   }
 
   public NetworkId create(NetworkSpec spec) {

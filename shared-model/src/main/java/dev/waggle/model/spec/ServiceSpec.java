@@ -112,9 +112,8 @@ public record ServiceSpec(
     return withEndpointSpec(Optional.of(endpointSpec));
   }
 
-  /** Networks once belonged to the service; where the task says none, they still do. */
+  /** Those of its tasks; what older clients send beside the template has been moved there. */
   public List<NetworkAttachmentConfig> networksInForce() {
-    List<NetworkAttachmentConfig> ofTask = taskTemplateOrEmpty().networksOrEmpty();
-    return ofTask.isEmpty() ? networks.orElse(List.of()) : ofTask;
+    return taskTemplateOrEmpty().networksOrEmpty();
   }
 }

@@ -187,20 +187,20 @@ public final class Allocator implements Decider {
     due.addAll(whole);
     ServiceAllocation services = new ServiceAllocation(draft, pools);
     Map<ServiceId, Shortage> shortages = new HashMap<>();
+    Set<ServiceId> withTasks = new HashSet<>(whole);
     for (Service service :
         due.stream().flatMap(id -> draft.state().services().get(id).stream()).toList()) {
-      services.settle(service).ifPresent(shortage -> shortages.put(service.id(), shortage));
+      for (Shortage shortage : services.settle(service)) {
+        shortages.putIfAbsent(service.id(), shortage);
+        if (waits(service.id(), shortage)) {
+          withTasks.add(service.id());
+        }
+      }
       tasks
           .missing(service.spec().networksInForce(), service.spec().endpointSpec())
           .ifPresent(shortage -> waits(service.id(), shortage));
     }
-    Set<ServiceId> withTasks = new HashSet<>(whole);
-    shortages.forEach(
-        (id, shortage) -> {
-          if (waits(id, shortage)) {
-            withTasks.add(id);
-          }
-        });
+
     for (Task task : dueTasks(draft, withTasks)) {
       tasks
           .settle(task, task.serviceId().map(shortages::get))

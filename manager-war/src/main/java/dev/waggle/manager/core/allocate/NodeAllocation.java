@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.allocate;
 
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Holdings;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
@@ -35,17 +36,29 @@ record NodeAllocation(Draft draft, Pools pools) {
     boolean settled = shares.isEmpty();
     for (Overlay overlay : holdings.everywhere()) {
       Optional<Subnet> share =
-          part.shareOf(overlay.id()).filter(overlay.subnet()::overlaps).or(() -> take(overlay));
+          part.shareOf(overlay.id())
+              .filter(overlay.subnet()::overlaps)
+              .filter(held -> isItsOwn(Holding.share(overlay.id(), held)))
+              .or(() -> take(overlay));
       share.ifPresent(given -> shares.put(overlay.id().value(), given.toString()));
       settled &= share.isPresent();
     }
     int number =
-        part.number() != 0 ? part.number() : pools.nodeNumbers().take().orElse(0L).intValue();
+        part.number() != 0 && isItsOwn(new Holding(Holding.NODE_NUMBERS, part.number()))
+            ? part.number()
+            : pools.nodeNumbers().take().orElse(0L).intValue();
     draft.put(
         node.withBookkeeping(
             node.bookkeeping()
                 .withNetwork(Optional.of(new NodeNetwork(part.reported(), number, shares)))));
     return settled && number != 0;
+  }
+
+  /**
+   * A manager that has joined with an older version lacks what nodes held, and may give it again.
+   */
+  private boolean isItsOwn(Holding held) {
+    return !draft.state().holdings().isShared(held.space(), held.number());
   }
 
   private Optional<Subnet> take(Overlay overlay) {

@@ -22,6 +22,7 @@ final class NumberPool {
   private final Queue<Rested> passed =
       new PriorityQueue<>(
           Comparator.comparingLong(Rested::sinceMillis).thenComparingLong(Rested::number));
+  private Optional<NumberPool> reserve = Optional.empty();
   private OptionalLong next = OptionalLong.empty();
 
   private record Rested(long sinceMillis, long number) {}
@@ -34,6 +35,12 @@ final class NumberPool {
     this.candidates = candidates.iterator();
     this.isFree = isFree;
     this.resting = resting;
+  }
+
+  /** Goes on with the other pool when even its resting numbers are taken. */
+  NumberPool before(NumberPool other) {
+    reserve = Optional.of(other);
+    return this;
   }
 
   boolean hasNext() {
@@ -50,13 +57,13 @@ final class NumberPool {
     while (next.isEmpty() && !passed.isEmpty()) {
       next = LongStream.of(passed.remove().number()).filter(isFree).findFirst();
     }
-    return next.isPresent();
+    return next.isPresent() || reserve.filter(NumberPool::hasNext).isPresent();
   }
 
   /** Empty if none is left. */
   Optional<Long> take() {
-    if (!hasNext()) {
-      return Optional.empty();
+    if (!hasNext() || next.isEmpty()) {
+      return reserve.flatMap(NumberPool::take);
     }
     long number = next.orElseThrow();
     next = OptionalLong.empty();

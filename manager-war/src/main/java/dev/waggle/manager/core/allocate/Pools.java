@@ -50,18 +50,20 @@ final class Pools {
     String space = Holding.addresses(overlay.id());
     Subnet range = overlay.range();
     long upper = overlay.network().spec().isAttachable() ? middle(range) : range.last() + 1;
-    return pool(
-        space,
-        () ->
-            LongStream.concat(
-                inTurn(space, range.first(), upper - 1),
-                LongStream.rangeClosed(upper, range.last())),
+    LongPredicate isFree =
         address ->
             address != overlay.subnet().first()
                 && address != overlay.subnet().last()
                 && isUnused(overlay, address)
                 && isFree(Holding.guests(overlay.id()), address)
-                && isFree(Holding.slices(overlay.id()), slice(overlay, address).first()));
+                && isFree(Holding.slices(overlay.id()), slice(overlay, address).first());
+    return pools.computeIfAbsent(
+        space,
+        key ->
+            new NumberPool(space, inTurn(space, range.first(), upper - 1), isFree, resting)
+                .before(
+                    new NumberPool(
+                        space, LongStream.rangeClosed(upper, range.last()), isFree, resting)));
   }
 
   /**

@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /** Gives a service its VIPs and the published ports that it has left open. */
 record ServiceAllocation(Draft draft, Pools pools) {
-  /** Gives what there is, and returns the first thing that there is not. */
-  Optional<Shortage> settle(Service service) {
+  /** Gives what there is, and returns what there is not. */
+  List<Shortage> settle(Service service) {
     ServiceSpec spec = service.spec();
     Endpoint endpoint = service.endpoint().changedTo(spec);
     List<Shortage> shortages = new ArrayList<>();
@@ -42,7 +42,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
                 endpoint.spec(),
                 Optional.of(ports).filter(all -> !all.isEmpty()),
                 Optional.of(vips).filter(all -> !all.isEmpty()))));
-    return shortages.stream().findFirst();
+    return shortages;
   }
 
   private Optional<String> vip(Service service, Network network, List<Shortage> shortages) {

@@ -24,10 +24,9 @@ public final class NetworkTargets {
 
   /** The spec with each network of the swarm by its id; what is unknown stays as it was named. */
   public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
-    return spec.withNetworks(spec.networks().map(all -> resolved(state, all)))
-        .withTaskTemplate(
-            spec.taskTemplate()
-                .map(task -> task.withNetworks(task.networks().map(all -> resolved(state, all)))));
+    return spec.withTaskTemplate(
+        spec.taskTemplate()
+            .map(task -> task.withNetworks(task.networks().map(all -> resolved(state, all)))));
   }
 
   private static List<NetworkAttachmentConfig> resolved(

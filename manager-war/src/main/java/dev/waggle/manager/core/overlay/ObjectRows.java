@@ -46,7 +46,10 @@ final class ObjectRows {
                     state
                         .holdings()
                         .ingress()
-                        .flatMap(ingress -> part.shareOf(ingress.id()))
+                        .flatMap(Overlay::of)
+                        .flatMap(
+                            ingress ->
+                                part.shareOf(ingress.id()).filter(ingress.subnet()::overlaps))
                         .map(share -> Ipv4.text(share.first())),
                     part.reported().tunnelKey(),
                     node.bookkeeping()

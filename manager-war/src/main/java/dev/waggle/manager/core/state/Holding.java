@@ -55,6 +55,11 @@ public record Holding(String space, long number) {
     return new Holding(SUBNETS, subnet.first() * LENGTHS + subnet.length());
   }
 
+  /** A node's one address, or its slice. */
+  public static Holding share(NetworkId network, Subnet share) {
+    return new Holding(share.size() == 1 ? addresses(network) : slices(network), share.first());
+  }
+
   static Subnet subnetOf(long number) {
     return new Subnet(number / LENGTHS, (int) (number % LENGTHS));
   }
@@ -98,15 +103,7 @@ public record Holding(String space, long number) {
     if (part.number() != 0) {
       held.add(new Holding(NODE_NUMBERS, part.number()));
     }
-    part.shares()
-        .forEach(
-            (id, cidr) -> {
-              NetworkId network = new NetworkId(id);
-              Subnet share = Subnet.of(cidr);
-              held.add(
-                  new Holding(
-                      share.size() == 1 ? addresses(network) : slices(network), share.first()));
-            });
+    part.shares().forEach((id, cidr) -> held.add(share(new NetworkId(id), Subnet.of(cidr))));
     part.reported().guests().stream()
         .flatMap(guest -> guest.addresses().stream())
         .forEach(at -> held.add(new Holding(guests(at.network()), Ipv4.number(at.ip()))));

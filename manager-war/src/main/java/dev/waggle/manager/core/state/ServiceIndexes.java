@@ -4,7 +4,9 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.ConfigReference;
 import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.EndpointSpec;
 import dev.waggle.model.spec.SecretReference;
+import dev.waggle.model.spec.ServiceSpec;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,7 +17,8 @@ import org.pcollections.TreePSet;
 /**
  * What is derived from the services: kept up to date with each change, never stored.
  *
- * @param wantedTasks that all services together are meant to have
+ * @param wantedTasks that all services together are meant to have, each once more for each of its
+ *     networks
  * @param longText what their specs have beyond the usual, see {@link SpecText}
  */
 record ServiceIndexes(
@@ -46,7 +49,19 @@ record ServiceIndexes(
   }
 
   private static long wanted(Optional<Service> service) {
-    return service.map(s -> s.spec().modeOrDefault().wantedTasks()).orElse(0L);
+    return service
+        .map(
+            s ->
+                Math.min(Integer.MAX_VALUE, s.spec().modeOrDefault().wantedTasks())
+                    * weight(s.spec()))
+        .orElse(0L);
+  }
+
+  /** A task carries a copy of each of its networks, as large as itself. */
+  private static long weight(ServiceSpec spec) {
+    return 1L
+        + spec.networksInForce().size()
+        + (spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent() ? 1 : 0);
   }
 
   private static long longText(Optional<Service> service) {

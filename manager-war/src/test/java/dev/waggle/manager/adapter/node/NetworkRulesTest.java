@@ -46,6 +46,16 @@ class NetworkRulesTest {
   }
 
   @Test
+  void a_pool_of_which_no_network_could_be_made_is_refused() {
+    refused(
+        () -> NetworkRules.subnetSize(List.of("fd00::/8"), 24),
+        "invalid address pool fd00::/8: overlay networks have IPv4 only");
+    refused(
+        () -> NetworkRules.subnetSize(List.of("198.19.0.0/17"), 24),
+        "invalid address pool 198.19.0.0/17: its addresses are reserved");
+  }
+
+  @Test
   void ports_out_of_range_are_refused() {
     for (long port : new long[] {1, 80, 1023, 49152, 70000}) {
       refused(

@@ -1,14 +1,13 @@
 package dev.waggle.manager.adapter.rest;
 
 import static dev.waggle.manager.core.Clusters.at;
-import static dev.waggle.manager.core.NetworkFixtures.on;
-import static dev.waggle.manager.core.NetworkFixtures.overlay;
-import static dev.waggle.manager.core.NetworkFixtures.publishing;
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
+import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.NetworkFixtures;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -19,6 +18,7 @@ import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.testing.NetworkFixtures;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,13 @@
 package dev.waggle.manager.core.allocate;
 
-import static dev.waggle.manager.core.NetworkFixtures.addresses;
-import static dev.waggle.manager.core.NetworkFixtures.on;
-import static dev.waggle.manager.core.NetworkFixtures.overlay;
-import static dev.waggle.manager.core.NetworkFixtures.publishing;
+import static dev.waggle.testing.NetworkFixtures.addresses;
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
+import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.manager.core.NetworkFixtures;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.service.ServiceCommands;
@@ -20,6 +19,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.EndpointSpec;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -188,10 +188,11 @@ class AllocatorTest {
   }
 
   @Test
-  void networks_count_in_their_old_place_too() {
+  void each_network_of_a_task_counts_against_the_limit_of_objects() {
     swarm.create(overlay("app"));
-    swarm.create(on("web", 1).withNetworks(on("web", 1, "app").taskTemplateOrEmpty().networks()));
-    assertThat(running()).flatMap(NetworkFixtures::addresses).containsExactly("10.0.1.3/24");
+    long before = swarm.state().objectsWanted();
+    swarm.create(publishing(on("web", 10, "app"), 80, 80));
+    assertThat(swarm.state().objectsWanted() - before).isEqualTo(1 + 10 * 3);
   }
 
   @Test

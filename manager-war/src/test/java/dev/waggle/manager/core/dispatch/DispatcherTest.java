@@ -42,6 +42,7 @@ import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.PortStatus;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.testing.NetworkFixtures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -188,6 +189,25 @@ class DispatcherTest {
     assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now))
         .isEqualTo(Heard.TOO_FAR_BEHIND);
     assertThat(world.beat(node("w1"), session)).isEqualTo(Heard.NO_SESSION);
+  }
+
+  @Test
+  void the_extra_beats_of_an_agent_that_applies_tables_count_as_one() {
+    SessionId session = world.open(node("w1"));
+    Heartbeat behind =
+        new Heartbeat(
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.of(NetworkFixtures.report("w1")));
+    for (int millis = 0; millis <= 2_000; millis += 50) {
+      assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now + millis))
+          .isEqualTo(Heard.GOES_ON);
+    }
+    assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now + 3_000))
+        .isEqualTo(Heard.TOO_FAR_BEHIND);
   }
 
   @Test

@@ -1,14 +1,13 @@
 package dev.waggle.manager.core.network;
 
-import static dev.waggle.manager.core.NetworkFixtures.attachable;
-import static dev.waggle.manager.core.NetworkFixtures.on;
-import static dev.waggle.manager.core.NetworkFixtures.overlay;
-import static dev.waggle.manager.core.NetworkFixtures.publishing;
-import static dev.waggle.manager.core.NetworkFixtures.withOptions;
+import static dev.waggle.testing.NetworkFixtures.attachable;
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
+import static dev.waggle.testing.NetworkFixtures.publishing;
+import static dev.waggle.testing.NetworkFixtures.withOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Desk;
-import dev.waggle.manager.core.NetworkFixtures;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.service.ServiceCommands;
@@ -21,6 +20,7 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.IpamConfig;
 import dev.waggle.model.spec.IpamOptions;
 import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

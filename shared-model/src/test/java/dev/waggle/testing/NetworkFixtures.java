@@ -1,9 +1,11 @@
-package dev.waggle.manager.core;
+package dev.waggle.testing;
 
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ContainerSpec;
@@ -15,6 +17,7 @@ import dev.waggle.model.spec.NetworkAttachmentConfig;
 import dev.waggle.model.spec.NetworkSpec;
 import dev.waggle.model.spec.NetworkSpecBuilder;
 import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.ServiceMode;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.spec.TaskSpec;
 import java.util.ArrayList;
@@ -67,7 +70,7 @@ public final class NetworkFixtures {
     return ServiceSpec.of(
         name,
         TaskSpec.of(ContainerSpec.of("alpine")).withNetworks(targets),
-        Clusters.service("any").replicas(replicas).build().spec().modeOrDefault());
+        new ServiceMode.Replicated(Optional.of(replicas)));
   }
 
   /**
@@ -108,7 +111,7 @@ public final class NetworkFixtures {
     return new MemberRow(
         String.format("%064x", number),
         Optional.empty(),
-        Clusters.nodeId("n1"),
+        new NodeId("0".repeat(Ids.LENGTH)),
         MemberRow.Duty.SERVING,
         List.of(MemberRow.Address.of(network, ip)),
         List.of("guest" + number),

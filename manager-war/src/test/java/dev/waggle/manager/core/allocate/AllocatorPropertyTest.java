@@ -1,0 +1,166 @@
+package dev.waggle.manager.core.allocate;
+
+import static dev.waggle.testing.NetworkFixtures.guest;
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
+import static dev.waggle.testing.NetworkFixtures.publishing;
+import static dev.waggle.testing.NetworkFixtures.report;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.TestContext;
+import dev.waggle.manager.core.cluster.NewCluster;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.overlay.WholeTables;
+import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.testing.NetworkInvariants;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Random histories in pools that run out. {@link NetworkedSwarm} looks for doubles after each
+ * entry.
+ */
+class AllocatorPropertyTest {
+  private static final NewCluster.Addresses TIGHT =
+      new NewCluster.Addresses(Optional.of(List.of("10.0.0.0/25")), 27, 0);
+  private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+  static LongStream seeds() {
+    return LongStream.range(0, Long.getLong("waggle.sim.seeds", 20));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void a_new_leader_finds_nothing_left_to_do_and_in_the_end_all_is_free(long seed) {
+    Random random = new Random(seed);
+    NetworkedSwarm swarm =
+        new NetworkedSwarm(TIGHT, seed % 2 == 0 ? 1 : 20_000).with("n1", "n2", "n3");
+    int idle = NetworkInvariants.held(swarm.state().objects()).size();
+    for (int i = 1; i <= 150; i++) {
+      boolean loses = random.nextInt(25) == 0;
+      if (loses) {
+        swarm.losesMajorityAfter(random.nextInt(3));
+      }
+      step(swarm, random);
+      if (loses) {
+        swarm.newLeader();
+        swarm.beat();
+      }
+      TestContext now = Clusters.at(swarm.state().clusterMillis());
+      assertThat(
+              Clusters.decided(new Allocator(), swarm.state(), now).toTransaction(0, 0).changes())
+          .as("step %d", i)
+          .allMatch(change -> onlyRewords(swarm.state(), change));
+      for (String node : NODES) {
+        assertThat(WholeTables.undrained(swarm.agent(node).table))
+            .as("step %d", i)
+            .isEqualTo(WholeTables.of(swarm.state(), Clusters.nodeId(node)));
+      }
+    }
+    NODES.forEach(node -> swarm.reports(node, old -> report(node)));
+    swarm.state().services().forEach(service -> swarm.done(ServiceCommands.remove(service.name())));
+    swarm.done(NetworkCommands.prune((created, labels) -> true));
+    swarm.work();
+    assertThat(NetworkInvariants.held(swarm.state().objects())).hasSize(idle);
+  }
+
+  /** A task that lacks two things may name either. */
+  private static boolean onlyRewords(ClusterState state, Change change) {
+    return change instanceof Change.Put put
+        && put.object() instanceof Task task
+        && Allocator.holdsBack(task)
+        && Allocator.holdsBack(state.tasks().get(task.id()).orElseThrow());
+  }
+
+  private static void step(NetworkedSwarm swarm, Random random) {
+    String network = "net" + random.nextInt(4);
+    String service = "s" + random.nextInt(5);
+    String node = NODES.get(random.nextInt(3));
+    String subnet = "10.0.0." + 32 * random.nextInt(6) + "/27";
+    switch (random.nextInt(12)) {
+      case 0, 1 ->
+          swarm.submit(
+              NetworkCommands.create(
+                  (random.nextInt(3) == 0 ? overlay(network, subnet) : overlay(network))
+                      .withAttachable(Optional.of(random.nextBoolean()))));
+      case 2 -> swarm.submit(NetworkCommands.prune((created, labels) -> random.nextBoolean()));
+      case 3, 4, 5 -> {
+        ServiceSpec plain = on(service, random.nextInt(16), network, "net" + random.nextInt(4));
+        ServiceSpec spec =
+            random.nextBoolean()
+                ? plain
+                : publishing(plain, 0, 80, 30_000L + random.nextInt(9), 81);
+        swarm.submit(
+            swarm.state().serviceNamed(service).isPresent()
+                ? swarm.updateTo(spec)
+                : ServiceCommands.create(spec, Optional.empty()));
+      }
+      case 6 -> swarm.submit(ServiceCommands.remove(service));
+      case 7 ->
+          swarm.state().tasksOn(Clusters.nodeId(node)).stream()
+              .skip(random.nextInt(5))
+              .findFirst()
+              .ifPresent(task -> swarm.observes(task, TaskState.FAILED));
+      case 8 ->
+          swarm.reports(
+              node,
+              old ->
+                  report("n" + random.nextInt(3))
+                      .withMtu(1_400 + random.nextInt(3))
+                      .withUsed(random.nextBoolean() ? List.of(subnet) : List.of()));
+      case 9 ->
+          swarm.reports(
+              node,
+              old ->
+                  old.withGuests(
+                      swarm.state().holdings().everywhere().stream()
+                          .filter(overlay -> random.nextBoolean())
+                          .map(
+                              overlay ->
+                                  guest(
+                                      random.nextInt(9),
+                                      overlay.id(),
+                                      Ipv4.text(overlay.gateway() + random.nextInt(30))))
+                          .toList()));
+      case 10 -> swarm.pass(random.nextInt(30));
+      default -> swarm.work();
+    }
+  }
+
+  @Test
+  void ten_thousand_deploys_and_removals_neither_starve_nor_leak() {
+    NetworkedSwarm swarm = new NetworkedSwarm(TIGHT, 1).with("n1");
+    List<String> idle = NetworkInvariants.held(swarm.state().objects());
+    NetworkTable empty = swarm.agent("n1").table;
+    Command<ServiceId> web =
+        ServiceCommands.create(publishing(on("web", 1, "app"), 0, 80), Optional.empty());
+    for (int i = 0; i < 10_000; i++) {
+      swarm.create(overlay("app"));
+      swarm.done(web);
+      assertThat(swarm.agent("n1").table.members()).hasSize(1);
+      swarm.done(ServiceCommands.remove("web"));
+      swarm.removeNetwork("app");
+      swarm.work();
+      swarm.pass(i % 10 / 9);
+      swarm.agent("n1").told.clear();
+    }
+    assertThat(NetworkInvariants.held(swarm.state().objects())).isEqualTo(idle);
+    assertThat(swarm.agent("n1").table).isEqualTo(empty);
+  }
+}
