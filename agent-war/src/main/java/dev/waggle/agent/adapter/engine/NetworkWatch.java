@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventActor;
+import com.github.dockerjava.api.model.EventType;
 import dev.waggle.model.net.OverlayLabels;
 import java.time.Instant;
 import java.util.List;
@@ -51,8 +52,8 @@ final class NetworkWatch {
                   .eventsCmd()
                   .withSince(
                       String.format(Locale.ROOT, "%d.%09d", now.getEpochSecond(), now.getNano()))
-                  .withEventTypeFilter("network")
-                  .withEventFilter("create", "destroy", "connect", "disconnect")
+                  .withEventTypeFilter("network", CONTAINER)
+                  .withEventFilter("create", "destroy", "connect", "disconnect", "start")
                   .exec(new EventWatch(this::heard, () -> listening.set(false))));
     }
   }
@@ -64,11 +65,25 @@ final class NetworkWatch {
   }
 
   private void heard(Event event) {
+    if (event.getType() == EventType.CONTAINER ? startsGuest(event) : changesNetwork(event)) {
+      listener.ifPresent(Runnable::run);
+    }
+  }
+
+  /** A container that starts joins its networks before the engine lists it as running. */
+  private boolean startsGuest(Event event) {
+    return "start".equals(event.getAction())
+        && !attachable.isEmpty()
+        && Optional.ofNullable(event.getActor())
+            .map(EventActor::getId)
+            .filter(owners::isKnown)
+            .isEmpty();
+  }
+
+  private boolean changesNetwork(Event event) {
     Optional<EventActor> network = Optional.ofNullable(event.getActor());
     Optional<String> container = network.map(EventActor::getAttributes).map(a -> a.get(CONTAINER));
     boolean open = network.map(EventActor::getId).filter(attachable::contains).isPresent();
-    if (container.isEmpty() || (open && !owners.isKnown(container.get()))) {
-      listener.ifPresent(Runnable::run);
-    }
+    return container.isEmpty() || (open && !owners.isKnown(container.get()));
   }
 }

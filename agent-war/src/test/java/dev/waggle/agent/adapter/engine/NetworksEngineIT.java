@@ -186,7 +186,16 @@ class NetworksEngineIT {
     await().until(() -> told.get() == 1);
     run(task(5, to(APP, 5)));
     docker(GUEST.formatted(""));
-    await().during(Duration.ofMillis(300)).until(() -> told.get() == 2);
+    await().during(Duration.ofMillis(300)).until(() -> told.get() == 3); // joined, started
+  }
+
+  @Test
+  void a_guest_is_found_when_the_watch_has_told_of_it() throws IOException {
+    AtomicInteger found = new AtomicInteger();
+    bridges.watch(() -> found.set(bridges.guests(site(OPEN)).size()));
+    bridges.keep(site(OPEN));
+    docker(GUEST.formatted(""));
+    await().until(() -> found.get() == 1);
   }
 
   @Test
