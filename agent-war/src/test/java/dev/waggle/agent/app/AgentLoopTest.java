@@ -21,6 +21,7 @@ import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
@@ -486,5 +487,17 @@ class AgentLoopTest {
         assertThat(content).as(kept.toString()).doesNotContain("hunter2", "aHVudGVyMg");
       }
     }
+  }
+
+  @Test
+  void a_network_table_from_below_the_fence_is_not_taken() throws IOException {
+    join();
+    awaitSession(1);
+    say();
+
+    manager.say(new ManagerMessage.Networks(fence(0, 9), true, NetworkTable.EMPTY, List.of()));
+    manager.say(new ManagerMessage.Networks(fence(1, 6), false, NetworkTable.EMPTY, List.of()));
+
+    awaitSession(2); // it has no table that the change could be of
   }
 }

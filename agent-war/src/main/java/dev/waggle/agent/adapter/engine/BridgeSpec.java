@@ -38,7 +38,8 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
     return network.standsFor(row.id())
         && isUsable(network)
         && ranges().contains(network.range())
-        && network.option(MTU).equals(Integer.toString(row.mtu()))
+        // Ingress carries connections though no container is on it.
+        && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())))
         && network.label(OverlayLabels.FORM).equals(formWord());
   }
 

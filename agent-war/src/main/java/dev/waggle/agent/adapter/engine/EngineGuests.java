@@ -79,7 +79,7 @@ final class EngineGuests {
         MemberRow.Duty.SERVING,
         addresses,
         names(shown),
-        List.of(),
+        shown.at("/HostConfig/Dns").valueStream().map(JsonNode::asText).toList(),
         List.of());
   }
 

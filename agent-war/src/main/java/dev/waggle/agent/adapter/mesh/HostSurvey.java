@@ -47,10 +47,24 @@ public final class HostSurvey {
                         line[0],
                         new Subnet(number(line[DESTINATION]), Long.bitCount(number(line[MASK])))))
             .toList(),
-        words("/etc/resolv.conf")
-            .filter(line -> line.length > 1 && line[0].equals("nameserver"))
-            .map(line -> line[1])
-            .toList());
+        nameservers());
+  }
+
+  /** As the engine finds them: behind the stub of systemd-resolved, those that it asks. */
+  private static List<String> nameservers() {
+    List<String> named = nameservers("/etc/resolv.conf");
+    List<String> behind =
+        named.equals(List.of("127.0.0.53"))
+            ? nameservers("/run/systemd/resolve/resolv.conf")
+            : List.of();
+    return behind.isEmpty() ? named : behind;
+  }
+
+  private static List<String> nameservers(String file) {
+    return words(file)
+        .filter(line -> line.length > 1 && line[0].equals("nameserver"))
+        .map(line -> line[1])
+        .toList();
   }
 
   /** The names of this product's devices of a kind, of whatever swarm. */

@@ -66,6 +66,7 @@ final class MeshKernel {
             asked.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet()));
     MeshPlan plan = asked.without(taken.keySet());
     List<String> troubles = new ArrayList<>(new TreeSet<>(taken.values()));
+    troubles.addAll(plan.troubles());
     boolean ownsAddress = host.owns(plan.machines().here().address());
 
     Map<NameView.Asker, NameView> views =

@@ -41,8 +41,8 @@ public final class NetworkFile {
     return LocalTaskStore.read(directory.resolve(NAME), KeptSite.class).map(KeptSite::site);
   }
 
-  /** Where that fails no table is kept: an old one would undo what the kernel holds. */
-  public void write(Site site) {
+  /** Whether it is kept. If not, none is: an old one would undo what the kernel holds. */
+  public boolean write(Site site) {
     try {
       DurableFiles.write(
           directory, Map.of(NAME, SummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, site))));
@@ -55,6 +55,7 @@ public final class NetworkFile {
       failing = true;
       delete(directory.resolve(NAME));
     }
+    return !failing;
   }
 
   /** Deletes table and key: they belong to one membership. */

@@ -13,7 +13,6 @@ import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.Network;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collection;
@@ -62,7 +61,7 @@ public final class NetworkDesk {
    * @param left whether the node is in no swarm, and its last task is gone
    * @param ended ids of this node's tasks that run no more
    * @param stopping ids of those that are about to get their stop signal
-   * @param alive by address, what the node has found out about other machines without a leader
+   * @param alive by address, what the node has found out about other machines
    * @param closed the ways to other machines that do not work
    * @param hints counts the times that the host may have changed
    */
@@ -197,9 +196,12 @@ public final class NetworkDesk {
     return standing.filter(now -> now.lack().isEmpty()).isPresent();
   }
 
-  /** Blocks until the task can join these networks, at most so long; why it cannot. */
-  synchronized Optional<String> awaitRoom(TaskId task, List<Network> networks, Duration most)
-      throws InterruptedException {
+  /**
+   * Blocks until the task can join these networks, given with their names, at most so long; why it
+   * cannot.
+   */
+  synchronized Optional<String> awaitRoom(
+      TaskId task, Map<NetworkId, String> networks, Duration most) throws InterruptedException {
     until(() -> obstacle(task, networks).isEmpty(), most);
     return obstacle(task, networks);
   }
@@ -222,27 +224,30 @@ public final class NetworkDesk {
     return true;
   }
 
-  private Optional<String> obstacle(TaskId task, List<Network> networks) {
+  private Optional<String> obstacle(TaskId task, Map<NetworkId, String> networks) {
     Set<NetworkId> there =
         inEffect().stream()
             .flatMap(site -> site.table().networks().stream())
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
     boolean known = duty(inEffect(), task).isPresent();
-    return networks.stream()
-        .filter(network -> !known || !there.contains(network.id()))
+    return networks.entrySet().stream()
+        .filter(network -> !known || !there.contains(network.getKey()))
         .findFirst()
         .map(
             network ->
                 "network "
-                    + network.name()
+                    + network.getValue()
                     + ": "
                     + standing
                         .flatMap(
                             now ->
                                 now.lack()
                                     .or(now::fault)
-                                    .or(() -> Optional.ofNullable(now.unready().get(network.id()))))
+                                    .or(
+                                        () ->
+                                            Optional.ofNullable(
+                                                now.unready().get(network.getKey()))))
                         .orElse(DataPlane.UNDER_WAY));
   }
 

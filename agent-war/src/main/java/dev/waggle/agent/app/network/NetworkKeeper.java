@@ -137,7 +137,7 @@ public final class NetworkKeeper implements AutoCloseable {
     boolean repair = now - repairAtNanos >= 0;
     try {
       follow(wish);
-      if (repair) {
+      if (repair || held.isPresent() && applied.isEmpty()) {
         look();
       }
       boolean trusted = wish.told().isPresent() || now - begunNanos >= FOR_A_LEADER.toNanos();
@@ -201,13 +201,16 @@ public final class NetworkKeeper implements AutoCloseable {
     lack = lack.flatMap(before -> plane.lack());
     try {
       host = survey.get();
+      // Only a table tells this swarm's bridges from those that another one has left.
       used =
-          host.used(
-              Stream.of(held, applied)
-                  .flatMap(Optional::stream)
-                  .flatMap(site -> site.table().networks().stream())
-                  .map(NetworkRow::id)
-                  .toList());
+          held.isEmpty()
+              ? host.usedBesideOverlays()
+              : host.used(
+                  Stream.of(held, applied)
+                      .flatMap(Optional::stream)
+                      .flatMap(site -> site.table().networks().stream())
+                      .map(NetworkRow::id)
+                      .toList());
       tunnelKey = lack.isEmpty() ? plane.tunnelKey() : Optional.empty();
     } catch (NetworkFailure e) {
       LOG.log(Level.WARNING, "{0}", e.text()); // networks go on with what was known
@@ -290,8 +293,7 @@ public final class NetworkKeeper implements AutoCloseable {
 
   private void write() {
     if (!held.equals(written)) {
-      held.ifPresent(file::write);
-      written = held;
+      written = held.filter(file::write);
       writeAtNanos = System.nanoTime() + AGAIN.toNanos();
     }
   }

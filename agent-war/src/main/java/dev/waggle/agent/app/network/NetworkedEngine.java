@@ -9,13 +9,14 @@ import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.PluginDescription;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,11 +137,11 @@ public final class NetworkedEngine implements Engine {
   }
 
   private void awaitRoom(AssignedTask task, Duration most) {
-    List<Network> overlays =
-        task.task().attachmentsOrEmpty().stream()
-            .filter(attachment -> !attachment.addresses().isEmpty())
-            .map(NetworkAttachment::network)
-            .toList();
+    Map<NetworkId, String> overlays = new LinkedHashMap<>();
+    task.task().attachmentsOrEmpty().stream()
+        .filter(attachment -> !attachment.addresses().isEmpty())
+        .map(NetworkAttachment::network)
+        .forEach(network -> overlays.put(network.id(), network.name()));
     try {
       Optional<String> obstacle = desk.awaitRoom(task.id(), overlays, most);
       if (obstacle.isPresent()) {

@@ -55,7 +55,7 @@ final class PeerWatch implements AutoCloseable {
         desk.found(Map.of(), List.of());
       } else {
         checks.answered(due, Connects.answered(due));
-        desk.found(led ? Map.of() : checks.alive(), led ? checks.troubles() : List.of());
+        desk.found(checks.alive(), checks.troubles());
       }
     } catch (RuntimeException e) {
       LOG.log(Level.DEBUG, "other machines are asked again: {0}", e.toString());

@@ -15,6 +15,7 @@ import java.util.Set;
  *
  * @param own the members on this machine
  * @param neighbours all addresses on other machines: nothing is flooded or learned
+ * @param troubles what the table asks for and cannot be
  */
 public record MeshPlan(
     Machines machines,
@@ -22,7 +23,8 @@ public record MeshPlan(
     List<MemberRow> own,
     Set<Neighbour> neighbours,
     List<Virtual> virtuals,
-    List<Published> published) {
+    List<Published> published,
+    List<String> troubles) {
 
   /**
    * An address on another machine.
@@ -67,6 +69,7 @@ public record MeshPlan(
         own,
         neighbours,
         virtuals,
-        published.stream().filter(one -> !taken.contains(one.port())).toList());
+        published.stream().filter(one -> !taken.contains(one.port())).toList(),
+        troubles);
   }
 }

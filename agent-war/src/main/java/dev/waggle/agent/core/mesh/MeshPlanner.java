@@ -18,6 +18,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.model.spec.PortProtocol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -36,6 +38,8 @@ final class MeshPlanner {
   private final Map<NetworkId, NetworkRow> networks = new HashMap<>();
   private final Map<ServiceId, List<MemberRow>> serving = new HashMap<>();
   private final Set<Neighbour> neighbours = new LinkedHashSet<>();
+
+  private final List<String> troubles = new ArrayList<>();
 
   MeshPlanner(Site site) {
     table = site.table();
@@ -70,18 +74,35 @@ final class MeshPlanner {
         table.members().stream().filter(member -> machines.isHere(member.node())).toList(),
         neighbours,
         virtuals,
-        List.copyOf(published.values()));
+        List.copyOf(published.values()),
+        troubles);
   }
 
   private void reachMember(MemberRow member) {
     for (MemberRow.Address address : member.addresses()) {
       NetworkRow network = networks.get(address.network());
-      // A guest is reached by its slice: with an address of its own choice it would take another's
-      // packets.
-      if (network != null && member.service().isPresent()) {
+      if (network != null
+          && (member.service().isPresent() || mayChoose(member, network, address.ip()))) {
         reach(network, address.ip(), member.node());
       }
     }
+  }
+
+  /** With an address of another machine's slice a guest would take the packets of one there. */
+  private boolean mayChoose(MemberRow guest, NetworkRow network, String ip) {
+    Optional<String> foreign =
+        network.slices().entrySet().stream()
+            .filter(
+                slice -> !machines.of(new NodeId(slice.getKey())).equals(machines.of(guest.node())))
+            .map(Map.Entry::getValue)
+            .filter(slice -> Subnet.of(slice).contains(Ipv4.number(ip)))
+            .findFirst();
+    if (foreign.isPresent() && machines.isHere(guest.node())) {
+      troubles.add(
+          "network %s: another node hands out %s: give the container at %s another --ip"
+              .formatted(network.name(), foreign.get(), ip));
+    }
+    return foreign.isEmpty();
   }
 
   /** Before there is a guest: it needs no manager to be reached. */
@@ -149,7 +170,15 @@ final class MeshPlanner {
       }
     }
     for (MeshPort port : service.ports()) {
-      if (isPort(port.published())) {
+      if (port.protocol() == PortProtocol.UDP
+          && List.of(ingress.port(), ingress.port() + 1, PeerChecks.TUNNEL_PORT)
+              .contains(port.published())) {
+        troubles.add(
+            "port "
+                + outside(port)
+                + " carries the swarm's networks: publish another for "
+                + service.name());
+      } else if (isPort(port.published())) {
         published.putIfAbsent(
             outside(port),
             new Published(

@@ -7,8 +7,10 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -21,6 +23,9 @@ public final class MeshRules {
   static final String ANY_BRIDGE = quoted(Devices.BRIDGES + "*");
   static final String ANY_VXLAN = quoted(Devices.VXLANS + "*");
   private static final String ANY_TUNNEL = quoted(Devices.TUNNELS + "*");
+
+  /** Of IP and TCP together, in bytes. */
+  private static final int TCP_HEADERS = 40;
 
   private final MeshPlan plan;
   private final RuleTable ip = new RuleTable("ip");
@@ -48,6 +53,7 @@ public final class MeshRules {
     rules.virtuals();
     rules.ownMembers();
     new PortRules(plan, rules.ip, rules.ip6, rules.bridge).write(ownsAddress);
+    rules.segments();
     rules.borders();
     return List.of(rules.ip, rules.ip6, rules.bridge);
   }
@@ -166,6 +172,26 @@ public final class MeshRules {
     ip.rules("post", "ct status dnat ip saddr . ip daddr @self masquerade");
     // Other machines know a guest by the MAC address that follows from its IP address.
     bridge.rules("pre", "iifname " + ANY_VXLAN + " ether daddr set ether daddr map @guests");
+  }
+
+  /**
+   * Clients outside, and containers from before a node with a smaller MTU joined, would send too
+   * much at once.
+   */
+  private void segments() {
+    Map<Integer, List<String>> bySize = new TreeMap<>();
+    plan.networks()
+        .forEach(
+            network ->
+                bySize
+                    .computeIfAbsent(network.mtu() - TCP_HEADERS, none -> new ArrayList<>())
+                    .add(device(network.id())));
+    bySize.forEach(
+        (size, devices) ->
+            ip.rules(
+                "guard",
+                "tcp flags syn oifname { %1$s } tcp option maxseg size > %2$s tcp option maxseg size set %2$s"
+                    .formatted(String.join(", ", devices), size)));
   }
 
   private void borders() {

@@ -60,13 +60,16 @@ public record NameView(
       if (joined.isEmpty()) {
         continue;
       }
-      NameView view =
-          of(
-              joined,
-              member.service().map(stacks::get),
-              member.nameservers().isEmpty() ? ofHost : member.nameservers());
-      // A guest that was connected later, or made past the gate, asks the host's nameservers.
-      List<String> further = member.service().isEmpty() ? ofHost : List.of();
+      // A resolver that asked a gateway would ask the host's port 53.
+      List<String> named =
+          member.nameservers().stream()
+              .filter(one -> joined.stream().noneMatch(network -> network.gateway().equals(one)))
+              .toList();
+      List<String> nameservers = named.isEmpty() ? ofHost : named;
+      NameView view = of(joined, member.service().map(stacks::get), nameservers);
+      // A guest with --dns, one that was connected later, or one made past the gate asks no
+      // gateway.
+      List<String> further = member.service().isEmpty() ? nameservers : List.of();
       for (NetworkRow network : joined) {
         askers(member.addressOn(network.id()).orElseThrow(), network, further)
             .forEach(asker -> views.put(asker, view));

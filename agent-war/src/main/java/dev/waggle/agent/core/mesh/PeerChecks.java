@@ -35,6 +35,8 @@ public final class PeerChecks {
   private static final String ANY_PORT = ":9";
 
   private final Map<Check, Integer> misses = new LinkedHashMap<>();
+  private Set<String> reachable = Set.of();
+  private boolean led;
 
   /**
    * A question to a machine.
@@ -42,9 +44,15 @@ public final class PeerChecks {
    * @param machine the address of its data path
    * @param from the address to ask from; empty for any
    * @param to host and port
+   * @param decides whether silence takes the machine's tasks out of the balancers
    * @param trouble what silence means while the machine lives; empty if nothing
    */
-  public record Check(String machine, Optional<String> from, String to, Optional<String> trouble) {}
+  public record Check(
+      String machine,
+      Optional<String> from,
+      String to,
+      boolean decides,
+      Optional<String> trouble) {}
 
   /**
    * The checks of the next round.
@@ -53,6 +61,12 @@ public final class PeerChecks {
    * @param led whether a leader says which machines live
    */
   public List<Check> due(Site site, boolean led) {
+    this.led = led;
+    reachable =
+        site.table().nodes().stream()
+            .filter(NodeRow::reachable)
+            .map(NodeRow::address)
+            .collect(Collectors.toSet());
     Set<Check> all = all(site, led);
     misses.keySet().retainAll(all);
     all.forEach(check -> misses.putIfAbsent(check, 0));
@@ -75,24 +89,26 @@ public final class PeerChecks {
     }
   }
 
-  /** By the address of each machine of which it is known: whether it answers in any way. */
+  /**
+   * By the address of each machine of which it is known better than a leader does: whether its
+   * tasks can be reached.
+   */
   public Map<String, Boolean> alive() {
-    Map<String, Integer> least = new HashMap<>();
-    misses.forEach((check, count) -> least.merge(check.machine(), count, Math::min));
     Map<String, Boolean> alive = new HashMap<>();
-    least.forEach(
-        (machine, count) -> {
-          if (count == 0 || count == SILENT) {
-            alive.put(machine, count == 0);
+    misses.forEach(
+        (check, count) -> {
+          if (check.decides() && (count == SILENT || count == 0 && !led)) {
+            alive.put(check.machine(), count == 0);
           }
         });
     return alive;
   }
 
-  /** The ways that are closed. */
+  /** The ways that are closed to machines that live. */
   public List<String> troubles() {
     return misses.entrySet().stream()
-        .filter(one -> one.getValue() == SILENT)
+        .filter(
+            one -> led && one.getValue() == SILENT && reachable.contains(one.getKey().machine()))
         .flatMap(one -> one.getKey().trouble().stream())
         .sorted()
         .toList();
@@ -115,7 +131,7 @@ public final class PeerChecks {
     for (MemberRow member : table.members()) {
       machines
           .of(member.node())
-          .filter(machine -> !machines.isHere(machine.id()) && (machine.reachable() || !led))
+          .filter(machine -> !machines.isHere(machine.id()))
           .ifPresent(
               machine ->
                   tunnelled.merge(
@@ -131,39 +147,48 @@ public final class PeerChecks {
             .findFirst();
     tunnelled.forEach(
         (other, hasTunnel) -> {
-          if (!led) {
-            other
-                .probe()
-                .ifPresent(
-                    probe ->
-                        all.add(
-                            new Check(other.address(), Optional.empty(), probe, Optional.empty())));
-          }
-          ingress.ifPresent(
-              network ->
-                  other
-                      .ingressAddress()
-                      .ifPresent(
-                          ip -> all.add(way(other, own, ip, "the overlay", network.port()))));
+          ingress
+              .flatMap(
+                  network ->
+                      other
+                          .ingressAddress()
+                          .map(
+                              ip ->
+                                  new Check(
+                                      other.address(),
+                                      own,
+                                      ip + ANY_PORT,
+                                      true,
+                                      closed(other, "the overlay", network.port()))))
+              .or(
+                  () ->
+                      other
+                          .probe()
+                          .filter(probe -> !led)
+                          .map(
+                              probe ->
+                                  new Check(
+                                      other.address(),
+                                      Optional.empty(),
+                                      probe,
+                                      true,
+                                      Optional.empty())))
+              .ifPresent(all::add);
           if (hasTunnel) {
             all.add(
-                way(
-                    other,
+                new Check(
+                    other.address(),
                     Optional.of(Machines.tunnelAddress(machines.here())),
-                    Machines.tunnelAddress(other),
-                    "encrypted networks",
-                    TUNNEL_PORT));
+                    Machines.tunnelAddress(other) + ANY_PORT,
+                    false,
+                    closed(other, "encrypted networks", TUNNEL_PORT)));
           }
         });
     return all;
   }
 
-  private static Check way(NodeRow other, Optional<String> from, String to, String over, int port) {
-    return new Check(
-        other.address(),
-        from,
-        to + ANY_PORT,
-        Optional.of(
-            "no way to " + other.hostname() + " over " + over + ": is " + port + "/udp open?"));
+  private static Optional<String> closed(NodeRow other, String over, int port) {
+    return Optional.of(
+        "no way to " + other.hostname() + " over " + over + ": is " + port + "/udp open?");
   }
 }

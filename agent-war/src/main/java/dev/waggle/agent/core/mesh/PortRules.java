@@ -182,16 +182,7 @@ final class PortRules {
             + Machines.mac(plan.machines().here()));
     ip.rules(
         "guard",
-        from + " " + to + " ct state new ct status & dnat == 0 ct mark & " + ASKED + " == 0 drop",
-        to
-            + " tcp flags syn tcp option maxseg size > "
-            + segment(ingress)
-            + " tcp option maxseg size set "
-            + segment(ingress));
-  }
-
-  private static int segment(NetworkRow network) {
-    return network.mtu() - 40; // the headers of IP and TCP
+        from + " " + to + " ct state new ct status & dnat == 0 ct mark & " + ASKED + " == 0 drop");
   }
 
   /** Who calls from inside is seen as this machine: an answer to him would take a short cut. */

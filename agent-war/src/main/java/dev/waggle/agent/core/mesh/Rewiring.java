@@ -93,7 +93,11 @@ public final class Rewiring {
               if (!kept.contains(name)) {
                 ip.add("link add " + name + " type vxlan " + options(device.shape()));
               }
-              if (!device.equals(found.vxlans().get(name))) {
+              Vxlan held = kept.contains(name) ? found.vxlans().get(name) : null;
+              // The MTU of a device in use only grows: its containers keep theirs.
+              if (held == null
+                  || held.mtu() < device.mtu()
+                  || !held.bridge().equals(device.bridge())) {
                 ip.add(
                     "link set "
                         + name

@@ -56,7 +56,8 @@ public final class SampleRules {
             List.of(),
             List.of(
                 new MeshPlan.Published(
-                    new MeshPlan.HostPort(PortProtocol.TCP, 80), true, List.of(task, task))));
+                    new MeshPlan.HostPort(PortProtocol.TCP, 80), true, List.of(task, task))),
+            List.of());
     return MeshRules.of(plan, Map.of(), true).stream()
         .map(table -> table.over(RuleTable.Found.NOTHING))
         .collect(Collectors.joining());

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,9 +82,17 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
         .toList();
   }
 
+  /** The subnets that the host needs for other ends than overlay networks, of whatever swarm. */
+  public List<Subnet> usedBesideOverlays() {
+    return used(device -> Devices.is(Devices.BRIDGES, device));
+  }
+
   /** The subnets that the host needs for other ends than these networks, in order. */
   public List<Subnet> used(Collection<NetworkId> networks) {
-    Set<String> ours = networks.stream().map(Devices::bridge).collect(Collectors.toSet());
+    return used(networks.stream().map(Devices::bridge).collect(Collectors.toSet())::contains);
+  }
+
+  private List<Subnet> used(Predicate<String> ours) {
     Stream<Routed> reached =
         Stream.concat(
             addresses.stream().map(owned -> new Routed(owned.device(), owned.subnet())),
@@ -92,8 +101,7 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
             reached
                 .filter(
                     route ->
-                        !ours.contains(route.device())
-                            && !Devices.is(Devices.TUNNELS, route.device()))
+                        !ours.test(route.device()) && !Devices.is(Devices.TUNNELS, route.device()))
                 .map(Routed::subnet),
             nameservers.stream().flatMap(one -> Subnet.parse(one + "/32").stream()))
         .filter(subnet -> !subnet.overlaps(LOOPBACK))
@@ -108,12 +116,7 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
    */
   public Map<NetworkId, String> clashes(List<NetworkRow> networks) {
     Map<NetworkId, String> clashes = new HashMap<>();
-    HostAddresses plain =
-        new HostAddresses(
-            outer().toList(),
-            routes.stream().filter(route -> !Devices.is(Devices.BRIDGES, route.device())).toList(),
-            nameservers);
-    List<Subnet> used = plain.used(List.of());
+    List<Subnet> used = usedBesideOverlays();
     Set<String> devices = addresses.stream().map(Owned::device).collect(Collectors.toSet());
     for (NetworkRow network : networks) {
       if (!devices.contains(Devices.bridge(network.id()))) {

@@ -86,6 +86,19 @@ class SessionStepperTest {
   }
 
   @Test
+  void news_are_told_soon_after_the_heartbeat_that_is_under_way_and_only_once() {
+    open();
+    assertThat(stepper.next(now)).isEqualTo(new Beat());
+    stepper.hurry();
+    stepper.beaten(now);
+
+    assertThat(pause()).isEqualTo(50);
+    assertThat(stepper.next(now)).isEqualTo(new Beat());
+    stepper.beaten(now);
+    assertThat(pause()).isEqualTo(PERIOD.toMillis());
+  }
+
+  @Test
   void a_heartbeat_without_an_answer_does_not_delay_the_next_session() {
     open();
     assertThat(stepper.next(now)).isEqualTo(new Beat());

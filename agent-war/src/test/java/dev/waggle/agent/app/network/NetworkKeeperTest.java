@@ -1,0 +1,220 @@
+package dev.waggle.agent.app.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.HostAddresses;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Shop;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.task.TaskState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keeper and desk with real threads and files, on a host that does what it is told. */
+class NetworkKeeperTest {
+  private static final Duration BUDGET = Duration.ofSeconds(60);
+  private static final Optional<NetworkDesk.Self> SELF =
+      Optional.of(new NetworkDesk.Self(Shop.node(1), "10.71.0.1"));
+  private static final TaskId WEB = new TaskId(Shop.id("web1"));
+  private static final Map<NetworkId, String> FRONT = Map.of(Shop.FRONT.id(), "front");
+  private static final HostAddresses HOST =
+      new HostAddresses(
+          List.of(
+              new HostAddresses.Owned(
+                  Devices.bridge(Shop.FRONT.id()),
+                  "10.200.1.1",
+                  Subnet.of(Shop.FRONT.subnet()),
+                  1450)),
+          List.of(),
+          List.of());
+
+  @TempDir Path data;
+  private NetworkDesk desk;
+  private NetworkKeeper keeper;
+  private volatile Optional<NetworkTable> inKernel = Optional.empty();
+  private volatile boolean failing;
+
+  @BeforeEach
+  void start() throws IOException {
+    Files.createDirectories(data.resolve("agent"));
+    desk = new NetworkDesk();
+    keeper = new NetworkKeeper(desk, new Obedient(), new NetworkFile(data), () -> HOST);
+    keeper.start();
+    desk.node(SELF, true, List.of(web()));
+  }
+
+  @AfterEach
+  void stop() {
+    keeper.close();
+  }
+
+  @Test
+  void without_a_table_the_host_is_left_alone_and_its_bridges_are_not_taken_for_strangers() {
+    await().atMost(BUDGET).until(() -> desk.report().isPresent());
+
+    assertThat(desk.report().orElseThrow().used()).isEmpty();
+    assertThat(inKernel).isEmpty();
+  }
+
+  @Test
+  void a_table_that_is_not_in_effect_is_not_acknowledged_and_its_tasks_say_why_they_wait()
+      throws InterruptedException {
+    failing = true;
+    tell(7, Shop.TABLE);
+
+    await()
+        .atMost(BUDGET)
+        .untilAsserted(
+            () ->
+                assertThat(desk.awaitRoom(WEB, FRONT, Duration.ZERO))
+                    .contains("network front: nft: no"));
+    assertThat(desk.report().orElseThrow().applied()).isZero();
+
+    failing = false;
+    assertThat(desk.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
+    assertThat(desk.report().orElseThrow().applied()).isEqualTo(7);
+  }
+
+  @Test
+  void a_task_leaves_its_own_nodes_balancers_at_once_and_waits_for_all_others() throws Exception {
+    inEffect();
+    FutureTask<Boolean> drain = new FutureTask<>(() -> desk.drain(WEB, BUDGET.multipliedBy(2)));
+    new Thread(drain).start();
+
+    await()
+        .atMost(BUDGET)
+        .until(() -> desk.report().orElseThrow().stopping().contains(WEB.value()));
+    assertThat(inKernel).contains(Shop.with("web1", Duty.LEAVING));
+    assertThat(drain).isNotDone();
+
+    tell(8, Shop.with("web1", Duty.DRAINED));
+    assertThat(drain).succeedsWithin(BUDGET).isEqualTo(true);
+  }
+
+  @Test
+  void the_table_holds_through_a_restart_without_a_leader() throws IOException {
+    inEffect();
+    stop();
+    inKernel = Optional.empty();
+
+    start();
+
+    await().atMost(BUDGET).until(() -> inKernel.equals(Optional.of(Shop.TABLE)));
+  }
+
+  @Test
+  void a_table_that_the_disk_refused_is_written_when_it_takes_it() throws IOException {
+    Path obstacle = Files.createDirectories(data.resolve("agent/network.json.new/full"));
+    inEffect();
+    tell(8, Shop.TABLE);
+    await().atMost(BUDGET).until(() -> desk.report().orElseThrow().applied() == 8);
+
+    Files.delete(obstacle);
+
+    await().atMost(BUDGET).until(() -> new NetworkFile(data).read().isPresent());
+  }
+
+  @Test
+  void after_a_leave_the_networks_go_when_the_last_task_is_gone() {
+    inEffect();
+
+    desk.node(Optional.empty(), false, List.of(web().asWithdrawn(true)));
+    await()
+        .atMost(BUDGET)
+        .until(() -> inKernel.equals(Optional.of(Shop.with("web1", Duty.LEAVING))));
+
+    desk.node(Optional.empty(), false, List.of());
+    await()
+        .atMost(BUDGET)
+        .until(
+            () ->
+                inKernel.equals(Optional.of(NetworkTable.EMPTY))
+                    && new NetworkFile(data).read().isEmpty());
+  }
+
+  @Test
+  void a_new_session_cannot_begin_with_a_change() {
+    inEffect();
+    desk.expectWhole();
+
+    assertThat(
+            desk.told(
+                new ManagerMessage.Networks(
+                    new Fence(Shop.SWARM, 0, 2, 9), false, NetworkTable.EMPTY, List.of()),
+                Shop.node(1)))
+        .isFalse();
+  }
+
+  private void inEffect() {
+    tell(7, Shop.TABLE);
+    await().atMost(BUDGET).until(() -> desk.inEffect().isPresent());
+  }
+
+  private void tell(long index, NetworkTable table) {
+    desk.told(
+        new ManagerMessage.Networks(new Fence(Shop.SWARM, 0, 1, index), true, table, List.of()),
+        Shop.node(1));
+  }
+
+  private static LocalTask web() {
+    LocalTask any = TestTasks.local(1, TaskState.RUNNING, TaskState.RUNNING);
+    return any.withAssigned(any.assigned().withTask(any.assigned().task().withId(WEB)));
+  }
+
+  /** Of the small form, so that no other machine is asked. */
+  private final class Obedient implements DataPlane {
+    @Override
+    public NetworkForm form() {
+      return NetworkForm.LOCAL;
+    }
+
+    @Override
+    public Optional<String> lack() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> tunnelKey() {
+      return Optional.empty();
+    }
+
+    @Override
+    public DataPlane.Result apply(Site site, boolean repair) {
+      if (failing) {
+        throw new NetworkFailure("nft: no");
+      }
+      inKernel = Optional.of(site.table());
+      return DataPlane.Result.NOTHING;
+    }
+
+    @Override
+    public void watch(Runnable changed) {}
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,157 @@
+package dev.waggle.agent.core.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.agent.core.mesh.UdpFlows.Flow;
+import dev.waggle.agent.core.network.Shop;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.model.spec.PortProtocol;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What a change of the table, or an odd one, makes the first machine do. */
+class MeshChangesTest {
+  private static MeshPlan plan(NetworkTable table) {
+    return MeshPlan.of(Shop.site(1, table));
+  }
+
+  private static RuleTable rules(NetworkTable table) {
+    return MeshRules.of(plan(table), Map.of(), true).get(0);
+  }
+
+  private static Rewiring rewiring(NetworkTable after) {
+    return new Rewiring(
+        Wiring.of(plan(Shop.TABLE), true, Optional.empty()),
+        Wiring.of(plan(after), true, Optional.empty()),
+        false);
+  }
+
+  private static NetworkTable withGuest(int machine, String ip) {
+    MemberRow guest =
+        new MemberRow(
+            "guest",
+            Optional.empty(),
+            Shop.node(machine),
+            Duty.SERVING,
+            List.of(MemberRow.Address.of(Shop.FRONT.id(), ip)),
+            List.of("guest"),
+            List.of("192.0.2.53"),
+            List.of());
+    return Shop.TABLE.changed(NetworkTable.EMPTY.withMembers(List.of(guest)), List.of());
+  }
+
+  @Test
+  void a_task_that_goes_touches_its_own_entries_and_its_services_chains_only() {
+    NetworkTable after = Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web2")));
+
+    assertThat(
+            rules(after)
+                .after(rules(Shop.TABLE))
+                .lines()
+                .filter(line -> line.startsWith("flush"))
+                .map(line -> line.replaceFirst(".* ", "")))
+        .containsOnly("v-10.200.1.2", "p-tcp-8080", "p-udp-8080", "stamp");
+    assertThat(rewiring(after).ip())
+        .containsOnly(
+            "neigh del 10.200.0.12 dev wx-ingress00000",
+            "neigh del 10.200.1.12 dev wx-front0000000");
+  }
+
+  @Test
+  void an_older_table_of_the_same_size_is_told_from_the_present_one() {
+    assertThat(rules(Shop.with("web1", Duty.LEAVING)).intact())
+        .isNotEqualTo(rules(Shop.with("web2", Duty.LEAVING)).intact());
+  }
+
+  @Test
+  void a_node_with_a_smaller_mtu_shortens_new_connections_and_cuts_no_open_one() {
+    NetworkTable after =
+        Shop.TABLE.changed(
+            NetworkTable.EMPTY.withNetworks(List.of(Shop.FRONT.withMtu(1370))), List.of());
+
+    assertThat(rewiring(after).ip()).isEmpty();
+    assertThat(rules(after).after(rules(Shop.TABLE)))
+        .containsPattern("wb-front.*maxseg size set 1330");
+  }
+
+  @Test
+  void the_ports_of_the_mesh_itself_are_not_published() {
+    ServiceRow greedy =
+        Shop.TABLE
+            .services()
+            .get(0)
+            .withPorts(
+                Stream.of(4789, 4790, 51871, 70000, 53)
+                    .map(port -> new MeshPort(PortProtocol.UDP, port, 80))
+                    .toList());
+
+    MeshPlan plan = plan(Shop.TABLE.withServices(List.of(greedy)));
+
+    assertThat(plan.published()).map(one -> one.port().number()).containsOnly(53);
+    assertThat(plan.troubles())
+        .hasSize(3)
+        .allMatch(line -> line.contains("carries the swarm's networks"));
+  }
+
+  @Test
+  void a_guest_may_choose_any_address_but_one_of_another_machines_slice() {
+    assertThat(rewiring(withGuest(2, "10.200.1.99")).bridge())
+        .singleElement()
+        .asString()
+        .contains("dst 10.71.0.2 ");
+    assertThat(rewiring(withGuest(2, "10.200.1.250")).bridge()).isEmpty();
+    assertThat(plan(withGuest(1, "10.200.1.250")).troubles())
+        .singleElement()
+        .asString()
+        .contains("10.200.1.248/29", "--ip");
+  }
+
+  @Test
+  void a_guest_with_a_nameserver_of_its_own_has_the_swarms_names_too() {
+    assertThat(NameView.all(plan(withGuest(1, "10.200.1.99")), List.of(), List.of()))
+        .containsKey(new NameView.Asker("10.200.1.99", "192.0.2.53"));
+  }
+
+  @Test
+  void users_text_never_becomes_a_line_of_the_resolvers_files() {
+    NetworkTable odd =
+        Shop.with(
+            Shop.TABLE,
+            "web1",
+            row ->
+                row.withNames(
+                        List.of("a\n6.6.6.6 db", "a.b/6.6.6.6", "x".repeat(64), "a..b", "fine"))
+                    .withNameservers(List.of("/db/6.6.6.6")));
+    NameView view =
+        NameView.all(plan(odd), odd.services(), List.of())
+            .get(new NameView.Asker("10.200.1.11", "10.200.1.1"));
+
+    Zone zone = new Zone(Zone.Source.of(view, odd));
+
+    assertThat(zone.hosts() + zone.servers())
+        .contains("10.200.1.11 fine\n")
+        .doesNotContain("6.6.6.6", "xxx", "a..b");
+  }
+
+  @Test
+  void flows_to_the_same_port_of_a_stranger_are_left_alone() {
+    UdpFlows before = new UdpFlows(plan(Shop.TABLE));
+    UdpFlows now = new UdpFlows(plan(Shop.with("web2", Duty.LEAVING)));
+    Flow stranded = new Flow("10.71.0.1", 8080, "10.200.0.12");
+
+    assertThat(
+            List.of(
+                stranded,
+                new Flow("10.71.0.1", 8080, "10.200.0.11"),
+                new Flow("192.0.2.1", 8080, "192.0.2.1")))
+        .filteredOn(flow -> now.isStranded(flow, before, "10.71.0.1"::equals))
+        .containsOnly(stranded);
+  }
+}
