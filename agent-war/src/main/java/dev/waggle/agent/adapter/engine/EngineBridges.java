@@ -74,7 +74,7 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public boolean needsMasquerade() {
+  public boolean needsFirewallRules() {
     return false;
   }
 

@@ -87,7 +87,7 @@ final class ProcessBridges implements Bridges {
   }
 
   @Override
-  public boolean needsMasquerade() {
+  public boolean needsFirewallRules() {
     return true;
   }
 

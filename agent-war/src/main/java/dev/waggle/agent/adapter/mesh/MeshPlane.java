@@ -37,7 +37,7 @@ public final class MeshPlane implements DataPlane {
   public MeshPlane(Bridges bridges, Path keyFile) {
     this.bridges = new BridgeOrders(bridges);
     this.tunnel = new WireGuard(keyFile);
-    this.kernel = new MeshKernel(lock.directory(), tunnel, bridges.needsMasquerade());
+    this.kernel = new MeshKernel(lock.directory(), tunnel, bridges.needsFirewallRules());
   }
 
   @Override

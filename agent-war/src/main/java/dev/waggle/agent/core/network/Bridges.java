@@ -23,8 +23,8 @@ public interface Bridges {
   /** The running containers on the site's networks that are no tasks, as serving members. */
   List<MemberRow> guests(Site site);
 
-  /** Whether the rules of the mesh must give tasks their way out: an engine has rules for that. */
-  boolean needsMasquerade();
+  /** Whether the mesh must let tasks' packets through the host's firewall: an engine does that. */
+  boolean needsFirewallRules();
 
   /**
    * Tells, on any thread and maybe too often, that a network or its containers have changed. A

@@ -141,7 +141,7 @@ class LocalPlaneTest {
     }
 
     @Override
-    public boolean needsMasquerade() {
+    public boolean needsFirewallRules() {
       return false;
     }
 
