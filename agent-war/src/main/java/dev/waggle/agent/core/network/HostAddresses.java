@@ -87,9 +87,33 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
     return used(device -> Devices.is(Devices.BRIDGES, device));
   }
 
-  /** The subnets that the host needs for other ends than these networks, in order. */
+  /**
+   * The subnets that the host needs for other ends than these networks. A route that came after a
+   * network does not count for its subnet: the node would get none of its tasks any more.
+   */
   public List<Subnet> used(Collection<NetworkId> networks) {
-    return used(networks.stream().map(Devices::bridge).collect(Collectors.toSet())::contains);
+    Set<String> ours = networks.stream().map(Devices::bridge).collect(Collectors.toSet());
+    List<Subnet> carried =
+        addresses.stream()
+            .filter(owned -> ours.contains(owned.device()))
+            .map(Owned::subnet)
+            .toList();
+    return used(ours::contains).stream()
+        .flatMap(subnet -> around(subnet, carried))
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<Subnet> around(Subnet subnet, List<Subnet> holes) {
+    List<Subnet> met = holes.stream().filter(subnet::overlaps).toList();
+    if (met.isEmpty()) {
+      return Stream.of(subnet);
+    }
+    if (met.stream().anyMatch(hole -> hole.length() <= subnet.length())) {
+      return Stream.empty();
+    }
+    return Stream.of(subnet.first(), subnet.last())
+        .flatMap(end -> around(new Subnet(end, subnet.length() + 1), met));
   }
 
   private List<Subnet> used(Predicate<String> ours) {

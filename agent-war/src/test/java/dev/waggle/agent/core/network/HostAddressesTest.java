@@ -33,7 +33,7 @@ class HostAddressesTest {
     assertThat(host.used(List.of(Shop.INGRESS.id())))
         .map(Subnet::toString)
         .containsExactly(
-            "10.0.0.2/32", "10.71.0.0/24", "10.200.0.0/23", "172.17.0.0/16", "192.0.2.0/24");
+            "10.0.0.2/32", "10.71.0.0/24", "10.200.1.0/24", "172.17.0.0/16", "192.0.2.0/24");
     assertThat(host.used(List.of())).contains(Subnet.of("10.200.0.0/24"));
   }
 
