@@ -141,8 +141,8 @@ public final class LocalPlane implements DataPlane {
   /** Returns what the engine has refused. */
   private List<String> keepAliases(Site site, boolean repair) {
     List<MemberRow> tasks = Machine.tasks(site);
-    List<Reconnect> open =
-        new ArrayList<>(tasks.isEmpty() ? List.of() : AliasPlan.steps(site, aliases.look(tasks)));
+    Map<String, TaskAliases.Connected> running = tasks.isEmpty() ? Map.of() : aliases.look(tasks);
+    List<Reconnect> open = new ArrayList<>(AliasPlan.steps(site, running));
     List<Reconnect> due =
         open.stream()
             .filter(step -> AliasPlan.isDue(site, step) || (repair && waiting.contains(step)))
@@ -166,7 +166,8 @@ public final class LocalPlane implements DataPlane {
     if (repair) {
       waiting = open;
     }
-    admit(tasks, open);
+    // Without a leader only the engine tells that the task of another node has ended.
+    admit(tasks.stream().filter(task -> running.containsKey(task.id())).toList(), open);
     return troubles;
   }
 

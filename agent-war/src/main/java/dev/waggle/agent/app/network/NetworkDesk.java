@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where the agent's loop, the keeper of networks and the tasks meet: what is wanted, and what is in
@@ -220,7 +221,13 @@ public final class NetworkDesk {
     Set<String> stopping = new HashSet<>(wish.stopping());
     stopping.add(task.value());
     want(wish.withStopping(stopping));
-    until(() -> !inSession || duty(wish.told(), task).orElse(Duty.DRAINED) == Duty.DRAINED, most);
+    // In effect, too: the small form takes a task's names away only when it is drained.
+    until(
+        () ->
+            !inSession
+                || Stream.of(wish.told(), inEffect())
+                    .allMatch(site -> duty(site, task).orElse(Duty.DRAINED) == Duty.DRAINED),
+        most);
     return true;
   }
 

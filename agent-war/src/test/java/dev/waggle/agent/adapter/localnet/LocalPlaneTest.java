@@ -95,6 +95,15 @@ class LocalPlaneTest {
   }
 
   @Test
+  void a_task_that_has_ended_gets_no_client_whatever_the_table_says() throws IOException {
+    ServerSocket lives = net.listen(0);
+    engine.ended = TestTasks.id(6).value();
+    plane.apply(site(serving(5, lives), serving(6, net.listen(0))), false);
+    net.assertLeads(port, lives);
+    net.assertLeads(port, lives);
+  }
+
+  @Test
   void nothing_is_forwarded_to_addresses_that_are_not_on_this_host() throws IOException {
     bridgeIsHere = false;
     assertThat(plane.apply(site(serving(5, net.listen(0))), false).troubles())
@@ -104,14 +113,18 @@ class LocalPlaneTest {
     assertThatThrownBy(() -> net.connect(port)).isInstanceOf(ConnectException.class);
   }
 
-  /** Every task runs, at first without aliases. */
+  /** Tasks run, at first without aliases. */
   private static final class AliasingEngine implements Bridges, TaskAliases {
     final Map<String, List<String>> aliases = new HashMap<>();
     boolean silent;
+    String ended = "";
 
     @Override
     public Map<String, Connected> look(List<MemberRow> tasks) {
-      return tasks.stream().map(MemberRow::id).collect(Collectors.toMap(id -> id, this::connected));
+      return tasks.stream()
+          .map(MemberRow::id)
+          .filter(id -> !id.equals(ended))
+          .collect(Collectors.toMap(id -> id, this::connected));
     }
 
     private Connected connected(String id) {
