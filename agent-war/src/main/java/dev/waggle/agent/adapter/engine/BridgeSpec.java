@@ -35,11 +35,15 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
   }
 
   boolean isMetBy(EngineNetwork network) {
+    return isMetButForMtu(network)
+        // Ingress carries connections though no container is on it.
+        && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())));
+  }
+
+  boolean isMetButForMtu(EngineNetwork network) {
     return network.standsFor(row.id())
         && isUsable(network)
         && ranges().contains(network.range())
-        // Ingress carries connections though no container is on it.
-        && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())))
         && network.label(OverlayLabels.FORM).equals(formWord());
   }
 

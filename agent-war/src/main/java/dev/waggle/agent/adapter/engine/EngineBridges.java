@@ -94,7 +94,8 @@ final class EngineBridges implements Bridges {
     for (EngineNetwork network : questions.networks()) {
       boolean unwanted =
           network.label(OverlayLabels.SWARM).equals(site.swarm().value())
-              && wanted.stream().noneMatch(spec -> spec.isMetBy(network));
+              && wanted.stream()
+                  .noneMatch(spec -> spec.isMetBy(network) || staysForGuests(spec, network));
       if (!unwanted || isSpared(network) || !requests.remove(network)) {
         left.add(network);
       }
@@ -104,6 +105,15 @@ final class EngineBridges implements Bridges {
         .keySet()
         .retainAll(left.stream().map(EngineNetwork::id).collect(Collectors.toSet()));
     return left;
+  }
+
+  /** A stopped container knows its network by id, and could not start on one that was made anew. */
+  private boolean staysForGuests(BridgeSpec spec, EngineNetwork network) {
+    return spec.row().attachable()
+        && spec.isMetButForMtu(network)
+        && questions.allContainers().stream()
+            .filter(listed -> !ContainerName.isTasks(listed))
+            .anyMatch(listed -> ContainerEndpoint.allOf(listed).has(network.name()));
   }
 
   private boolean isSpared(EngineNetwork network) {

@@ -60,6 +60,10 @@ final class EngineQuestions {
     return list("containers", "/containers/json", "all=true&filters=" + filters);
   }
 
+  List<JsonNode> allContainers() {
+    return list("containers", "/containers/json", "all=true");
+  }
+
   List<JsonNode> runningContainers() {
     return list("containers", "/containers/json", "");
   }

@@ -179,6 +179,18 @@ class NetworksEngineIT {
   }
 
   @Test
+  void another_mtu_waits_for_a_stopped_guest() throws IOException {
+    bridges.keep(site(OPEN));
+    docker(GUEST.formatted("") + "; docker stop -t 0 guest");
+    assertThat(bridges.keep(site(OPEN.withMtu(1300)))).isEmpty();
+    assertThat(docker("start guest")).isEqualTo("guest");
+
+    docker("rm -f guest");
+    bridges.keep(site(OPEN.withMtu(1300)));
+    assertThat(docker("network inspect -f {{.Options}} app")).contains("mtu:1300");
+  }
+
+  @Test
   void the_watch_tells_of_networks_and_guests_but_not_of_tasks() throws IOException {
     AtomicInteger told = new AtomicInteger();
     bridges.watch(told::incrementAndGet);
