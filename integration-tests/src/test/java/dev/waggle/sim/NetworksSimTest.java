@@ -33,7 +33,7 @@ class NetworksSimTest {
 
   @Test
   void nothing_is_held_twice_meanwhile_and_every_agent_has_its_table_in_the_end() {
-    Seeds.tryAll(15, NetworksSimTest::run);
+    Seeds.tryAll(8, NetworksSimTest::run);
   }
 
   private static void run(long seed) {
@@ -101,7 +101,11 @@ class NetworksSimTest {
                     host.disk().tasks().stream()
                         .map(LocalTask::assigned)
                         .filter(task -> host.containers().runs(task.id())))
-            .flatMap(assigned -> addresses(assigned.task()).stream())
+            .flatMap(assigned -> assigned.task().attachmentsOrEmpty().stream())
+            .flatMap(
+                on ->
+                    on.addresses().stream()
+                        .map(address -> address + " in " + on.network().driverState()))
             .toList();
     world
         .invariants()

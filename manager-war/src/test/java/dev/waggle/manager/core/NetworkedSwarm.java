@@ -2,6 +2,7 @@ package dev.waggle.manager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AgentMessage.Statuses;
@@ -50,6 +51,7 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.testing.NetworkFixtures;
 import dev.waggle.testing.NetworkInvariants;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,7 @@ import java.util.stream.Stream;
  * sent. Its first node, the manager, is {@code n1}. After each entry nothing may be held twice.
  */
 public final class NetworkedSwarm {
+  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final NodeId SELF = Clusters.nodeId("n1");
 
   private final TestContext context = new TestContext(1_000);
@@ -72,6 +75,7 @@ public final class NetworkedSwarm {
   private final ToLongFunction<Change> size;
   private Leader leader;
   private long term;
+  private long turnBytes;
   private int entriesLeft = Integer.MAX_VALUE;
 
   /** An agent, as far as networks go. */
@@ -82,6 +86,7 @@ public final class NetworkedSwarm {
     /** Empty for an agent of the version before. */
     public Optional<NetworkReport> report = Optional.empty();
 
+    public boolean keepsTable = true;
     public boolean applies = true;
     public boolean runs = true;
     public boolean kernelAnswers = true;
@@ -91,7 +96,7 @@ public final class NetworkedSwarm {
 
     @Override
     public boolean offer(ManagerMessage message) {
-      if (message instanceof ManagerMessage.Networks news) {
+      if (keepsTable && message instanceof ManagerMessage.Networks news) {
         told.add(news);
         table = (news.whole() ? NetworkTable.EMPTY : table).changed(news.put(), news.removed());
         received = news.fence().index();
@@ -289,6 +294,20 @@ public final class NetworkedSwarm {
     return submit(command).orElseThrow().orThrow();
   }
 
+  /** In one round. */
+  public void doneAll(List<Command<ServiceId>> commands) {
+    write(draft -> commands.forEach(command -> command.decide(draft, context).orThrow()));
+  }
+
+  /**
+   * The bytes that the leader's turns allocate meanwhile: unlike time, a busy machine adds none.
+   */
+  public long costOf(Runnable work) {
+    long before = turnBytes;
+    work.run();
+    return turnBytes - before;
+  }
+
   /** Writes past the commands, as another version might have. */
   public void write(Consumer<Draft> change) {
     done(
@@ -301,7 +320,9 @@ public final class NetworkedSwarm {
   private void settle() {
     for (int turns = 0; turns < 1_000; turns++) {
       List<Proposal> proposed = new ArrayList<>();
+      long before = THREADS.getCurrentThreadAllocatedBytes();
       List<ProbeRequest> probes = leader.turn(context, proposed::add).probes();
+      turnBytes += THREADS.getCurrentThreadAllocatedBytes() - before;
       for (ProbeRequest probe : probes) {
         boolean answers = agent(probe.address().replace(":3", "")).kernelAnswers;
         leader.probed(new ProbeResult(probe.node(), SELF, answers, context.clusterMillis()));

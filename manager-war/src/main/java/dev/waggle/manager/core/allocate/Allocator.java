@@ -3,7 +3,6 @@ package dev.waggle.manager.core.allocate;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.network.NetworkUpgrade;
-import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -186,6 +186,14 @@ public final class Allocator implements Decider {
     SortedSet<ServiceId> due = draft.dirtyServices();
     due.addAll(whole);
     ServiceAllocation services = new ServiceAllocation(draft, pools);
+    // A service that waits for a VIP must not take the address that a restart has just freed.
+    new TreeSet<>(whole)
+        .stream()
+            .filter(id -> draft.state().services().get(id).filter(services::isSettled).isPresent())
+            .flatMap(id -> draft.state().tasksOf(id).stream())
+            .filter(task -> holdsBack(task) && isSuccessor(task))
+            .toList()
+            .forEach(task -> tasks.settle(task, Optional.empty()));
     Map<ServiceId, Shortage> shortages = new HashMap<>();
     Set<ServiceId> withTasks = new HashSet<>(whole);
     for (Service service :
@@ -208,6 +216,12 @@ public final class Allocator implements Decider {
     }
   }
 
+  private static boolean isSuccessor(Task task) {
+    return task.bookkeeping().awaits().isPresent()
+        || task.bookkeeping().startAtMillis().isPresent()
+        || task.bookkeeping().trial().isPresent();
+  }
+
   /** Returns whether that is news. */
   private boolean waits(ServiceId service, Shortage shortage) {
     return unsettledServices.computeIfAbsent(service, id -> new HashSet<>()).add(shortage.space());
@@ -222,7 +236,10 @@ public final class Allocator implements Decider {
     services.forEach(id -> state.tasksOf(id).forEach(task -> due.add(task.id())));
     draft.changedNodes().stream()
         .flatMap(node -> state.tasksOn(node).stream())
-        .filter(RestartRule::wasEvicted)
+        .filter(
+            task ->
+                task.networksAttachments().isPresent()
+                    && task.desiredState().isAfter(TaskState.COMPLETE))
         .forEach(task -> due.add(task.id()));
     return due.stream()
         .flatMap(id -> state.tasks().get(id).stream())
@@ -230,10 +247,7 @@ public final class Allocator implements Decider {
             task ->
                 task.state().isBefore(TaskState.ASSIGNED) || task.networksAttachments().isPresent())
         .sorted(
-            Comparator.comparing(
-                    (Task task) ->
-                        task.bookkeeping().awaits().isEmpty()
-                            && task.bookkeeping().startAtMillis().isEmpty())
+            Comparator.comparing((Task task) -> !isSuccessor(task))
                 .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
                 .thenComparingLong(Task::slot)
                 .thenComparing(Task::id))

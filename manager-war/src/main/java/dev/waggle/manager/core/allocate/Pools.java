@@ -55,7 +55,6 @@ final class Pools {
             address != overlay.subnet().first()
                 && address != overlay.subnet().last()
                 && isUnused(overlay, address)
-                && isFree(Holding.guests(overlay.id()), address)
                 && isFree(Holding.slices(overlay.id()), slice(overlay, address).first());
     return pools.computeIfAbsent(
         space,
@@ -96,7 +95,9 @@ final class Pools {
   }
 
   private boolean isUnused(Overlay overlay, long address) {
-    return address != overlay.gateway() && isFree(Holding.addresses(overlay.id()), address);
+    return address != overlay.gateway()
+        && isFree(Holding.guests(overlay.id()), address)
+        && isFree(Holding.addresses(overlay.id()), address);
   }
 
   private static long middle(Subnet range) {

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Endpoint;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
@@ -43,6 +44,22 @@ record ServiceAllocation(Draft draft, Pools pools) {
                 Optional.of(ports).filter(all -> !all.isEmpty()),
                 Optional.of(vips).filter(all -> !all.isEmpty()))));
     return shortages;
+  }
+
+  /** Whether it had all that it needs before this round, and still has. */
+  boolean isSettled(Service service) {
+    return !draft.changes(service)
+        && service.endpoint().portsOrEmpty().stream().noneMatch(PortConfig::isDynamic)
+        && service.endpoint().virtualIpsOrEmpty().stream()
+            .allMatch(
+                vip ->
+                    draft
+                        .state()
+                        .networks()
+                        .get(new NetworkId(vip.networkId()))
+                        .flatMap(Overlay::of)
+                        .filter(overlay -> vip.addr().filter(overlay::has).isEmpty())
+                        .isEmpty());
   }
 
   private Optional<String> vip(Service service, Network network, List<Shortage> shortages) {

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.EndpointSpec;
@@ -46,8 +47,27 @@ record TaskAllocation(
     }
     if (task.networksAttachments().isPresent() && !mayRun(task)) {
       draft.put(released(task));
+    } else if (task.nodeId()
+        .flatMap(draft.state().nodes()::get)
+        .filter(node -> node.status().state() == NodeState.DOWN)
+        .isPresent()) {
+      draft.put(with(task, task.attachmentsOrEmpty().stream().map(this::whileDown).toList()));
     }
     return Optional.empty();
+  }
+
+  /**
+   * Of a removed network only the VNI stays: it keeps the task apart from the subnet's next
+   * network.
+   */
+  private NetworkAttachment whileDown(NetworkAttachment on) {
+    return on.addresses().isEmpty() || draft.state().networks().contains(on.network().id())
+        ? on
+        : new NetworkAttachment(
+            on.network().withIpamOptions(Optional.empty()),
+            List.of(),
+            on.aliases(),
+            on.driverOpts());
   }
 
   /** On a node that is Down it may, until the node says otherwise or is given up. */
@@ -64,7 +84,8 @@ record TaskAllocation(
 
   private static Task released(Task task) {
     return with(
-        task, task.attachmentsOrEmpty().stream().filter(on -> on.addresses().isEmpty()).toList());
+        task,
+        task.attachmentsOrEmpty().stream().filter(on -> !Overlay.isAskedBy(on.network())).toList());
   }
 
   private static Task with(Task task, List<NetworkAttachment> attachments) {

@@ -173,7 +173,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       return Heard.NO_SESSION;
     }
     liveness.heard(node, atMillis);
-    beat.network().ifPresent(report -> reports.take(node, report));
+    beat.network()
+        .ifPresentOrElse(report -> reports.take(node, report), () -> reports.takeNone(node));
     boolean wasReady = takesTasks(node);
     boolean goesOn = sessions.beat(node, beat, sent, atMillis);
     readinessChanged |= takesTasks(node) != wasReady;

@@ -40,9 +40,7 @@ record NetworkRemarks(
   }
 
   private static Optional<String> fault(NodeNetwork part, Overlay overlay) {
-    if (part.reported().uses(overlay.subnet())) {
-      return Optional.of(overlay.clash());
-    }
+
     return part.shares().containsKey(overlay.id().value())
         ? Optional.empty()
         : Optional.of(

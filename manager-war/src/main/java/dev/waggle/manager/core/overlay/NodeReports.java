@@ -21,6 +21,10 @@ import java.util.SortedSet;
  * leader needs, when it changes. Confined to the control thread.
  */
 public final class NodeReports {
+  /** An agent that has sent so many heartbeats without a report is taken for an older one. */
+  private static final int BEATS_TO_REPORT = 10;
+
+  private final Map<NodeId, Integer> bareBeats = new HashMap<>();
   private final Map<NodeId, Heard> byNode = new HashMap<>();
   private final Set<NodeId> unwritten = new HashSet<>();
 
@@ -33,6 +37,7 @@ public final class NodeReports {
 
   public void clear() {
     byNode.clear();
+    bareBeats.clear();
     remarked.clear();
     unwritten.clear();
   }
@@ -40,6 +45,7 @@ public final class NodeReports {
   /** The node has opened a session, perhaps with another version. */
   public void forget(NodeId node) {
     byNode.remove(node);
+    bareBeats.remove(node);
     remarked.remove(node);
   }
 
@@ -51,6 +57,13 @@ public final class NodeReports {
             : CheckedReport.of(said);
     byNode.put(node, new Heard(said, checked));
     if (known == null || !known.checked().kept().equals(checked.kept())) {
+      unwritten.add(node);
+    }
+  }
+
+  /** A heartbeat came without a report. */
+  public void takeNone(NodeId node) {
+    if (!byNode.containsKey(node) && bareBeats.merge(node, 1, Integer::sum) == BEATS_TO_REPORT) {
       unwritten.add(node);
     }
   }
@@ -72,9 +85,19 @@ public final class NodeReports {
       if (node.isEmpty()) {
         forget(id);
       } else if (!NetworkUpgrade.isAwaited(draft.state())) {
-        checked(id).ifPresent(report -> draft.put(reporting(node.get(), report.kept())));
+        checked(id)
+            .map(CheckedReport::kept)
+            .or(() -> withdrawn(node.get()))
+            .ifPresent(now -> draft.put(reporting(node.get(), now)));
       }
     }
+  }
+
+  private Optional<NodeNetwork.Reported> withdrawn(Node node) {
+    return node.bookkeeping()
+        .network()
+        .filter(part -> bareBeats.getOrDefault(node.id(), 0) >= BEATS_TO_REPORT)
+        .map(part -> part.reported().withCarries(false));
   }
 
   private static Node reporting(Node node, NodeNetwork.Reported now) {

@@ -16,7 +16,6 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,9 +45,6 @@ final class SwarmTable {
   private final Map<NodeId, Map<NetworkId, Integer>> present = new HashMap<>();
 
   private final Map<String, List<NodeId>> machines = new HashMap<>();
-
-  /** The networks that a node has without a member. */
-  private final Map<NodeId, Set<NetworkId>> standing = new HashMap<>();
 
   private final Set<TaskId> dueTasks = new HashSet<>();
   private final Set<ServiceId> dueServices = new HashSet<>();
@@ -143,9 +138,6 @@ final class SwarmTable {
       if (!nodes.set(id.value(), row).map(NodeRow::hostname).equals(row.map(NodeRow::hostname))) {
         state.tasksOn(id).forEach(this::touched);
       }
-      node.flatMap(found -> found.bookkeeping().network())
-          .ifPresentOrElse(
-              part -> standing.put(id, standing(part.reported())), () -> standing.remove(id));
     }
     machines.clear();
     nodes
@@ -158,14 +150,6 @@ final class SwarmTable {
         .filter(
             row -> linkMtu != before || row.attachable() || !state.networks().contains(row.id()))
         .forEach(row -> dueNetworks.add(row.id()));
-  }
-
-  /** Not those whose subnet its host uses: their bridges would cut the host off. */
-  private Set<NetworkId> standing(NodeNetwork.Reported host) {
-    return everywhere.stream()
-        .filter(overlay -> !host.uses(overlay.subnet()))
-        .map(Overlay::id)
-        .collect(Collectors.toSet());
   }
 
   private void followGuests(ClusterState state) {
@@ -202,7 +186,7 @@ final class SwarmTable {
 
   /** Ingress, the attachable networks, and those of the members on the node's machine. */
   Set<NetworkId> networksOf(NodeId node) {
-    Set<NetworkId> all = new HashSet<>(standing.getOrDefault(node, Set.of()));
+    Set<NetworkId> all = new HashSet<>(everywhere.keys().toList());
     for (NodeId beside :
         nodes.get(node.value()).map(row -> machines.get(row.address())).orElse(List.of(node))) {
       all.addAll(present.getOrDefault(beside, Map.of()).keySet());

@@ -80,10 +80,8 @@ public record Holding(String space, long number) {
     } else if (object instanceof Node node) {
       node.bookkeeping().network().ifPresent(part -> add(part, held));
     } else if (object instanceof Network network) {
-      Overlay.of(network)
-          .ifPresent(
-              overlay ->
-                  held.addAll(List.of(subnet(overlay.subnet()), new Holding(VNIS, overlay.vni()))));
+      Overlay.of(network).ifPresent(overlay -> held.add(subnet(overlay.subnet())));
+      Overlay.vniOf(network).ifPresent(vni -> held.add(new Holding(VNIS, vni)));
     }
     return held;
   }

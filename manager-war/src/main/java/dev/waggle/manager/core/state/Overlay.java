@@ -25,7 +25,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
 
   /** Empty for a network of another driver, and for one that waits for its subnet. */
   public static Optional<Overlay> of(Network network) {
-    Optional<String> vni = network.driverState().flatMap(Driver::options).map(all -> all.get(VNI));
+    Optional<Integer> vni = vniOf(network);
     Optional<IpamConfig> config =
         network
             .ipamOptions()
@@ -38,8 +38,15 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
     }
     Subnet range = config.flatMap(IpamConfig::range).flatMap(Subnet::parse).orElse(subnet.get());
     return Optional.of(
-        new Overlay(
-            network, subnet.get(), range, Ipv4.number(gateway.get()), Integer.parseInt(vni.get())));
+        new Overlay(network, subnet.get(), range, Ipv4.number(gateway.get()), vni.get()));
+  }
+
+  static Optional<Integer> vniOf(Network network) {
+    return network
+        .driverState()
+        .flatMap(Driver::options)
+        .map(all -> all.get(VNI))
+        .map(Integer::valueOf);
   }
 
   /** Whether the network is to be one: it names that driver, or none. */

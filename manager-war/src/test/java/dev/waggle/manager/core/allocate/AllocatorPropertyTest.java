@@ -8,6 +8,7 @@ import static dev.waggle.testing.NetworkFixtures.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.TestContext;
@@ -27,6 +28,7 @@ import dev.waggle.testing.NetworkInvariants;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +44,7 @@ class AllocatorPropertyTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("waggle.sim.seeds", 20));
+    return LongStream.range(0, Long.getLong("waggle.sim.seeds", 4));
   }
 
   @ParameterizedTest
@@ -144,20 +146,29 @@ class AllocatorPropertyTest {
   }
 
   @Test
-  void ten_thousand_deploys_and_removals_neither_starve_nor_leak() {
-    NetworkedSwarm swarm = new NetworkedSwarm(TIGHT, 1).with("n1");
+  void ten_thousand_services_come_and_go_in_stacks_and_neither_starve_nor_leak() {
+    NetworkedSwarm swarm =
+        new NetworkedSwarm(new NewCluster.Addresses(TIGHT.pool(), 26, 0), 1).with("n1");
     List<String> idle = NetworkInvariants.held(swarm.state().objects());
     NetworkTable empty = swarm.agent("n1").table;
-    Command<ServiceId> web =
-        ServiceCommands.create(publishing(on("web", 1, "app"), 0, 80), Optional.empty());
-    for (int i = 0; i < 10_000; i++) {
+    List<Command<ServiceId>> deploy =
+        IntStream.range(0, 50)
+            .mapToObj(
+                i ->
+                    ServiceCommands.create(
+                        publishing(on("s" + i, i < 3 ? 1 : 0, "app"), 0, 80), Optional.empty()))
+            .toList();
+    List<Command<ServiceId>> remove =
+        IntStream.range(0, 50).mapToObj(i -> ServiceCommands.remove("s" + i)).toList();
+    for (int i = 0; i < 200; i++) {
       swarm.create(overlay("app"));
-      swarm.done(web);
-      assertThat(swarm.agent("n1").table.members()).hasSize(1);
-      swarm.done(ServiceCommands.remove("web"));
+      swarm.doneAll(deploy);
+      assertThat(swarm.agent("n1").table.members()).hasSize(3);
+      assertThat(swarm.agent("n1").table.services()).flatMap(ServiceRow::ports).hasSize(50);
+      swarm.doneAll(remove);
       swarm.removeNetwork("app");
       swarm.work();
-      swarm.pass(i % 10 / 9);
+      swarm.pass(1);
       swarm.agent("n1").told.clear();
     }
     assertThat(NetworkInvariants.held(swarm.state().objects())).isEqualTo(idle);

@@ -122,6 +122,16 @@ class AllocatorTest {
   }
 
   @Test
+  void a_service_that_lacks_two_vips_gets_each_when_it_is_free() {
+    fillNetwork();
+    NetworkId back = swarm.create(overlay("back", "10.8.0.0/29"));
+    swarm.create(on("db", 4, "back"));
+    swarm.create(on("late", 0, "app", "back"));
+    swarm.done(ServiceCommands.remove("db"));
+    assertThat(swarm.service("late").endpoint().vipOn(back)).isPresent();
+  }
+
+  @Test
   void a_freed_address_rests_while_there_is_another() {
     fillNetwork();
     List<Task> tasks = running();
@@ -137,6 +147,7 @@ class AllocatorTest {
   @Test
   void a_crash_loop_on_a_full_network_goes_on_and_its_history_holds_nothing() {
     fillNetwork();
+    swarm.create(on("rival", 1, "app"));
     for (int i = 0; i < 20; i++) {
       swarm.observes(running().get(3), TaskState.FAILED);
       swarm.pass(6);
@@ -151,6 +162,7 @@ class AllocatorTest {
   @Test
   void an_update_gets_through_a_full_network() {
     fillNetwork();
+    swarm.create(on("rival", 1, "app"));
     swarm.done(swarm.updateTo(publishing(on("web", 4, "app"), 80, 80)));
     for (int i = 0; i < 60; i++) {
       assertThat(running()).hasSizeGreaterThanOrEqualTo(3);

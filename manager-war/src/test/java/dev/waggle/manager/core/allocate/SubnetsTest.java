@@ -17,6 +17,7 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
@@ -25,6 +26,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.IpamConfig;
 import dev.waggle.model.spec.Role;
+import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,14 +131,15 @@ class SubnetsTest {
   }
 
   @Test
-  void a_network_in_use_stays_and_the_host_that_has_its_subnet_does_without_it() {
+  void a_network_in_use_stays_and_the_host_that_has_its_subnet_takes_no_task_on_it() {
     swarm.create(publishing(on("web", 1), 80, 80));
     swarm.join("n2", Role.WORKER, Optional.of(report("n2").withUsed(List.of("10.0.0.0/24"))));
 
     assertThat(subnet("ingress")).isEqualTo("10.0.0.0/24");
-    assertThat(swarm.agent("n2").table.networks()).isEmpty();
-    assertThat(swarm.remark("n2"))
-        .isEqualTo("network ingress: 10.0.0.0/24 is this node's own network");
+    swarm.done(swarm.updateTo(publishing(on("web", 2), 80, 80)));
+    assertThat(swarm.tasks("web"))
+        .map(task -> task.nodeId().orElseThrow())
+        .containsOnly(Clusters.nodeId("n1"));
   }
 
   @Test
@@ -168,6 +171,33 @@ class SubnetsTest {
 
     swarm.work();
     assertThat(row("app").id()).isNotEqualTo(old);
+  }
+
+  @Test
+  void a_dead_node_holds_the_vni_of_a_removed_network_but_not_its_subnet() {
+    swarm.with("n2").create(overlay("app", "10.5.0.0/24"));
+    swarm.create(on("web", 2, "app"));
+    int vni = row("app").vni();
+    swarm.agent("n2").runs = false;
+    swarm.done(ServiceCommands.remove("web"));
+    swarm.removeNetwork("app");
+    swarm.work();
+    swarm.create(overlay("app", "10.5.0.0/24"));
+    swarm.create(on("web", 1, "app"));
+    assertThat(err("web")).contains("overlaps");
+
+    swarm.pass(40);
+    assertThat(swarm.tasks("web").get(0).nodeId()).isPresent();
+    assertThat(swarm.state().holdings().isHeld(Holding.VNIS, vni)).isTrue();
+  }
+
+  @Test
+  void a_slice_has_no_address_that_a_user_gave_a_guest() {
+    NetworkId ov = swarm.create(attachable(overlay("ov", "10.5.0.0/24")));
+    swarm.reports(
+        "n1", report -> report.withGuests(List.of(NetworkFixtures.guest(1, ov, "10.5.0.243"))));
+    swarm.with("n2");
+    assertThat(row("ov").slices()).containsEntry(Clusters.id("n2"), "10.5.0.232/29");
   }
 
   @Test

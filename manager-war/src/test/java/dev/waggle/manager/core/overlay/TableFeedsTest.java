@@ -31,6 +31,7 @@ import dev.waggle.model.spec.ServiceSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,26 @@ class TableFeedsTest {
     assertThat(swarm.agent("n2").told)
         .map(ManagerMessage.Networks::put)
         .containsExactly(NetworkTable.EMPTY.withServices(table("n2").services().subList(1, 2)));
+  }
+
+  @Test
+  void a_service_costs_the_leader_little_more_beside_a_thousand_others() {
+    String app = swarm.create(overlay("app", "10.8.0.0/16")).value();
+    Runnable comesAndGoes =
+        () -> {
+          swarm.create(on("web", 0, app));
+          swarm.done(ServiceCommands.remove("web"));
+        };
+    swarm.create(on("everywhere", 3, app));
+    Stream.of("n1", "n2", "n3").forEach(node -> swarm.agent(node).keepsTable = false);
+    comesAndGoes.run();
+    long alone = swarm.costOf(comesAndGoes);
+    swarm.doneAll(
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> ServiceCommands.create(on("s" + i, 1, app), Optional.empty()))
+            .toList());
+
+    assertThat(swarm.costOf(comesAndGoes)).isLessThan(2 * alone);
   }
 
   @Test
@@ -237,6 +258,19 @@ class TableFeedsTest {
     assertThat(old.ports())
         .containsExactly(
             new MeshPort(PortProtocol.TCP, 8080, 80), new MeshPort(PortProtocol.TCP, 9443, 443));
+  }
+
+  @Test
+  void a_node_that_went_back_to_the_version_before_holds_up_no_drain() {
+    serve();
+    swarm.agent("n3").report = Optional.empty();
+    swarm.agent("n3").close();
+    swarm.done(ServiceCommands.remove("web"));
+    swarm.pass(2);
+    assertThat(duty("n1")).isEqualTo(Duty.LEAVING);
+
+    swarm.pass(10);
+    assertThat(duty("n1")).isEqualTo(Duty.DRAINED);
   }
 
   @Test
