@@ -91,7 +91,9 @@ class OverlayLoadIT {
   }
 
   private static void scale(int replicas) {
-    swarm.docker("service scale -d web=" + replicas);
+    soon(
+        () ->
+            swarm.docker("service scale -d web=" + replicas)); // the manager may just have started
     swarm.awaitServing("web", replicas, PORT);
   }
 

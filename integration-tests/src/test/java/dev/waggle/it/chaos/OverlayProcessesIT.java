@@ -61,15 +61,21 @@ class OverlayProcessesIT {
   @Test
   void an_ordinary_user_is_told_what_a_port_needs_and_that_works() {
     up("setpriv --reuid 65534 --regid 65534 --clear-groups", 1);
-    swarm.create("web", "-p 8080:80");
-    soon(() -> assertThat(swarm.docker("service ps --no-trunc web")).contains("root", "mode=host"));
+    String create = " service create --no-resolve-image --name web -p 8080:80 none sleep 100";
+    new Background(hosts, 1, "docker -H unix://" + swarm.client(1).socket() + create)
+        .awaitSaid("--publish mode=host,published=N,target=N");
+    assertThat(swarm.docker("service ps web")).contains("ports need root or Docker");
+    swarm.docker("service rm web");
 
     swarm.create("own", "-p mode=host,published=8081,target=8081", hosts.traffic() + " serve 8081");
     soon(() -> swarm.ask(8081, List.of(1)));
     soon(() -> assertThat(swarm.docker("service ps own")).contains("*:8081->8081/tcp"));
   }
 
-  /** From a copy that every user can read. It ends with its machine. */
+  /**
+   * From a copy that every user can read and none can write: {@code up} would spend a minute on a
+   * class archive. It ends with its machine.
+   */
   private void up(String asUser, int nodes) {
     Path home = hosts.directory(1).resolve("u");
     WaggleBuild build = Swarms.present();
@@ -80,7 +86,7 @@ class OverlayProcessesIT {
     new Background(
             hosts,
             1,
-            "cd %s && HOME=$PWD XDG_STATE_HOME=$PWD WAGGLE_HOME=$PWD/node WAGGLE_ENGINE=unix://$PWD/none %s bin/waggle up --nodes %d"
+            "cd %s && mount --bind -o ro node node && HOME=$PWD XDG_STATE_HOME=$PWD WAGGLE_HOME=$PWD/node WAGGLE_ENGINE=unix://$PWD/none %s bin/waggle up --nodes %d"
                 .formatted(home, asUser, nodes))
         .awaitSaid("tasks of hello run");
     swarm.manageBy(home.resolve("waggle/up/1/waggle.sock"));

@@ -60,8 +60,8 @@ final class HostNeeds {
   static Optional<String> lack(boolean privileged, Predicate<String> installed) {
     if (!privileged) {
       return Optional.of(
-          "networks and published ports need root or Docker with --networks local; a task can"
-              + " listen itself: --publish mode=host,published=N,target=N");
+          "ports need root or Docker, or --publish mode=host,published=N,target=N; networks need"
+              + " root or Docker, too; with Docker and without root, start the node with --networks local");
     }
     List<Map.Entry<String, String>> missing =
         PROGRAMS.entrySet().stream().filter(one -> !installed.test(one.getKey())).toList();

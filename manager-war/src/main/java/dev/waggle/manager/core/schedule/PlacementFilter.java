@@ -24,7 +24,10 @@ interface PlacementFilter {
   /** What was asked for and what there is, of a node that the filter has refused. */
   String detail(NodeView node, Demand demand);
 
-  /** What the task says of one refused node, where the count alone would not tell what to do. */
+  /**
+   * What the task says of one refused node, where the count alone would not tell what to do. It
+   * comes first: {@code service ps} shows 30 characters, and {@code service create} 75.
+   */
   default Optional<String> hint(NodeView node, Demand demand) {
     return Optional.empty();
   }

@@ -89,7 +89,7 @@ final class RefusalMemory {
       Optional<String> hint =
           refusal
               .flatMap(filter -> filter.hint(view, demand))
-              .map(said -> ": " + view.node().hostname() + ": " + said);
+              .map(said -> said + " (" + view.node().hostname() + "): ");
       boolean sameHint = hint.equals(Optional.ofNullable(hints.remove(node)));
       hint.ifPresent(said -> hints.put(node, said));
       if (!refusal.equals(Optional.ofNullable(doubtful.remove(node))) || !sameHint) {
@@ -128,8 +128,8 @@ final class RefusalMemory {
       String explained =
           text.orElseGet(
               () ->
-                  new Explanation(refusals).text()
-                      + hints.values().stream().findFirst().orElse(""));
+                  hints.values().stream().findFirst().orElse("")
+                      + new Explanation(refusals).text());
       text = Optional.of(explained);
       return explained;
     }

@@ -149,7 +149,7 @@ class SubnetsTest {
     swarm.create(on("web", 1, "app"));
     assertThat(err("web"))
         .isEqualTo(
-            "no suitable node (subnet in use on 1 node): n1: network app: 10.5.0.0/24 is this node's own network");
+            "network app: 10.5.0.0/24 is this node's own network (n1): no suitable node (subnet in use on 1 node)");
 
     uses();
     assertThat(err("web")).isEmpty();

@@ -286,7 +286,7 @@ class TableFeedsTest {
     assertThat(swarm.remark("n1")).isEqualTo("no nft");
     swarm.reports("n1", report -> report.withLack(Optional.of("no dnsmasq")));
     assertThat(swarm.tasks("web").get(0).status().err())
-        .contains("no suitable node (missing plugin on 3 nodes): n1: no dnsmasq");
+        .contains("no dnsmasq (n1): no suitable node (missing plugin on 3 nodes)");
 
     swarm.reports(
         "n1",
