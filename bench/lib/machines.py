@@ -126,11 +126,11 @@ def kill(pid):
     send(pid, signal.SIGKILL)
 
 
-def processor_seconds(pid):
-    """What the process has used of its processors so far, in user and kernel mode."""
+def processor_seconds(pid, children=False):
+    """What the process has used so far in user and kernel mode; if asked, with its ended children."""
     with open("/proc/%d/stat" % pid) as stat:
         fields = stat.read().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+    return sum(map(int, fields[11:15 if children else 13])) / os.sysconf("SC_CLK_TCK")
 
 
 def resident_megabytes(pid):

@@ -45,7 +45,7 @@ def _cell(values, unit):
 
 
 def _bare(value, unit):
-    return "%.2f" % value if unit == "s" else "%.1f" % value if unit == "ms" else "%.0f" % value
+    return "%.2f" % value if unit in ("s", "times") else "%.1f" % value if unit == "ms" else "%.0f" % value
 
 
 def _number(value, unit):
