@@ -38,6 +38,10 @@ class Bench:
         self.hosts.tool("traffic")
         self.hosts.tool("up", str(OUTSIDE), "--bare")
         self.hosts.start(SERVER, [TRAFFIC, "serve", "80"], {}, os.devnull)
+        self.api.call("DELETE", "/networks/ingress")  # each service with a port takes an address there
+        self.api.post("/networks/create", {
+            "Name": "ingress", "Driver": "overlay", "Ingress": True,
+            "IPAM": {"Config": [{"Subnet": "10.201.0.0/20"}]}})
         self.api.post("/networks/create", {
             "Name": "app", "Driver": "overlay", "IPAM": {"Config": [{"Subnet": "10.200.0.0/20"}]}})
         self.start("server", 8080, SERVER)
@@ -53,7 +57,10 @@ class Bench:
         spec = server(name, port)
         spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.hostname==" + self.hosts.name(host)]}
         self.api.post("/services/create", spec)
-        eventually(name + " runs", lambda: self.swarm.running(1, name), every=0.2)
+        try:
+            eventually(name + " runs", lambda: self.swarm.running(1, name), every=0.2)
+        except CannotRun as e:
+            raise CannotRun("%s: %s" % (e, [t["Status"] for t in self.api.get("/tasks", service=name)])) from e
         engine = self.swarm.engine(host)
         found = engine.get("/containers/json", label="com.docker.swarm.service.name=" + name)
         return engine.get("/containers/%s/json" % found[0]["Id"])["State"]
