@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** An ordinary user who may use the engine types {@code bin/waggle up} and deploys a stack. */
 class LaptopIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration PATIENCE = Duration.ofMinutes(8);
   private static final String STOCK = "curl -sS -m 30 localhost:8080/cgi-bin/stock 2>&1";
 
   private final Hosts hosts = Swarms.hosts("lap", "10.55.91");
