@@ -52,5 +52,8 @@ public final class Headers {
   /** The index of the state that a stale read shows. */
   public static final String INDEX = "X-Waggle-Index";
 
+  /** The logs that a gate is to send. On a request: the gate that hands it on will do that. */
+  public static final String LOGS = "X-Waggle-Logs";
+
   private Headers() {}
 }

@@ -23,6 +23,9 @@ public final class Paths {
   public static final String STATUSES = "statuses";
   public static final String ASSIGNMENTS = "assignments";
 
+  /** Offers the connection to a manager, which may call the agent on it. */
+  public static final String CALL = AGENT + "/call";
+
   // What managers ask each other.
   public static final String RAFT = V1 + "/raft";
   public static final String EPOCH = RAFT + "/epoch";

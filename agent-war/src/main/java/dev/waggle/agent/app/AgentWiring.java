@@ -5,19 +5,23 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.HostFacts;
 import dev.waggle.agent.adapter.engine.ProcessEngine;
+import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
 import dev.waggle.agent.adapter.managerlink.NodeTls;
+import dev.waggle.agent.adapter.managerlink.Standby;
 import dev.waggle.agent.adapter.mesh.HostSurvey;
 import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.app.logs.LogSender;
 import dev.waggle.agent.app.network.NetworkDesk;
 import dev.waggle.agent.app.network.NetworkKeeper;
 import dev.waggle.agent.app.network.NetworkedEngine;
 import dev.waggle.agent.app.warmup.TaskWarmUp;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.dispatch.logs.LogQuestion;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.ServerStart;
@@ -32,6 +36,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -100,6 +105,9 @@ public class AgentWiring {
     networks =
         Optional.of(new NetworkKeeper(desk, planeOf(config, chosen, file), file, HostSurvey::look));
     networks.ifPresent(NetworkKeeper::start);
+    LogSender logs = new LogSender((TaskOutput.Source) chosen, config.dataDir().resolve("agent"));
+    Standby standby = new Standby(Map.of(LogQuestion.PURPOSE, logs));
+    managers.takeCalls(standby);
     AgentKeeper started =
         new AgentKeeper(
             config,
@@ -108,6 +116,7 @@ public class AgentWiring {
                 (identity, credentials) -> {
                   NodeTls tls = NodeTls.of(credentials, identity.clusterId());
                   managers.use(HttpManagers.over(tls));
+                  standby.use(identity.nodeId(), tls);
                   return new AgentPorts.Link(managers, tls.shown());
                 },
                 store,

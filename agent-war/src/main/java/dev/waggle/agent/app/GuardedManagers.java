@@ -2,10 +2,13 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
+import dev.waggle.agent.adapter.managerlink.Standby;
 import dev.waggle.agent.core.session.Door;
 import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.faulttolerance.Bulkhead;
@@ -27,10 +30,21 @@ public class GuardedManagers implements ManagerClient {
   private static final int REPORTS = 8;
 
   private volatile Optional<ManagerClient> managers = Optional.empty();
+  private volatile Optional<Standby> standby = Optional.empty();
 
   /** Sets how they are reached from now on; what is under way goes on as it began. */
   public void use(ManagerClient reached) {
     managers = Optional.of(reached);
+  }
+
+  /** Sets who takes their calls, which outlast a change of the certificate. */
+  public void takeCalls(Standby by) {
+    standby = Optional.of(by);
+  }
+
+  @Override
+  public void standBy(List<ManagerAddress> callers) {
+    standby.ifPresent(by -> by.keep(callers));
   }
 
   private ManagerClient managers() {

@@ -191,6 +191,7 @@ final class SwarmLink implements AutoCloseable {
   private Optional<ManagerSession> detached() {
     Optional<ManagerSession> ended = session;
     mail.ifPresent(SessionMail::close);
+    managers.ifPresent(reached -> reached.standBy(List.of()));
     session = Optional.empty();
     mail = Optional.empty();
     managers = Optional.empty();
@@ -293,6 +294,7 @@ final class SwarmLink implements AutoCloseable {
     introduced = said.map(introduction -> introduction.following(OptionalLong.empty()));
     reporter.opened(listener.nowMillis());
     remember(started.managers());
+    standBy();
     listener.sessionOpened();
   }
 
@@ -302,6 +304,7 @@ final class SwarmLink implements AutoCloseable {
     }
     if (message instanceof ManagerMessage.ManagersChanged changed) {
       remember(changed.managers());
+      standBy();
     } else if (message instanceof ManagerMessage.RoleAssigned assigned) {
       remember(Optional.of(assigned.role()));
     } else {
@@ -314,6 +317,10 @@ final class SwarmLink implements AutoCloseable {
       LOG.log(Level.INFO, "session {0} is over: {1}", ended.id(), why);
       over();
     }
+  }
+
+  private void standBy() {
+    managers.ifPresent(reached -> reached.standBy(knownManagers()));
   }
 
   private void over() {

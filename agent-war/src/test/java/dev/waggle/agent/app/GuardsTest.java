@@ -61,11 +61,11 @@ class GuardsTest {
             });
   }
 
-  /** The stream of assignments ends with the session; a heartbeat's request has its own limit. */
+  /** Assignments end with the session, a heartbeat has its own limit, standBy does not block. */
   @Test
   void a_manager_that_hangs_is_given_up() throws NoSuchMethodException {
     var limits = guards(ManagerClient.class, GuardedManagers.class, Timeout.class);
-    assertThat(named(limits, false)).containsExactly("assignments", "heartbeat");
+    assertThat(named(limits, false)).containsExactly("assignments", "heartbeat", "standBy");
   }
 
   /** One lost packet is no reason to look for another manager. */

@@ -102,7 +102,7 @@ class BadInputIT {
           POST | /services/nosuch/update?version=1 | {"Name":"n","TaskTemplate":{"ContainerSpec":{"Image":"i"}}} | 404 | service nosuch not found
           GET | /services/nosuch || 404 | service nosuch not found
           GET | /services/nosuch/logs?stdout=1 || 404 | service nosuch not found
-          GET | /services/bad-input-1/logs?stdout=1 || 501 | service logs are not implemented in this version of Waggle
+          GET | /services/bad-input-1/logs?stdout=1&tail=-3 || 500 | negative tail values not supported
           DELETE | /services/nosuch || 404 | service nosuch not found
           GET | /nodes/nosuch || 404 | node nosuch not found
           DELETE | /nodes/nosuch || 404 | node nosuch not found

@@ -12,11 +12,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -167,6 +169,27 @@ class ManagerClusterContainerIT {
           .await("type=task&service=" + id, found -> runningSlots(found).equals(Set.of(1, 2, 3)));
     }
     assertThat(asked.door().send("DELETE", "/services/" + id, "").status()).isEqualTo(200);
+  }
+
+  @Test
+  @Order(1)
+  void each_manager_shows_the_logs_of_all_nodes() throws IOException {
+    String spec =
+        """
+        {"Name":"talk","Mode":{"Global":{}},"TaskTemplate":{"ContainerSpec":{"Image":"web",
+         "Command":["sh","-c","echo early; echo late; exec sleep 900"]}}}""";
+    UnixHttp door = trio.leader().door();
+    assertThat(door.post("/services/create", spec).status()).isEqualTo(201);
+    for (MicroNode node : trio.nodes()) {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(
+              () -> {
+                Answer logs = node.door().get("/services/talk/logs?stdout=1&stderr=1&tail=1");
+                assertThat(logs.body()).isEqualTo("\1\0\0\0\0\0\0\5late\n".repeat(3));
+              });
+    }
+    assertThat(door.send("DELETE", "/services/talk", "").status()).isEqualTo(200);
   }
 
   private static Set<Integer> runningSlots(List<JsonNode> tasks) {

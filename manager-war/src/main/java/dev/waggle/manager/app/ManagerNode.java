@@ -75,6 +75,7 @@ final class ManagerNode implements AutoCloseable {
                 membership::worth,
                 membership::swarmId),
             secret);
+    gate.callNodesOf(membership.current()::known);
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.logs.LogWish;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -37,7 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs tasks as containers of a Docker Engine, through docker-java. */
-public final class DockerEngine implements Engine, AutoCloseable {
+public final class DockerEngine implements Engine, TaskOutput.Source, AutoCloseable {
   private static final Logger LOG = System.getLogger(DockerEngine.class.getName());
 
   /** How long the engine may take to begin an answer that needs no waiting for anything. */
@@ -293,6 +294,20 @@ public final class DockerEngine implements Engine, AutoCloseable {
                 .withLabelFilter(Map.of(ContainerName.NODE_LABEL, node.value()))
                 .exec(watch));
     return watch::end;
+  }
+
+  @Override
+  public Optional<TaskOutput> output(TaskRef task, LogWish wish) throws IOException {
+    Optional<JsonNode> shown =
+        owners.known(task).or(() -> find(task)).flatMap(questions::container);
+    if (shown.isEmpty()) {
+      return Optional.of(TaskOutput.none());
+    }
+    ContainerView view = EngineAnswers.view(shown.get());
+    boolean terminal = shown.get().path("Config").path("Tty").asBoolean();
+    return view.phase() == Phase.CREATED
+        ? Optional.empty()
+        : Optional.of(ContainerOutput.open(clients.address(), view.id(), terminal, wish));
   }
 
   @Override

@@ -69,6 +69,10 @@ final class EngineClients {
     return DockerClientImpl.getInstance(config, connection);
   }
 
+  URI address() {
+    return config.getDockerHost();
+  }
+
   ObjectMapper mapper() {
     return config.getObjectMapper();
   }

@@ -4,6 +4,7 @@ import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.logs.LogWish;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.EngineDescription;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * Runs tasks as processes of the operating system, each under a shell that outlives this JVM. For
  * machines without Docker, demos and tests: the image is only a label. Linux only.
  */
-public final class ProcessEngine implements Engine {
+public final class ProcessEngine implements Engine, TaskOutput.Source {
   /** Of each of a task's two output files. */
   public static final long OUTPUT_LIMIT_BYTES = 10_000_000;
 
@@ -160,7 +161,15 @@ public final class ProcessEngine implements Engine {
       return Optional.of(ContainerView.exited(id, exit.get()).withError(directory.networkError()));
     }
     if (alive) {
-      running.put(ref.task(), () -> hasEnded(directory));
+      Runnable stdout = OutputTimes.watch(directory.outputFile(false));
+      Runnable stderr = OutputTimes.watch(directory.outputFile(true));
+      running.put(
+          ref.task(),
+          () -> {
+            stdout.run();
+            stderr.run();
+            return hasEnded(directory);
+          });
       return Optional.of(
           ContainerView.running(id, directory.process().map(ProcStat::pid).orElse(0L))
               .withPorts(directory.ports()));
@@ -194,7 +203,7 @@ public final class ProcessEngine implements Engine {
       if (directory(ref).hasJoinedNetworks()) {
         ProcessNetworks.unlink(ref.task(), links);
       }
-      directory(ref).delete();
+      OutputTimes.withoutNotes(directory(ref)::delete);
     }
     running.remove(ref.task());
   }
@@ -239,6 +248,17 @@ public final class ProcessEngine implements Engine {
   @Override
   public Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
     return ProcessWatch.start(running, changed);
+  }
+
+  @Override
+  public Optional<TaskOutput> output(TaskRef task, LogWish wish) {
+    TaskDirectory directory = directory(task);
+    if (!directory.node().equals(Optional.of(task.node()))) {
+      return Optional.of(TaskOutput.none());
+    }
+    return directory.isStarted()
+        ? Optional.of(new ProcessOutput(directory, wish, () -> hasEnded(directory)))
+        : Optional.empty();
   }
 
   private static boolean runs(ContainerView view) {

@@ -62,6 +62,10 @@ final class TaskDirectory {
     return path;
   }
 
+  Path outputFile(boolean stderr) {
+    return path.resolve(stderr ? "stderr.log" : "stdout.log");
+  }
+
   Path exitFile() {
     return path.resolve(EXIT);
   }

@@ -2,8 +2,10 @@ package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.agent.core.session.Door;
 import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +26,9 @@ public interface ManagerClient {
   void assignments(Session session, Consumer<ManagerMessage> sink);
 
   void heartbeat(Session session, AgentMessage.Heartbeat beat);
+
+  /** Lets these managers call this node from now on, and no others. Does not block or throw. */
+  default void standBy(List<ManagerAddress> callers) {}
 
   /** Tells statuses; when this returns, they are in the replicated state. */
   void report(Session session, AgentMessage.Statuses statuses);

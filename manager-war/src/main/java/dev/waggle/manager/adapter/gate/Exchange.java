@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.node.SharedSocket;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
@@ -12,6 +13,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
@@ -51,6 +53,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   private @Nullable Future<?> bodyTimeout;
   private @Nullable LeaderSearch search;
   private @Nullable BackHandler back;
+  private @Nullable LogAnswer logs;
   private String connectionId = "";
   private int dials;
   private boolean toEngine;
@@ -97,9 +100,23 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       refuse(refused.status(), refused.message());
     } else if (route instanceof Route.AtEngine) {
       startAtEngine();
+    } else if (NodeCall.isOffered(request) && requestEnded) {
+      keepForCall();
     } else {
       startInSwarm(route);
     }
+  }
+
+  private void keepForCall() {
+    Optional<NodeId> node = shared.calls().member(caller).filter(any -> hops == 0);
+    if (node.isEmpty()) {
+      refuse(403, "this is for nodes that this manager knows: show a node's certificate");
+      return;
+    }
+    finished = true;
+    release();
+    front.keep(null);
+    shared.calls().keep(node.get(), front);
   }
 
   private void startAtEngine() {
@@ -332,6 +349,9 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     HttpRequest outgoing;
     if (to.target() instanceof Target.Leader) {
       outgoing = head.toLeader(to.ownNodeId(), hops, tries.forwarded());
+      if (request.uri().contains("/logs?")) {
+        outgoing.headers().set(Headers.LOGS, "here");
+      }
     } else {
       shared.departures().answered(connectionId);
       connectionId = shared.departures().open();
@@ -421,7 +441,24 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       ReferenceCountUtil.release(part);
       return null;
     }
+    if (!toEngine
+        && part instanceof HttpResponse head
+        && LogAnswer.isOrdered(head, request, caller)) {
+      sendLogs(head);
+      return null;
+    }
     return answer.part(part);
+  }
+
+  /** From here on the answer does not depend on the server, nor on who leads. */
+  private void sendLogs(HttpResponse ordered) {
+    LogAnswer own = new LogAnswer(front, answer, shared.calls(), ordered);
+    logs = own;
+    back = null;
+    front.keep(null);
+    if (!own.begin(ordered, request.protocolVersion())) {
+      finishWith(LogAnswer.TOO_MANY);
+    }
   }
 
   /** Asks the next leader, or answers with what is known if the time is over. */
@@ -585,6 +622,9 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   private void release() {
     stopBodyTimeout();
     body.release();
+    if (logs != null) {
+      logs.close();
+    }
     if (search != null) {
       search.end();
     }

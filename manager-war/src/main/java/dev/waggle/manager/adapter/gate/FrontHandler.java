@@ -264,7 +264,7 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Stops being HTTP, but for what the client has sent already: {@link #handOver}. */
-  void become(Tunnel tunnel) {
+  void become(ChannelInboundHandlerAdapter tunnel) {
     current = null;
     back = null;
     channel().pipeline().addLast(tunnel);

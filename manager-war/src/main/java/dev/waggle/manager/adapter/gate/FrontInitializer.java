@@ -8,6 +8,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.unix.PeerCredentials;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,10 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /** Sets up each connection that one door lets in, counts them and can end them all. */
 @Sharable
 final class FrontInitializer extends ChannelInitializer<Channel> {
+  private static final AttributeKey<@Nullable Runnable> PLACE = AttributeKey.valueOf("place");
+
   private final Shared shared;
   private final boolean local;
   private final ConnectionLimit known;
@@ -101,8 +105,17 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
       channel.close();
       return;
     }
-    channel.closeFuture().addListener(closed -> known.leave(client));
+    channel.attr(PLACE).set(() -> known.leave(client));
+    channel.closeFuture().addListener(closed -> freePlace(channel));
     addHttp(channel, caller, peer);
+  }
+
+  /** The connection is not counted any more. */
+  static void freePlace(Channel channel) {
+    Runnable leave = channel.attr(PLACE).getAndSet(null);
+    if (leave != null) {
+      leave.run();
+    }
   }
 
   private void addHttp(Channel channel, Caller caller, String peer) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.node.SharedSocket;
 import io.netty.channel.MultithreadEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
+  private static final int CONNECTIONS_PER_CALL = 4;
   private static final int IO_THREADS = 2;
   private static final Logger LOG = System.getLogger(Gate.class.getName());
 
@@ -73,6 +76,7 @@ public final class Gate implements AutoCloseable {
             new BodyBudget(GateLimits.STRANGERS_BODIES),
             new Dialer(config.clientTls()),
             new IdleBacks(),
+            new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL),
             new AtomicReference<>());
     serverProbe = new ServerProbe(config.serverPort(), secret);
   }
@@ -129,6 +133,15 @@ public final class Gate implements AutoCloseable {
     shared.containers().set(socket);
     long seconds = ENGINE_PERIOD.toSeconds();
     io.next().scheduleWithFixedDelay(door::follow, seconds, seconds, TimeUnit.SECONDS);
+  }
+
+  /**
+   * Lets the nodes of the swarm offer calls, and clients read logs through them.
+   *
+   * @param state as this manager has applied it, empty on a worker; must not block
+   */
+  public void callNodesOf(Supplier<Optional<ClusterState>> state) {
+    shared.calls().follow(state);
   }
 
   private synchronized void forgetLocal() {

@@ -20,4 +20,5 @@ record Shared(
     BodyBudget strangersBodies,
     Dialer dialer,
     IdleBacks idle,
+    NodeCalls calls,
     AtomicReference<@Nullable SharedSocket> containers) {}

@@ -80,13 +80,9 @@ public class ServicesResource {
 
   @GET
   @Path("{id}/logs")
-  public Response logs(
-      @PathParam("id") String id,
-      @QueryParam("stdout") @DefaultValue("") String stdout,
-      @QueryParam("stderr") @DefaultValue("") String stderr) {
-    LogStreams.require(stdout, stderr);
-    References.service(proposals.read(), id).orThrow();
-    throw NotYet.are("service logs");
+  public Response logs(@Context ContainerRequestContext request, @PathParam("id") String id) {
+    LogRequest logs = LogRequest.of(request);
+    return logs.answer(logs.ofService(proposals.read(), id));
   }
 
   @POST

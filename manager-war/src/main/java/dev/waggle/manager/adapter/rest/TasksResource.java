@@ -12,6 +12,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 
@@ -40,12 +42,8 @@ public class TasksResource {
 
   @GET
   @Path("{id}/logs")
-  public Response logs(
-      @PathParam("id") String id,
-      @QueryParam("stdout") @DefaultValue("") String stdout,
-      @QueryParam("stderr") @DefaultValue("") String stderr) {
-    LogStreams.require(stdout, stderr);
-    References.task(proposals.read(), id).orThrow();
-    throw NotYet.are("task logs");
+  public Response logs(@Context ContainerRequestContext request, @PathParam("id") String id) {
+    LogRequest logs = LogRequest.of(request);
+    return logs.answer(logs.ofTask(proposals.read(), id));
   }
 }

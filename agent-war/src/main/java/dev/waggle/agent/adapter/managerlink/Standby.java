@@ -1,0 +1,231 @@
+package dev.waggle.agent.adapter.managerlink;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.Threads;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.net.SocketOption;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * Keeps a connection open to each manager, on which that manager may call this node. When it does,
+ * the connection is that call's, and the next one is dialed. Shared between threads; no method
+ * blocks.
+ */
+public final class Standby {
+  private static final Logger LOG = System.getLogger(Standby.class.getName());
+  private static final int DIAL_MILLIS = 5_000;
+  private static final long FIRST_PAUSE_MILLIS = 50;
+  private static final long UNREACHED_PAUSE_MILLIS = 1_000;
+
+  /** A manager of an older version refuses, and each try costs it a handshake. */
+  private static final long REFUSED_PAUSE_MILLIS = 10_000;
+
+  private static final int MOST_HEAD_BYTES = 4 << 10;
+
+  /** To one manager, which keeps well below that by itself. */
+  private static final int MOST_CONNECTIONS = 256;
+
+  /** In seconds; by name, since the server hides the JDK's class of these options. */
+  private static final Map<String, Integer> KEEP_ALIVE =
+      Map.of("TCP_KEEPIDLE", 10, "TCP_KEEPINTERVAL", 2);
+
+  /** Answers calls of one purpose, each on a thread of its own. */
+  @FunctionalInterface
+  public interface Callee {
+    /** Returns or throws when the call is over; the connection is closed then. */
+    void answer(NodeId self, Socket call) throws IOException;
+  }
+
+  /** Makes a connection safe. */
+  @FunctionalInterface
+  interface Handshake {
+    Socket over(Socket plain) throws IOException;
+  }
+
+  private record Self(NodeId id, Handshake handshake) {}
+
+  private final Map<Byte, Callee> callees;
+  private final Map<ManagerAddress, Dialing> dialing = new HashMap<>();
+  private volatile Optional<Self> self = Optional.empty();
+
+  /**
+   * @param callees by the first byte of a call
+   */
+  public Standby(Map<Byte, Callee> callees) {
+    this.callees = Map.copyOf(callees);
+  }
+
+  /** As whom this node dials from now on. */
+  public void use(NodeId node, NodeTls tls) {
+    dialAs(
+        node,
+        plain -> {
+          SSLSocket safe =
+              (SSLSocket)
+                  tls.context()
+                      .getSocketFactory()
+                      .createSocket(
+                          plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
+          safe.setEnabledProtocols(new String[] {NodeTls.PROTOCOL});
+          return safe;
+        });
+  }
+
+  void dialAs(NodeId node, Handshake handshake) {
+    self = Optional.of(new Self(node, handshake));
+  }
+
+  /** These may call from now on. Calls of all others end. */
+  public synchronized void keep(List<ManagerAddress> managers) {
+    dialing.forEach(
+        (manager, kept) -> {
+          if (!managers.contains(manager)) {
+            kept.end();
+          }
+        });
+    dialing.keySet().retainAll(managers);
+    for (ManagerAddress manager : managers) {
+      dialing.computeIfAbsent(manager, fresh -> new Dialing(fresh).start());
+    }
+  }
+
+  private final class Dialing {
+    private final ManagerAddress manager;
+    private final Thread thread = Threads.daemon("waggle-agent-standby", this::run);
+
+    /** Beneath TLS, whose own close would wait for a write that is stuck. */
+    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean ended;
+
+    Dialing(ManagerAddress manager) {
+      this.manager = manager;
+    }
+
+    Dialing start() {
+      thread.start();
+      return this;
+    }
+
+    void end() {
+      ended = true;
+      thread.interrupt();
+      open.forEach(this::close);
+    }
+
+    private void run() {
+      long pause = FIRST_PAUSE_MILLIS;
+      while (!ended) {
+        Socket plain = new Socket();
+        open.add(plain);
+        try {
+          awaitCall(self.orElseThrow(), plain);
+          pause = FIRST_PAUSE_MILLIS;
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+          close(plain);
+          LOG.log(Level.DEBUG, "{0} cannot call: {1}", manager.addr(), e.toString());
+          pause =
+              Math.min(
+                  2 * pause,
+                  e instanceof ProtocolException ? REFUSED_PAUSE_MILLIS : UNREACHED_PAUSE_MILLIS);
+          try {
+            Thread.sleep(pause);
+          } catch (InterruptedException interrupted) {
+            return;
+          }
+        }
+      }
+    }
+
+    private void awaitCall(Self as, Socket plain) throws IOException {
+      if (ended || open.size() > MOST_CONNECTIONS) {
+        throw new IOException("no more calls are taken");
+      }
+      connect(plain);
+      Socket call = as.handshake().over(plain);
+      offer(call);
+      call.setSoTimeout(0);
+      Callee callee = callees.get((byte) call.getInputStream().read());
+      if (callee == null) {
+        throw new IOException("it has hung up, or wants what this version does not know");
+      }
+      Threads.daemon(
+              "waggle-agent-call",
+              () -> {
+                try {
+                  callee.answer(as.id(), call);
+                } catch (IOException e) {
+                  LOG.log(Level.DEBUG, "a call has ended: {0}", e.toString());
+                } catch (RuntimeException e) {
+                  LOG.log(Level.WARNING, "a manager's call has failed", e);
+                } finally {
+                  close(plain);
+                }
+              })
+          .start();
+    }
+
+    private void connect(Socket plain) throws IOException {
+      URI address = URI.create("//" + manager.addr());
+      plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), DIAL_MILLIS);
+      plain.setSoTimeout(DIAL_MILLIS);
+      plain.setTcpNoDelay(true);
+      // Nothing else tells of a manager that lost its power, or keeps a NAT from forgetting.
+      plain.setKeepAlive(true);
+      for (SocketOption<?> option : plain.supportedOptions()) {
+        Integer seconds = KEEP_ALIVE.get(option.name());
+        if (seconds != null) {
+          set(plain, option, seconds);
+        }
+      }
+    }
+
+    private void close(Socket plain) {
+      open.remove(plain);
+      try {
+        plain.close();
+      } catch (IOException e) {
+        LOG.log(Level.DEBUG, "closing a call: {0}", e.toString());
+      }
+    }
+  }
+
+  private static <T> void set(Socket socket, SocketOption<T> option, Object value)
+      throws IOException {
+    socket.setOption(option, option.type().cast(value));
+  }
+
+  private static void offer(Socket call) throws IOException {
+    String request =
+        "GET "
+            + Paths.CALL
+            + " HTTP/1.1\r\nHost: manager\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
+    call.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    StringBuilder head = new StringBuilder();
+    while (head.indexOf("\r\n\r\n") < 0) {
+      int next = call.getInputStream().read();
+      if (next < 0 || head.length() == MOST_HEAD_BYTES) {
+        throw new IOException("no answer");
+      }
+      head.append((char) next);
+    }
+    if (head.indexOf("HTTP/1.1 101 ") != 0) {
+      throw new ProtocolException(head.substring(0, head.indexOf("\r")));
+    }
+  }
+}

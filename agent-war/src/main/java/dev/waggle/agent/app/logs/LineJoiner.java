@@ -1,0 +1,105 @@
+package dev.waggle.agent.app.logs;
+
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.model.id.TaskId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes whole lines of the parts of one stream, since a frame begins with its length. What does not
+ * fit into one piece waits in a file without a name.
+ */
+final class LineJoiner implements Closeable {
+  private final TaskId task;
+  private final LogPiece.Kind kind;
+  private final Path scratch;
+  private final Consumer<LogPiece> out;
+  private ByteBuffer first = ByteBuffer.allocate(0);
+  private @Nullable FileChannel rest;
+  private int length;
+  private long nanos;
+  private String details = "";
+
+  LineJoiner(TaskId task, LogPiece.Kind kind, Path scratch, Consumer<LogPiece> out) {
+    this.task = task;
+    this.kind = kind;
+    this.scratch = scratch;
+    this.out = out;
+  }
+
+  void add(long partNanos, String partDetails, ByteBuffer part) throws IOException {
+    if (!part.hasRemaining()) {
+      return;
+    }
+    if (length + part.remaining() > LogPiece.LINE_BYTES) {
+      flush();
+    }
+    if (length == 0) {
+      nanos = partNanos;
+      details = partDetails.length() > LogPiece.DETAILS_BYTES ? "" : partDetails;
+    }
+    length += part.remaining();
+    int fits = Math.min(part.remaining(), LogPiece.TEXT_BYTES - first.remaining());
+    if (fits > 0) {
+      first =
+          ByteBuffer.allocate(first.remaining() + fits)
+              .put(first)
+              .put(part.slice(part.position(), fits))
+              .flip();
+      part.position(part.position() + fits);
+    }
+    while (part.hasRemaining()) {
+      rest().write(part);
+    }
+    if (part.get(part.limit() - 1) == '\n') {
+      flush();
+    }
+  }
+
+  private FileChannel rest() throws IOException {
+    if (rest == null) {
+      rest =
+          FileChannel.open(
+              Files.createTempFile(scratch, "line", ""),
+              StandardOpenOption.READ,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.DELETE_ON_CLOSE);
+    }
+    return rest;
+  }
+
+  /** Sends what it has as a line. */
+  void flush() throws IOException {
+    if (length == 0) {
+      return;
+    }
+    int more = length - first.remaining();
+    out.accept(new LogPiece(kind, task, nanos, more, details, first));
+    for (int at = 0; at < more; at += LogPiece.TEXT_BYTES) {
+      ByteBuffer text = ByteBuffer.allocate(Math.min(LogPiece.TEXT_BYTES, more - at));
+      rest().read(text, at);
+      out.accept(
+          new LogPiece(
+              LogPiece.Kind.MORE, task, nanos, more - at - text.capacity(), "", text.flip()));
+    }
+    close();
+  }
+
+  /** Forgets what it has. */
+  @Override
+  public void close() throws IOException {
+    first = ByteBuffer.allocate(0);
+    length = 0;
+    if (rest != null) {
+      rest.close();
+      rest = null;
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package dev.waggle.agent.app.logs;
+
+import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.managerlink.Standby;
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogQuestion;
+import dev.waggle.model.id.NodeId;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Answers calls about logs. One thread reads all tasks of a call in turn, and stands still while
+ * the manager takes nothing. Shared between threads.
+ */
+public final class LogSender implements Standby.Callee {
+  /** Of all calls together; each holds a socket or two files, and 8 KB. */
+  private static final int MOST_READERS = 4_000;
+
+  /** Of one call, beside those that follow. */
+  private static final int AT_ONCE = 8;
+
+  private static final int MOST_PAUSE_MILLIS = 100;
+  private static final Duration ALIVE = Duration.ofSeconds(1);
+
+  private final TaskOutput.Source source;
+  private final Path scratch;
+  private final Semaphore places = new Semaphore(MOST_READERS);
+
+  /**
+   * @param scratch a directory for long lines
+   */
+  public LogSender(TaskOutput.Source source, Path scratch) {
+    this.source = source;
+    this.scratch = scratch;
+  }
+
+  @Override
+  public void answer(NodeId self, Socket call) throws IOException {
+    Sending sending = new Sending(self, call);
+    try {
+      sending.run();
+    } catch (UncheckedIOException e) {
+      throw new IOException("the manager has hung up", e);
+    } finally {
+      sending.readers.forEach(this::release);
+    }
+  }
+
+  private void release(TaskReader reader) {
+    reader.close();
+    places.release();
+  }
+
+  private final class Sending {
+    private final NodeId self;
+    private final Socket call;
+    private final OutputStream out;
+    private final ByteBuffer heard = ByteBuffer.allocate(64 * LogQuestion.BYTES);
+    private final Deque<LogQuestion> questions = new ArrayDeque<>();
+    private final List<TaskReader> readers = new ArrayList<>();
+    private long aliveNanos = System.nanoTime();
+
+    Sending(NodeId self, Socket call) throws IOException {
+      this.self = self;
+      this.call = call;
+      this.out = new BufferedOutputStream(call.getOutputStream(), LogPiece.TEXT_BYTES);
+    }
+
+    void run() throws IOException {
+      int pause = 1;
+      while (listen(pause)) {
+        pause = Math.min(2 * pause, MOST_PAUSE_MILLIS);
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MOST_PAUSE_MILLIS);
+        while (System.nanoTime() - end < 0 && round()) {
+          pause = 4;
+        }
+        showLife();
+        out.flush();
+      }
+    }
+
+    /** Waits so long for questions; false when the manager has hung up. */
+    private boolean listen(int millis) throws IOException {
+      call.setSoTimeout(millis);
+      try {
+        int read = call.getInputStream().read(heard.array(), heard.position(), heard.remaining());
+        if (read < 0) {
+          return false;
+        }
+        heard.position(heard.position() + read).flip();
+      } catch (SocketTimeoutException e) {
+        return true;
+      }
+      while (heard.remaining() >= LogQuestion.BYTES) {
+        questions.add(LogQuestion.take(heard));
+      }
+      heard.compact();
+      return true;
+    }
+
+    /** Gives each task a turn; false if none had anything. */
+    private boolean round() throws IOException {
+      while (!questions.isEmpty()
+          && readers.stream().filter(it -> !it.follows()).count() < AT_ONCE) {
+        begin(questions.removeFirst());
+      }
+      boolean moved = false;
+      for (TaskReader reader : List.copyOf(readers)) {
+        Flow flow = reader.step();
+        moved |= flow != Flow.IDLE;
+        if (flow == Flow.ENDED) {
+          readers.remove(reader);
+          release(reader);
+        }
+        showLife();
+      }
+      return moved;
+    }
+
+    private void begin(LogQuestion question) {
+      if (places.tryAcquire()) {
+        readers.add(
+            new TaskReader(
+                new TaskRef(self, question.task()), question.wish(), source, scratch, this::send));
+      } else {
+        send(
+            LogPiece.end(
+                question.task(),
+                "its node reads " + MOST_READERS + " logs already: end some clients"));
+      }
+    }
+
+    private void showLife() throws IOException {
+      if (System.nanoTime() - aliveNanos > ALIVE.toNanos()) {
+        aliveNanos = System.nanoTime();
+        send(LogPiece.alive());
+        out.flush();
+      }
+    }
+
+    private void send(LogPiece piece) {
+      try {
+        out.write(piece.encoded());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

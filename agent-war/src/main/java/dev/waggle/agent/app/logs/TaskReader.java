@@ -1,0 +1,105 @@
+package dev.waggle.agent.app.logs;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogWish;
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Answers one question: waits for the task's start if it is to follow, and sends its lines. */
+final class TaskReader {
+  private static final Logger LOG = System.getLogger(TaskReader.class.getName());
+  private static final Duration START_LOOK = Duration.ofMillis(500);
+
+  /** An engine may search a large file for so long before the first line that is wanted. */
+  private static final Duration ENGINE_SILENCE = Duration.ofMinutes(2);
+
+  private final TaskRef task;
+  private final TaskOutput.Source source;
+  private final Consumer<LogPiece> out;
+  private final LineJoiner stdout;
+  private final LineJoiner stderr;
+  private LogWish wish;
+  private Optional<TaskOutput> output = Optional.empty();
+  private long movedNanos = System.nanoTime();
+  private long lookNanos = movedNanos;
+
+  TaskReader(
+      TaskRef task, LogWish wish, TaskOutput.Source source, Path scratch, Consumer<LogPiece> out) {
+    this.task = task;
+    this.wish = wish;
+    this.source = source;
+    this.out = out;
+    this.stdout = new LineJoiner(task.task(), LogPiece.Kind.STDOUT, scratch, out);
+    this.stderr = new LineJoiner(task.task(), LogPiece.Kind.STDERR, scratch, out);
+  }
+
+  boolean follows() {
+    return wish.follow();
+  }
+
+  /** Sends some lines, or the end. */
+  Flow step() {
+    String fault = "";
+    try {
+      Flow flow = output.isPresent() ? read(output.get()) : open();
+      if (flow != Flow.ENDED) {
+        return flow;
+      }
+      stdout.flush();
+      stderr.flush();
+    } catch (IOException | EngineFailure e) {
+      fault = Objects.requireNonNullElse(e.getMessage(), e.toString());
+    }
+    out.accept(LogPiece.end(task.task(), fault));
+    return Flow.ENDED;
+  }
+
+  private Flow open() throws IOException {
+    long now = System.nanoTime();
+    if (now - lookNanos < 0) {
+      return Flow.IDLE;
+    }
+    output = source.output(task, wish);
+    if (output.isPresent()) {
+      return Flow.MOVED;
+    }
+    // Ever less often: a container whose start has failed stays as it is.
+    lookNanos = now + Math.max(START_LOOK.toNanos(), (now - movedNanos) / 10);
+    wish = wish.allSince(0);
+    return wish.follow() ? Flow.IDLE : Flow.ENDED;
+  }
+
+  private Flow read(TaskOutput from) throws IOException {
+    Flow flow =
+        from.read(
+            (error, nanos, details, text) -> (error ? stderr : stdout).add(nanos, details, text));
+    if (flow != Flow.IDLE) {
+      movedNanos = System.nanoTime();
+    } else if (!wish.follow() && System.nanoTime() - movedNanos > ENGINE_SILENCE.toNanos()) {
+      throw new IOException("the engine does not answer");
+    }
+    return flow;
+  }
+
+  void close() {
+    for (Closeable part : List.of(stdout, stderr, output.orElseGet(TaskOutput::none))) {
+      try {
+        part.close();
+      } catch (IOException e) {
+        LOG.log(Level.DEBUG, "closing the output of a task: {0}", e.toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package dev.waggle.manager.adapter.gate;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.core.logs.Calls;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.ReferenceCountUtil;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** An agent's connection that has stopped being HTTP: silent until this manager speaks first. */
+final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call {
+  private final Channel channel;
+  private volatile @Nullable Consumer<byte[]> heard;
+  private volatile boolean hungUp;
+
+  /** Whether bytes are asked for and have not come; on the caller's thread. */
+  private boolean reading = true;
+
+  private NodeCall(Channel channel) {
+    this.channel = channel;
+  }
+
+  static boolean isOffered(HttpRequest request) {
+    return HttpMethod.GET.equals(request.method()) && request.uri().equals(Paths.CALL);
+  }
+
+  static NodeCall takeOver(FrontHandler front) {
+    Channel channel = front.channel();
+    NodeCall call = new NodeCall(channel);
+    HttpResponse answer =
+        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
+    answer.headers().set(HttpHeaderNames.CONNECTION, "Upgrade").set(HttpHeaderNames.UPGRADE, "tcp");
+    front.write(answer);
+    front.flush();
+    front.become(call);
+    front.handOver();
+    // Calls have limits of their own: readers of logs take no place from a node's session.
+    FrontInitializer.freePlace(channel);
+    // When the other side closes, Netty reads unasked all that the kernel holds.
+    channel.config().setOption(ChannelOption.SO_RCVBUF, 64 << 10);
+    // A machine that lost its power closes nothing.
+    channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+    channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, 30);
+    channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, 5);
+    channel.read();
+    return call;
+  }
+
+  void begin(Executor loop, Calls.Hearer hearer) {
+    heard =
+        bytes ->
+            tell(
+                loop,
+                () -> {
+                  reading = false;
+                  hearer.heard(bytes);
+                });
+    whenClosed(() -> tell(loop, hearer::ended));
+  }
+
+  private void tell(Executor loop, Runnable news) {
+    try {
+      loop.execute(
+          () -> {
+            if (!hungUp) {
+              news.run();
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      // The client's connection has ended with the gate.
+    }
+  }
+
+  void whenClosed(Runnable action) {
+    channel.closeFuture().addListener(closed -> action.run());
+  }
+
+  @Override
+  public void send(byte[] bytes) {
+    channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+  }
+
+  @Override
+  public void read() {
+    if (!reading) {
+      reading = true;
+      channel.read();
+    }
+  }
+
+  @Override
+  public void hangUp() {
+    hungUp = true;
+    channel.close();
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object msg) {
+    Consumer<byte[]> to = heard;
+    if (to != null && msg instanceof ByteBuf bytes) {
+      to.accept(ByteBufUtil.getBytes(bytes));
+    } else {
+      ctx.close();
+    }
+    ReferenceCountUtil.release(msg);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    ctx.close();
+  }
+}

@@ -1,0 +1,245 @@
+package dev.waggle.manager.core.logs;
+
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One client's answer to a request for logs. It reads from the nodes only while the client takes
+ * what it is given. Belongs to one thread.
+ */
+public final class LogMerge {
+  /** So long a manager may need to apply what the leader has seen; then it shows what it knows. */
+  private static final long CATCH_UP_MILLIS = 5_000;
+
+  /** A service with many tasks is looked through less often. */
+  private static final int TASKS_PER_MILLI = 5;
+
+  /** Where the answer goes. */
+  public interface Output {
+    boolean hasRoom();
+
+    void write(ByteBuffer bytes);
+  }
+
+  private final LogOrder order;
+  private final LogForm form;
+  private final Calls calls;
+  private final Output out;
+  private final Runnable news;
+  private final long beganNanos;
+
+  /** In the order of their turns. One that is in the middle of a line stays the first. */
+  private final Deque<NodeLogs> nodes = new ArrayDeque<>();
+
+  private final Set<TaskId> asked = new HashSet<>();
+  private final Set<NodeId> missed = new HashSet<>();
+  private final Deque<ByteBuffer> warnings = new ArrayDeque<>();
+  private long lookedAt = -1;
+  private long nextLookMillis;
+  private long nowMillis;
+  private int padding;
+
+  /**
+   * @param news asks for a {@link #turn} soon
+   */
+  public LogMerge(LogOrder order, Calls calls, Output out, Runnable news, Instant began) {
+    this.order = order;
+    this.form = new LogForm(order);
+    this.calls = calls;
+    this.out = out;
+    this.news = news;
+    this.beganNanos = Duration.between(Instant.EPOCH, began).toNanos();
+  }
+
+  /**
+   * Does what can be done now. To be called on news, when there is room again, and some times a
+   * second.
+   *
+   * @param millis since it began
+   * @return whether the answer is complete
+   */
+  public boolean turn(ClusterState state, long millis) {
+    nowMillis = millis;
+    if (state.appliedIndex() < order.index() && millis < CATCH_UP_MILLIS) {
+      return false;
+    }
+    boolean changed = order.wish().follow() && state.appliedIndex() != lookedAt;
+    if (lookedAt < 0 || (changed && millis >= nextLookMillis && out.hasRoom())) {
+      look(state);
+    }
+    for (int left = nodes.size(); left > 0 && writeOwn(); left--) {
+      NodeLogs node = nodes.getFirst();
+      serve(node, state);
+      if (node.owed() > 0) {
+        nodes.stream().skip(1).forEach(NodeLogs::excuse);
+        break;
+      }
+      nodes.removeFirst();
+      if (node.tasks().isEmpty()) {
+        node.hangUp();
+      } else {
+        nodes.addLast(node);
+      }
+    }
+    if (!writeOwn()) {
+      nodes.forEach(NodeLogs::excuse);
+      return false;
+    }
+    return nodes.isEmpty() && !(order.wish().follow() && order.existsIn(state));
+  }
+
+  /** The client has left. */
+  public void close() {
+    nodes.forEach(NodeLogs::hangUp);
+    nodes.clear();
+  }
+
+  private void look(ClusterState state) {
+    boolean first = lookedAt < 0;
+    List<Task> tasks = order.tasksIn(state);
+    lookedAt = state.appliedIndex();
+    nextLookMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
+    asked.removeIf(task -> !state.tasks().contains(task));
+    missed.removeIf(node -> !state.nodes().contains(node));
+    // Of a task that starts later all lines are new, however late it is seen.
+    LogWish wish = first ? order.wish() : order.wish().allSince(0);
+    for (Task task : tasks) {
+      if (mayHaveOutput(task) && asked.add(task.id())) {
+        logsOf(task.nodeId().orElseThrow())
+            .want(task.id(), task.state().isTerminal() ? wish.withoutFollow() : wish);
+      }
+    }
+    if (first) {
+      warnOfUnplaced(tasks);
+    }
+  }
+
+  private static boolean mayHaveOutput(Task task) {
+    return task.nodeId().isPresent()
+        && task.state().isAfter(TaskState.READY)
+        && task.state() != TaskState.REJECTED;
+  }
+
+  private void warnOfUnplaced(List<Task> tasks) {
+    List<Task> unplaced =
+        tasks.stream()
+            .filter(
+                task -> task.nodeId().isEmpty() && task.desiredState().isBefore(TaskState.SHUTDOWN))
+            .toList();
+    if (!unplaced.isEmpty()) {
+      String who = unplaced.size() == 1 ? "this task has" : unplaced.size() + " tasks have";
+      warn("", unplaced.get(0).id(), who + " no node yet: docker service ps says why");
+    }
+  }
+
+  private NodeLogs logsOf(NodeId id) {
+    for (NodeLogs node : nodes) {
+      if (node.id().equals(id)) {
+        return node;
+      }
+    }
+    nodes.addLast(new NodeLogs(id, news));
+    return nodes.getLast();
+  }
+
+  private void serve(NodeLogs node, ClusterState state) {
+    Optional<Node> known = state.nodes().get(node.id());
+    boolean down = known.filter(it -> it.status().state() != NodeState.DOWN).isEmpty();
+    if (!down) {
+      node.call(calls, nowMillis);
+    }
+    while (writeOwn() && !node.tasks().isEmpty()) {
+      Optional<LogPiece> piece = node.next(nowMillis);
+      if (piece.isEmpty()) {
+        (down
+                ? Optional.of(known.isPresent() ? "is down" : "was removed")
+                : node.fault(calls, nowMillis))
+            .ifPresent(why -> miss(node, state, why));
+        return;
+      }
+      pass(node, piece.get());
+      if (piece.get().kind() == LogPiece.Kind.MORE && node.owed() == 0) {
+        news.run(); // the others have waited for this line: they come first
+        return;
+      }
+    }
+  }
+
+  private void pass(NodeLogs node, LogPiece piece) {
+    missed.remove(node.id());
+    switch (piece.kind()) {
+      case STDOUT, STDERR -> out.write(form.line(node.id().value(), piece));
+      case MORE -> out.write(piece.text());
+      case END -> {
+        if (piece.text().hasRemaining()) {
+          warn(
+              node.id().value(),
+              piece.task(),
+              "incomplete logs: " + StandardCharsets.UTF_8.decode(piece.text()));
+        }
+      }
+      case ALIVE -> {}
+    }
+  }
+
+  private void miss(NodeLogs node, ClusterState state, String why) {
+    padding = order.terminal() ? Math.min(1, node.owed()) : node.owed();
+    node.giveUp(nowMillis, beganNanos);
+    node.tasks().removeIf(task -> !state.tasks().contains(task));
+    Optional<Node> known = state.nodes().get(node.id());
+    if (!node.tasks().isEmpty() && missed.add(node.id())) {
+      String name = known.map(Node::hostname).filter(it -> !it.isEmpty()).orElse(node.id().value());
+      warn(
+          node.id().value(),
+          node.tasks().iterator().next(),
+          "incomplete logs: node " + name + " " + why);
+    }
+    if (!order.wish().follow() || known.isEmpty() || !order.existsIn(state)) {
+      node.tasks().clear();
+    }
+  }
+
+  private void warn(String node, TaskId task, String words) {
+    if (order.wish().stderr()) {
+      warnings.add(form.warning(node, task, beganNanos + nowMillis * 1_000_000, words));
+    }
+  }
+
+  /**
+   * Fills the frame of a line that broke off, whose length the client was told, then warns.
+   *
+   * @return whether that is done and there is room for more
+   */
+  private boolean writeOwn() {
+    while (out.hasRoom()) {
+      if (padding > 0) {
+        int now = Math.min(padding, LogPiece.TEXT_BYTES);
+        padding -= now;
+        out.write(
+            StandardCharsets.US_ASCII.encode(" ".repeat(now - 1) + (padding == 0 ? "\n" : " ")));
+      } else if (warnings.isEmpty()) {
+        return true;
+      } else {
+        out.write(warnings.removeFirst());
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,173 @@
+package dev.waggle.manager.core.logs;
+
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogQuestion;
+import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** What one reader still wants of one node, and the call that brings it. */
+final class NodeLogs implements Calls.Hearer {
+  /** An agent speaks every second. Only time in which the reader waits for it counts. */
+  static final long SILENCE_MILLIS = 5_000;
+
+  /** So often an agent tries to reach a manager that was away. */
+  static final long REDIAL_MILLIS = 1_000;
+
+  private final NodeId id;
+  private final Runnable news;
+
+  /**
+   * What is to be asked of each task that has not ended, also when the call has to be made anew.
+   */
+  private final Map<TaskId, LogWish> wanted = new LinkedHashMap<>();
+
+  private Optional<Calls.Call> call = Optional.empty();
+  private ByteBuffer unread = ByteBuffer.allocate(0);
+  private OptionalLong waitsSince = OptionalLong.empty();
+  private long nextCallMillis = Long.MIN_VALUE;
+  private String broken = "";
+  private int owed;
+
+  NodeLogs(NodeId id, Runnable news) {
+    this.id = id;
+    this.news = news;
+  }
+
+  NodeId id() {
+    return id;
+  }
+
+  /** Those that have not ended; who removes one gives it up. */
+  Set<TaskId> tasks() {
+    return wanted.keySet();
+  }
+
+  void want(TaskId task, LogWish wish) {
+    wanted.put(task, wish);
+    call.ifPresent(open -> open.send(new LogQuestion(task, wish).encoded()));
+  }
+
+  /** Calls the node, unless that is done or has just failed. */
+  void call(Calls calls, long nowMillis) {
+    if (call.isPresent() || nowMillis < nextCallMillis) {
+      return;
+    }
+    call = calls.call(id, this);
+    if (call.isPresent() || (calls.isRedialing(id) && !calls.isFull(id))) {
+      waitsSince = OptionalLong.empty();
+    }
+    call.ifPresent(
+        open -> {
+          ByteBuffer all =
+              ByteBuffer.allocate(1 + wanted.size() * LogQuestion.BYTES).put(LogQuestion.PURPOSE);
+          wanted.forEach((task, wish) -> all.put(new LogQuestion(task, wish).encoded()));
+          open.send(all.array());
+        });
+  }
+
+  /** The next piece; if none has come, more is read. */
+  Optional<LogPiece> next(long nowMillis) {
+    try {
+      Optional<LogPiece> piece = LogPiece.take(unread);
+      if (piece.isPresent()) {
+        note(piece.get());
+        waitsSince = OptionalLong.empty();
+        return piece;
+      }
+      call.ifPresent(Calls.Call::read);
+    } catch (IllegalArgumentException e) {
+      broken = "sends what cannot be read (" + e.getMessage() + ")";
+    }
+    waitsSince = OptionalLong.of(waitsSince.orElse(nowMillis));
+    return Optional.empty();
+  }
+
+  private void note(LogPiece piece) {
+    LogPiece.Kind kind = piece.kind();
+    boolean fits =
+        switch (kind) {
+          case ALIVE -> owed == 0 && piece.rest() == 0;
+          case END -> owed == 0 && piece.rest() == 0 && wanted.containsKey(piece.task());
+          case STDOUT, STDERR ->
+              owed == 0 && piece.text().hasRemaining() && wanted.containsKey(piece.task());
+          case MORE -> owed > 0 && owed == piece.text().remaining() + piece.rest();
+        };
+    if (!fits) {
+      throw new IllegalArgumentException("nobody asked for it");
+    }
+    owed = piece.rest();
+    if (kind == LogPiece.Kind.END) {
+      wanted.remove(piece.task());
+    } else if (kind != LogPiece.Kind.ALIVE && owed == 0) {
+      wanted.computeIfPresent(piece.task(), (task, wish) -> wish.allSince(piece.nanos() + 1));
+    }
+  }
+
+  /** How many bytes are missing of the line that it has begun. */
+  int owed() {
+    return owed;
+  }
+
+  /** The reader does not read: that is not the node's silence. */
+  void excuse() {
+    waitsSince = OptionalLong.empty();
+  }
+
+  /** Why it is no use to wait, after {@link #next} gave nothing; words that follow its name. */
+  Optional<String> fault(Calls calls, long nowMillis) {
+    long waited = nowMillis - waitsSince.orElse(nowMillis);
+    if (!broken.isEmpty()) {
+      return Optional.of(broken);
+    }
+    if (call.isPresent()) {
+      return waited < SILENCE_MILLIS ? Optional.empty() : Optional.of("does not answer");
+    }
+    if (waited < REDIAL_MILLIS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        calls.isFull(id)
+            ? "is not asked, since too many clients read logs through this manager"
+            : "does not reach this manager, or runs a version without logs");
+  }
+
+  /**
+   * Ends the call. The next one goes on behind the last whole line of each task.
+   *
+   * @param beganNanos where it goes on for a reader that wants only new lines and has got none
+   */
+  void giveUp(long nowMillis, long beganNanos) {
+    if (call.isPresent()) {
+      nextCallMillis = nowMillis + REDIAL_MILLIS;
+    }
+    hangUp();
+    wanted.replaceAll((task, wish) -> wish.tail() == 0 ? wish.allSince(beganNanos) : wish);
+    unread = ByteBuffer.allocate(0);
+    broken = "";
+    owed = 0;
+  }
+
+  void hangUp() {
+    call.ifPresent(Calls.Call::hangUp);
+    call = Optional.empty();
+  }
+
+  @Override
+  public void heard(byte[] bytes) {
+    unread = ByteBuffer.allocate(unread.remaining() + bytes.length).put(unread).put(bytes).flip();
+    news.run();
+  }
+
+  @Override
+  public void ended() {
+    broken = "has broken off";
+    news.run();
+  }
+}

@@ -1,0 +1,128 @@
+package dev.waggle.dispatch.logs;
+
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.TaskId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * What an agent answers. Each piece is small, so a manager passes on a line of any length without
+ * holding it.
+ *
+ * @param nanos when the line was written, since 1970
+ * @param rest how many bytes of the line follow at once, in pieces of the kind {@code MORE}
+ * @param details what the log driver adds, in Docker's form {@code k=v,k=v}
+ * @param text {@link #TEXT_BYTES} at most, and no fewer if there is a rest
+ */
+public record LogPiece(
+    Kind kind, TaskId task, long nanos, int rest, String details, ByteBuffer text) {
+  public static final int TEXT_BYTES = 16 << 10;
+  public static final int DETAILS_BYTES = 16 << 10;
+
+  /** A longer line goes on as the next one: clients hold each line in memory. */
+  public static final int LINE_BYTES = 16 << 20;
+
+  static final int ID_BYTES = 25;
+  private static final int HEAD_BYTES =
+      2 * Character.BYTES + 1 + ID_BYTES + Long.BYTES + Integer.BYTES;
+  private static final TaskId NO_TASK = new TaskId("0".repeat(ID_BYTES));
+
+  /** What a piece is. */
+  public enum Kind {
+    /** Sent every second. */
+    ALIVE(0),
+    STDOUT(1),
+    STDERR(2),
+    MORE(3),
+    /** Nothing more comes of the task; a text says what went wrong. */
+    END(4);
+
+    private final byte code;
+
+    Kind(int code) {
+      this.code = (byte) code;
+    }
+
+    private static Kind of(byte code) {
+      for (Kind kind : values()) {
+        if (kind.code == code) {
+          return kind;
+        }
+      }
+      throw new IllegalArgumentException("no kind of piece: " + code);
+    }
+  }
+
+  public static LogPiece alive() {
+    return new LogPiece(Kind.ALIVE, NO_TASK, 0, 0, "", ByteBuffer.allocate(0));
+  }
+
+  /**
+   * @param fault empty if all was sent
+   */
+  public static LogPiece end(TaskId task, String fault) {
+    ByteBuffer text = StandardCharsets.UTF_8.encode(fault);
+    return new LogPiece(Kind.END, task, 0, 0, "", text.limit(Math.min(text.limit(), TEXT_BYTES)));
+  }
+
+  public byte[] encoded() {
+    return ByteBuffer.allocate(HEAD_BYTES + details.length() + text.remaining())
+        .putChar((char) details.length())
+        .putChar((char) text.remaining())
+        .put(kind.code)
+        .put(task.value().getBytes(StandardCharsets.US_ASCII))
+        .putLong(nanos)
+        .putInt(rest)
+        .put(details.getBytes(StandardCharsets.ISO_8859_1))
+        .put(text.duplicate())
+        .array();
+  }
+
+  /**
+   * Takes the next piece, whose text shares the buffer's bytes; takes nothing if it is not whole.
+   *
+   * @throws IllegalArgumentException if no agent would send these bytes
+   */
+  public static Optional<LogPiece> take(ByteBuffer from) {
+    if (from.remaining() < HEAD_BYTES) {
+      return Optional.empty();
+    }
+    int details = from.getChar(from.position());
+    int text = from.getChar(from.position() + Character.BYTES);
+    if (details > DETAILS_BYTES || text > TEXT_BYTES) {
+      throw new IllegalArgumentException("a piece is too long");
+    }
+    if (from.remaining() < HEAD_BYTES + details + text) {
+      return Optional.empty();
+    }
+    from.position(from.position() + 2 * Character.BYTES);
+    LogPiece piece =
+        new LogPiece(
+            Kind.of(from.get()),
+            task(from),
+            from.getLong(),
+            from.getInt(),
+            string(from, details),
+            from.slice(from.position(), text));
+    from.position(from.position() + text);
+    if (piece.rest < 0 || piece.rest > LINE_BYTES || (piece.rest > 0 && text < TEXT_BYTES)) {
+      throw new IllegalArgumentException("a piece has a wrong rest: " + piece.rest);
+    }
+    return Optional.of(piece);
+  }
+
+  static TaskId task(ByteBuffer from) {
+    String id = string(from, ID_BYTES);
+    if (!Ids.isWellFormed(id)) {
+      throw new IllegalArgumentException("not the id of a task");
+    }
+    return new TaskId(id);
+  }
+
+  private static String string(ByteBuffer from, int length) {
+    byte[] bytes = new byte[length];
+    from.get(bytes);
+    return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+}
