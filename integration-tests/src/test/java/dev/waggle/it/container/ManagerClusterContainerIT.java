@@ -6,13 +6,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.container.UnixHttp.Answer;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -167,6 +170,13 @@ class ManagerClusterContainerIT {
           .allSatisfy(row -> assertThat(row.path("By").asText()).matches("uid \\d+ @ " + self));
       History.of(node)
           .await("type=task&service=" + id, found -> runningSlots(found).equals(Set.of(1, 2, 3)));
+      String told =
+          URLEncoder.encode(
+              "{\"type\":[\"service\"],\"service\":[\"told\"]}", StandardCharsets.UTF_8);
+      long soon = Instant.now().getEpochSecond() + 1;
+      assertThat(node.door().get("/events?until=" + soon + "&filters=" + told).body())
+          .hasLineCount(2)
+          .containsSubsequence("\"create\"", "\"replicas.new\":\"3\"");
     }
     assertThat(asked.door().send("DELETE", "/services/" + id, "").status()).isEqualTo(200);
   }

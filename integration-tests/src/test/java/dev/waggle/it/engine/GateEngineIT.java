@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.waggle.manager.adapter.gate.Certificates;
+import dev.waggle.manager.adapter.gate.EventJournal;
+import dev.waggle.manager.adapter.gate.EventSources;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.GateConfig;
 import dev.waggle.manager.adapter.gate.GateSecret;
@@ -20,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +63,7 @@ class GateEngineIT {
                 new Alone(),
                 id -> true,
                 (node, session, beat, answer) -> {},
+                new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
                 Optional::empty,
                 Optional::empty,
                 shown -> Certificates.Worth.VALID,

@@ -1,9 +1,11 @@
 package dev.waggle.manager.app;
 
+import dev.waggle.manager.adapter.gate.EventSources;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.GateConfig;
 import dev.waggle.manager.adapter.gate.GateException;
 import dev.waggle.manager.adapter.gate.GateSecret;
+import dev.waggle.manager.adapter.history.HistoryFollowing;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.history.HistorySettings;
 import dev.waggle.manager.adapter.host.LocalHost;
@@ -70,6 +72,7 @@ final class ManagerNode implements AutoCloseable {
                 membership.current(),
                 membership.current(),
                 membership.current()::heartbeat,
+                new EventSources(membership.events(), new HistoryFollowing(this.history)),
                 membership::serverTls,
                 membership::clientTls,
                 membership::worth,

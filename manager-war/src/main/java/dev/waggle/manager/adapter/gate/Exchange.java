@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.NodeId;
@@ -54,6 +55,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   private @Nullable LeaderSearch search;
   private @Nullable BackHandler back;
   private @Nullable LogAnswer logs;
+  private EventOutlet.@Nullable Source events;
   private String connectionId = "";
   private int dials;
   private boolean toEngine;
@@ -224,7 +226,24 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
             () -> finishWith(WithoutEngine.answer(request.method().name(), request.uri())));
   }
 
+  private void streamEvents(Route route) {
+    EventOutlet out = new EventOutlet(front, request, answer, offered(), this::finishWith);
+    try {
+      events =
+          route instanceof Route.ToEvents
+              ? new MergedEvents(shared, out)
+              : new HistoryEvents(shared, out);
+      events.start();
+    } catch (RejectedException e) {
+      refuse(400, e.rejection().message());
+    }
+  }
+
   private void send(Route route) {
+    if (route instanceof Route.ToEvents || route instanceof Route.ToHistory) {
+      streamEvents(route);
+      return;
+    }
     if (route instanceof Route.AtEngine) {
       new GuestRequest(sources()).create(request.uri(), outgoing.unsent()).thenAccept(this::goOn);
       return;
@@ -624,6 +643,9 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     body.release();
     if (logs != null) {
       logs.close();
+    }
+    if (events != null) {
+      events.stop();
     }
     if (search != null) {
       search.end();

@@ -13,6 +13,7 @@ import javax.net.ssl.SSLContext;
  * @param leaders who leads
  * @param managers whose manager's certificate still counts, asked for each request
  * @param heartbeats who takes those of the nodes
+ * @param events what the streams of events read
  * @param serverTls the node's certificate, and the CA that clients' certificates are checked
  *     against; empty before the node has one
  * @param clientTls the same for connections to the leader
@@ -25,6 +26,7 @@ public record GateConfig(
     LeaderView leaders,
     Managers managers,
     Heartbeats heartbeats,
+    EventSources events,
     Supplier<Optional<SSLContext>> serverTls,
     Supplier<Optional<SSLContext>> clientTls,
     Certificates certificates,

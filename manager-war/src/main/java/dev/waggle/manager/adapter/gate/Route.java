@@ -25,6 +25,12 @@ sealed interface Route {
    */
   record ByNetwork(List<String> path) implements Route {}
 
+  /** To the swarm's events and the engine's, which the gate merges. */
+  record ToEvents() implements Route {}
+
+  /** To the rows of this manager's history, as they come. */
+  record ToHistory() implements Route {}
+
   /** Nowhere: the answer that the gate gives itself. */
   record Refused(int status, String message) implements Route {}
 }

@@ -45,6 +45,8 @@ final class Routes {
     HERE_OR_RELAYED,
     /** At the leader; for a local caller merged with what the engine has. */
     WITH_ENGINE,
+    EVENTS,
+    HISTORY,
     AT_ENGINE
   }
 
@@ -106,6 +108,8 @@ final class Routes {
           new Row("*", Paths.SEAT + "/**", Open.MANAGERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.V1 + "/local/**", Open.LOCAL, Served.HERE),
           new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE),
+          new Row("GET", "events", Open.LOCAL, Served.EVENTS),
+          new Row("GET", Paths.V1 + "/events", Open.LOCAL, Served.HISTORY),
           new Row("*", "waggle/**", Open.MANAGERS, Served.AT_LEADER),
           new Row("*", "health/**", Open.LOCAL, Served.HERE),
           new Row("*", "metrics/**", Open.LOCAL, Served.HERE),
@@ -151,6 +155,8 @@ final class Routes {
               : new Route.AtLeader(true);
       case AT_LEADER_ONCE -> new Route.AtLeader(false);
       case HERE_OR_RELAYED -> wish == Wish.RELAY ? new Route.AtLeader(false) : new Route.Here();
+      case EVENTS -> new Route.ToEvents();
+      case HISTORY -> new Route.ToHistory();
       case AT_ENGINE -> new Route.AtEngine();
     };
   }

@@ -18,7 +18,6 @@ final class WithoutEngine {
           "commit",
           "containers",
           "distribution",
-          "events",
           "exec",
           "grpc",
           "images",

@@ -57,7 +57,21 @@ final class HistoryDatabase implements AutoCloseable {
             line varchar(150) not null primary key,
             swarm_id varchar(64) not null,
             through_index bigint not null,
-            written_micros bigint not null)""");
+            written_micros bigint not null)""",
+          // A database from before this table does not tell what it has deleted: assume the most.
+          """
+          create table if not exists history_deleted as
+            select swarm_id, epoch_nonce, min(entry_index) - 1 as through_index
+            from history group by swarm_id, epoch_nonce""");
+
+  private static final String NOTE_DELETED =
+      """
+      insert into history_deleted select swarm_id, epoch_nonce, max(entry_index)
+        from history where at_micros < ? group by swarm_id, epoch_nonce""";
+  private static final String KEEP_HIGHEST_NOTE =
+      """
+      delete from history_deleted d where through_index < (select max(through_index)
+        from history_deleted e where e.swarm_id = d.swarm_id and e.epoch_nonce = d.epoch_nonce)""";
 
   private final JdbcDataSource source;
   private final EntityManagerFactory factory;
@@ -150,10 +164,28 @@ final class HistoryDatabase implements AutoCloseable {
     long limit =
         Math.max(HistoryEntity.micros(oldest), maxRows >= rows() ? Long.MIN_VALUE : atRow(maxRows));
     change(
-        em ->
-            em.createNativeQuery("delete from history where at_micros < ?")
-                .setParameter(1, limit)
-                .executeUpdate());
+        em -> {
+          em.createNativeQuery(NOTE_DELETED).setParameter(1, limit).executeUpdate();
+          em.createNativeQuery(KEEP_HIGHEST_NOTE).executeUpdate();
+          em.createNativeQuery("delete from history where at_micros < ?")
+              .setParameter(1, limit)
+              .executeUpdate();
+        });
+  }
+
+  /** The last entry of which a row was deleted; 0 if none was. */
+  long deletedThrough(HistoryLine line) {
+    String sql =
+        "select coalesce(max(through_index), 0) from history_deleted"
+            + " where swarm_id = ? and epoch_nonce = ?";
+    Object index =
+        ask(
+            em ->
+                em.createNativeQuery(sql)
+                    .setParameter(1, line.swarm().value())
+                    .setParameter(2, line.epoch().nonce())
+                    .getSingleResult());
+    return ((Number) index).longValue();
   }
 
   /** When the oldest row was written; empty if there is none. */
@@ -184,7 +216,7 @@ final class HistoryDatabase implements AutoCloseable {
                 .longValue());
   }
 
-  private void change(Consumer<EntityManager> work) {
+  void change(Consumer<EntityManager> work) {
     ask(
         em -> {
           em.getTransaction().begin();
@@ -200,7 +232,7 @@ final class HistoryDatabase implements AutoCloseable {
         });
   }
 
-  private <T> T ask(Function<EntityManager, T> work) {
+  <T> T ask(Function<EntityManager, T> work) {
     EntityManager em = factory.createEntityManager();
     try {
       return work.apply(em);

@@ -1,7 +1,9 @@
 package dev.waggle.manager.adapter.history;
 
+import dev.waggle.manager.core.history.HistoryCursor;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryRows;
+import dev.waggle.manager.core.history.HistoryTail;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import java.lang.System.Logger;
@@ -19,6 +21,7 @@ public final class HistoryFeed {
   private final HistoryLine line;
   private final ArrivalQueue queue;
   private final InstantSource clock;
+  private volatile long newest;
 
   HistoryFeed(HistoryLine line, ArrivalQueue queue, InstantSource clock) {
     this.line = line;
@@ -29,6 +32,7 @@ public final class HistoryFeed {
   /** An entry was applied. */
   public void applied(Applied entry) {
     long index = entry.state().appliedIndex();
+    newest = index;
     try {
       queue.offer(new Arrival(line, index, false, HistoryRows.of(line, entry, clock.instant())));
     } catch (RuntimeException e) {
@@ -38,6 +42,16 @@ public final class HistoryFeed {
 
   /** The state came as a snapshot. */
   public void restored(ClusterState state) {
+    newest = state.appliedIndex();
     queue.offer(new Arrival(line, state.appliedIndex(), true, List.of()));
+  }
+
+  HistoryLine line() {
+    return line;
+  }
+
+  /** The place behind all that the log has applied; any thread may ask. */
+  HistoryCursor end() {
+    return new HistoryCursor(line.epoch(), newest, HistoryTail.WHOLE_ENTRY);
   }
 }

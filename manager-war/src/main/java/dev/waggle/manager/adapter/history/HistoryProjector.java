@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -49,6 +50,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   private final OpenHistory history = new OpenHistory();
   private final Thread thread;
   private boolean started;
+  private volatile Optional<HistoryFeed> newestFeed = Optional.empty();
 
   // Of the thread alone:
   private List<Arrival> pending = List.of();
@@ -86,7 +88,13 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   /** Where the log of that swarm tells what it applies. */
   public HistoryFeed feed(HistoryLine line) {
     start();
-    return new HistoryFeed(line, queue, clock);
+    HistoryFeed feed = new HistoryFeed(line, queue, clock);
+    newestFeed = Optional.of(feed);
+    return feed;
+  }
+
+  Optional<HistoryFeed> newestFeed() {
+    return newestFeed;
   }
 
   private synchronized void start() {
@@ -106,18 +114,23 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     if (isUnused()) {
       return Verdict.accepted(new HistoryPage(List.of(), Optional.empty()));
     }
+    return read(open -> Verdict.accepted(open.page(query)), HistoryProjector::unreadable);
+  }
+
+  /** Reads when all that was applied is written; blocks some seconds at most. */
+  <T> T read(Function<HistoryDatabase, T> reading, Function<String, T> unreadable) {
     start();
     Optional<HistoryDatabase> open = history.await(OPEN_MILLIS);
     if (open.isEmpty()) {
-      return unreadable(history.whyNot());
+      return unreadable.apply(history.whyNot());
     }
     settle();
     try {
-      return Verdict.accepted(open.get().page(query));
+      return reading.apply(open.get());
     } catch (RuntimeException e) {
       history.suspect(open.get(), e);
       queue.wake();
-      return unreadable(HistoryTrouble.line(e));
+      return unreadable.apply(HistoryTrouble.line(e));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.history;
 
 import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryRow;
@@ -24,16 +25,54 @@ final class HistorySelect {
     HistorySelect select = new HistorySelect(swarm);
     select.and("h.at >= :since", "since", query.since().map(HistoryEntity::micros));
     select.and("h.at <= :until", "until", query.until().map(HistoryEntity::micros));
-    select.and("h.type = :type", "type", query.type());
-    select.and("h.id = :id", "id", query.id());
-    select.and("h.name = :name", "name", query.name());
+    select.about(query);
+    query.before().ifPresent(select::before);
+    return select.page(em, query.limit());
+  }
+
+  /** The rows after a place and up to an entry, oldest first. */
+  static List<HistoryRow> after(
+      EntityManager em, HistoryLine line, HistoryCursor from, long through, HistoryQuery query) {
+    HistorySelect select = of(line);
+    select.and("h.key.index >= :index", "index", Optional.of(from.index()));
     select.and(
+        "(h.key.index > :index or h.key.position > :position)",
+        "position",
+        Optional.of(from.position()));
+    select.and("h.key.index <= :through", "through", Optional.of(through));
+    select.where.append(" and (h.type = :gap or h.type <> :gap");
+    select.parameters.put("gap", HistoryRow.GAP_TYPE);
+    select.about(query);
+    select.where.append(')');
+    // The whole primary key, so that the database need not sort.
+    return select.rows(
+        em, "h.key.swarm, h.key.epoch, h.key.nonce, h.key.index, h.key.position", query.limit());
+  }
+
+  /** The last gap that begins before a place. */
+  static Optional<HistoryRow> gapBefore(EntityManager em, HistoryLine line, HistoryCursor place) {
+    HistorySelect select = of(line);
+    select.and("h.type = :type", "type", Optional.of(HistoryRow.GAP_TYPE));
+    select.before(place);
+    return select.page(em, 1).rows().stream().findFirst();
+  }
+
+  private static HistorySelect of(HistoryLine line) {
+    HistorySelect select = new HistorySelect(line.swarm().value());
+    select.and("h.key.epoch = :epoch", "epoch", Optional.of(line.epoch().count()));
+    select.and("h.key.nonce = :nonce", "nonce", Optional.of(line.epoch().nonce()));
+    return select;
+  }
+
+  private void about(HistoryQuery query) {
+    and("h.type = :type", "type", query.type());
+    and("h.id = :id", "id", query.id());
+    and("h.name = :name", "name", query.name());
+    and(
         "(h.service = :service or h.type = 'service' and h.id = :service)",
         "service",
         query.service());
-    select.and("(h.node = :node or h.type = 'node' and h.id = :node)", "node", query.node());
-    query.before().ifPresent(select::before);
-    return select.page(em, query.limit());
+    and("(h.node = :node or h.type = 'node' and h.id = :node)", "node", query.node());
   }
 
   private void and(String condition, String name, Optional<?> value) {
@@ -55,17 +94,18 @@ final class HistorySelect {
     parameters.put("position", cursor.position());
   }
 
-  private HistoryPage page(EntityManager em, int limit) {
+  private List<HistoryRow> rows(EntityManager em, String order, int limit) {
     TypedQuery<HistoryEntity> query =
         em.createQuery(
-            "select h from History h where "
-                + where
-                + " order by h.key.epoch desc, h.key.nonce desc,"
-                + " h.key.index desc, h.key.position desc",
-            HistoryEntity.class);
+            "select h from History h where " + where + " order by " + order, HistoryEntity.class);
     parameters.forEach(query::setParameter);
+    return query.setMaxResults(limit).getResultStream().map(HistoryEntity::row).toList();
+  }
+
+  private HistoryPage page(EntityManager em, int limit) {
     List<HistoryRow> rows =
-        query.setMaxResults(limit).getResultStream().map(HistoryEntity::row).toList();
+        rows(
+            em, "h.key.epoch desc, h.key.nonce desc, h.key.index desc, h.key.position desc", limit);
     return new HistoryPage(
         rows,
         rows.size() < limit

@@ -3,6 +3,7 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.gate.Certificates;
+import dev.waggle.manager.adapter.gate.EventJournal;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.NodeHome;
@@ -170,6 +171,11 @@ public final class NodeMembership implements AutoCloseable {
   /** The manager's part, if this node is one. */
   public CurrentManager current() {
     return runtime.current();
+  }
+
+  /** The swarm's events that this node has seen. */
+  public EventJournal events() {
+    return runtime.events();
   }
 
   /** Who this node is in its swarm; empty while it is in none. */

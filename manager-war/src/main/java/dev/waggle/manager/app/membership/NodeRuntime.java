@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.gate.Certificates;
+import dev.waggle.manager.adapter.gate.EventJournal;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.history.HistoryFeed;
 import dev.waggle.manager.adapter.history.HistoryProjector;
@@ -56,6 +57,7 @@ final class NodeRuntime implements AutoCloseable {
   private final Optional<String> acceptCut;
   private final InstantSource clock;
   private final Steps steps;
+  private final EventJournal events;
   private volatile Optional<NodeIdentity> identity = Optional.empty();
 
   /** What a node shows as itself while it is closed, to be opened again or in another role. */
@@ -91,12 +93,17 @@ final class NodeRuntime implements AutoCloseable {
     this.history = observers.history();
     this.acceptCut = acceptCut;
     this.clock = clock;
+    this.events = new EventJournal(clock);
     this.steps = observers.steps();
   }
 
   /** A step of a change is done. */
   void done(Step step) {
     steps.done(step);
+  }
+
+  EventJournal events() {
+    return events;
   }
 
   NodeHome home() {
@@ -200,10 +207,13 @@ final class NodeRuntime implements AutoCloseable {
       }
       if (withLog && opened.seat().isPresent()) {
         HistoryLine line = new HistoryLine(opened.clusterId(), opened.epoch());
-        Watcher watcher = new Watcher(history.feed(line));
+        events.opening(opened.clusterId().value());
+        EventFeed told = new EventFeed(events, opened.nodeId(), opened.seat().get().raftId());
+        Watcher watcher = new Watcher(history.feed(line), told);
         current.opened(
             ManagerStart.open(home, opened, logTls(held), acceptCut, watcher),
             ForceNewCluster.isUnfinished(opened));
+        told.logIsOpen();
       }
       status.forgetError();
       done(Step.OPENED);
@@ -295,6 +305,9 @@ final class NodeRuntime implements AutoCloseable {
   private void closeParts(Optional<NodeIdentity> next) {
     becoming = next;
     closeLog();
+    if (next.flatMap(NodeIdentity::seat).isEmpty()) {
+      events.retired();
+    }
     gate.get().closeCluster();
     tls = Optional.empty();
     serverTls = Optional.empty();
@@ -314,8 +327,10 @@ final class NodeRuntime implements AutoCloseable {
 
   private final class Watcher implements ManagerRuntime.Watcher {
     private final HistoryFeed feed;
+    private final EventFeed told;
 
-    Watcher(HistoryFeed feed) {
+    Watcher(HistoryFeed feed, EventFeed told) {
+      this.told = told;
       this.feed = feed;
     }
 
@@ -328,6 +343,7 @@ final class NodeRuntime implements AutoCloseable {
     public void applied(Applied entry) {
       known.told(entry.state());
       feed.applied(entry);
+      told.applied(entry);
       List<ClusterEvent> ofNodes =
           entry.events().stream().filter(event -> event.ref().kind() == ObjectKind.NODE).toList();
       if (ofNodes.stream().anyMatch(this::removesThisNode)) {
@@ -348,6 +364,7 @@ final class NodeRuntime implements AutoCloseable {
     public void restored(ClusterState state) {
       known.told(state);
       feed.restored(state);
+      told.restored(state);
     }
 
     @Override

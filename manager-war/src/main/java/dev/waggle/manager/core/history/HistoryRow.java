@@ -40,4 +40,9 @@ public record HistoryRow(
         line.swarm().value(),
         HistoryFacts.NONE.withMessage("entries " + from + " to " + to + " " + why));
   }
+
+  /** The last entry that a {@link #gap} stands for. Only its message keeps that. */
+  public long lastOfGap() {
+    return Long.parseLong(facts.message().orElseThrow().split(" ", 5)[3]);
+  }
 }

@@ -88,7 +88,7 @@ class LocalDoorTest {
   @Test
   void closing_removes_the_socket_and_ends_open_streams() throws IOException {
     node.server.on(
-        "/waggle/v1/events",
+        "/waggle/v1/stream",
         exchange -> {
           exchange.sendResponseHeaders(200, 0);
           exchange.getResponseBody().flush();
@@ -99,7 +99,7 @@ class LocalDoorTest {
       for (int i = 0; i < 50; i++) {
         Wire wire = node.connect();
         streams.add(wire);
-        wire.request("GET", "/waggle/v1/events");
+        wire.request("GET", "/waggle/v1/stream");
         assertThat(Answer.readHead(wire.in).status()).isEqualTo(200);
       }
       node.gate.close();

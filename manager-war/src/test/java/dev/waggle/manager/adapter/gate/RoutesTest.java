@@ -14,13 +14,17 @@ class RoutesTest {
   private static final Caller STRANGER = new Caller.Anonymous("10.0.0.9");
 
   /**
-   * H here, L at the leader, E at the engine, N by the network that it names, - refused with 403.
+   * H here, L at the leader, E at the engine, N by the network that it names, S a stream of events,
+   * - refused with 403.
    */
   private static String letter(Caller caller, String method, String target) {
     Route route = Routes.of(caller, method, target, Routes.Wish.NOTHING);
     if (route instanceof Route.Refused refused) {
       assertThat(refused.status()).isEqualTo(403);
       return "-";
+    }
+    if (route instanceof Route.ToEvents || route instanceof Route.ToHistory) {
+      return "S";
     }
     if (route instanceof Route.ByNetwork) {
       return "N";
@@ -75,7 +79,8 @@ class RoutesTest {
     "GET,    /containers/json,          E, -, -, -",
     "GET,    /v1.41/images/a%2Fb/json,  E, -, -, -",
     "GET,    /networks,                 N, L, -, -",
-    "GET,    /events,                   E, -, -, -",
+    "GET,    /events,                   S, -, -, -",
+    "GET,    /waggle/v1/events,         S, -, -, -",
     "GET,    /volumes,                  E, -, -, -",
     "POST,   /session,                  E, -, -, -",
     "GET,    /,                         E, -, -, -",

@@ -75,7 +75,7 @@ class StreamsTest {
     AtomicInteger open = new AtomicInteger();
     AtomicInteger began = new AtomicInteger();
     node.server.on(
-        "/waggle/v1/events",
+        "/waggle/v1/stream",
         exchange -> {
           open.incrementAndGet();
           node.gate.whenGone(
@@ -89,7 +89,7 @@ class StreamsTest {
       for (int i = 0; i < streams; i++) {
         Wire wire = node.connect();
         wires.add(wire);
-        wire.request("GET", "/waggle/v1/events");
+        wire.request("GET", "/waggle/v1/stream");
       }
       for (Wire wire : wires) {
         assertThat(Answer.readHead(wire.in).status()).isEqualTo(200);

@@ -3,12 +3,16 @@ package dev.waggle.manager.adapter.gate;
 import static dev.waggle.manager.core.dispatch.Dispatcher.Heard.NO_SESSION;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.manager.core.history.EntryLog;
+import dev.waggle.manager.core.history.HistoryTail;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +54,11 @@ final class TestNode implements AutoCloseable {
           Duration.ofSeconds(1),
           Duration.ofSeconds(60));
 
+  /** What the clock of its events shows. */
+  static final Instant NOW = EntryLog.START.plusSeconds(3_600);
+
+  final EventJournal journal = new EventJournal(InstantSource.fixed(NOW));
+  volatile HistoryTail history = (wanted, answer) -> {};
   final Path dir;
   final GateSecret secret = GateSecret.random();
   final FakeServer server;
@@ -80,6 +89,7 @@ final class TestNode implements AutoCloseable {
                 leaders,
                 id -> !formerManagers.contains(id),
                 (node, session, beat, answer) -> heartbeats.take(node, session, beat, answer),
+                new EventSources(journal, (wanted, answer) -> history.read(wanted, answer)),
                 () -> tls,
                 () -> tls,
                 shown -> worth,

@@ -1,0 +1,47 @@
+package dev.waggle.manager.adapter.history;
+
+import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.node.Threads;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Reads for all clients that follow the history, on one thread that ends when they are gone. */
+public final class HistoryFollowing implements HistoryTail {
+  private final HistoryProjector projector;
+  private final Executor thread =
+      new ThreadPoolExecutor(
+          0, 1, 5, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), HistoryFollowing::newThread);
+
+  public HistoryFollowing(HistoryProjector projector) {
+    this.projector = projector;
+  }
+
+  private static Thread newThread(Runnable work) {
+    Thread made = Threads.daemon("waggle-history-tail", work);
+    made.setContextClassLoader(HistoryFollowing.class.getClassLoader());
+    return made;
+  }
+
+  @Override
+  public void read(HistoryTail.Wanted wanted, Consumer<HistoryTail.Found> answer) {
+    thread.execute(() -> answer.accept(found(wanted)));
+  }
+
+  private HistoryTail.Found found(HistoryTail.Wanted wanted) {
+    Optional<HistoryFeed> feed = projector.newestFeed();
+    if (feed.isEmpty()) {
+      return new HistoryTail.Unreadable("its log is not open yet");
+    }
+    if (wanted.reached() && wanted.cursor().equals(Optional.of(feed.get().end()))) {
+      return new HistoryTail.Rows(
+          List.of(), wanted.cursor().get(), true); // an idle swarm costs no query
+    }
+    return projector.read(
+        open -> new TailRead(open, feed.get().line()).of(wanted), HistoryTail.Unreadable::new);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.waggle.manager.adapter.history;
+
+import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.HistoryTail;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One read forwards in an open database. It fails as the database does. */
+record TailRead(HistoryDatabase database, HistoryLine line) {
+  HistoryTail.Found of(HistoryTail.Wanted wanted) {
+    long through = database.through(line);
+    HistoryCursor from = wanted.cursor().orElse(behind(wanted.index().orElse(through)));
+    if (!from.epoch().equals(line.epoch())) {
+      return new HistoryTail.Gone(
+          "the cursor is of another swarm, or from before this one was made anew: begin without it");
+    }
+    if (from.index() > through) {
+      return new HistoryTail.Rows(
+          List.of(), from, false); // the client comes from a manager that is ahead
+    }
+    long firstWanted = from.index() + (from.position() == HistoryTail.WHOLE_ENTRY ? 1 : 0);
+    List<HistoryRow> rows = new ArrayList<>();
+    if (!wanted.reached() && firstWanted <= through) {
+      database
+          .ask(em -> HistorySelect.gapBefore(em, line, from))
+          .filter(gap -> gap.lastOfGap() >= firstWanted)
+          .ifPresent(rows::add);
+    }
+    List<HistoryRow> page =
+        database.ask(em -> HistorySelect.after(em, line, from, through, wanted.filter()));
+    rows.addAll(page);
+    // Asked last, since rows may be deleted during this read.
+    long deleted = database.deletedThrough(line);
+    if (deleted > 0 && firstWanted <= deleted) {
+      return new HistoryTail.Gone(
+          "the rows up to entry "
+              + deleted
+              + " are not kept any more: go on with since="
+              + deleted);
+    }
+    return new HistoryTail.Rows(
+        rows,
+        page.size() < wanted.filter().limit()
+            ? behind(through)
+            : page.get(page.size() - 1).key().cursor(),
+        true);
+  }
+
+  private HistoryCursor behind(long index) {
+    return new HistoryCursor(line.epoch(), index, HistoryTail.WHOLE_ENTRY);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.waggle.manager.adapter.history;
+
+import static dev.waggle.manager.core.Clusters.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.history.EntryLog;
+import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.history.HistoryRows;
+import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.object.StoredObject;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TailReadTest {
+  private static final HistoryLine LINE =
+      new HistoryLine(new ClusterId("swarm00000000000000000000"), new Epoch(1, "abc"));
+
+  @TempDir private Path directory;
+  private final EntryLog log = new EntryLog();
+  private HistoryDatabase database;
+  private Optional<String> name = Optional.empty();
+
+  @BeforeEach
+  void open() {
+    database = HistoryDatabase.open("jdbc:h2:file:" + directory.resolve("history"));
+  }
+
+  @AfterEach
+  void close() {
+    database.close();
+  }
+
+  private void entry(String... names) {
+    Applied entry =
+        log.put(Stream.of(names).map(each -> service(each).build()).toArray(StoredObject[]::new));
+    Arrival arrival =
+        new Arrival(
+            LINE, log.state().appliedIndex(), false, HistoryRows.of(LINE, entry, EntryLog.START));
+    new Projection(database).write(List.of(arrival), EntryLog.START);
+  }
+
+  private HistoryTail.Found read(
+      Optional<HistoryCursor> cursor, OptionalLong index, boolean reached) {
+    Optional<String> any = Optional.empty();
+    HistoryQuery two =
+        new HistoryQuery(
+            any, Optional.empty(), Optional.empty(), any, any, name, any, any, Optional.empty(), 2);
+    return new TailRead(database, LINE).of(new HistoryTail.Wanted(cursor, index, two, reached));
+  }
+
+  private HistoryTail.Found since(long index) {
+    return read(Optional.empty(), OptionalLong.of(index), false);
+  }
+
+  /** The names in this page and the five next. */
+  private List<String> all(HistoryTail.Found first) {
+    return Stream.iterate(
+            (HistoryTail.Rows) first,
+            page ->
+                (HistoryTail.Rows)
+                    read(Optional.of(page.next()), OptionalLong.empty(), page.reached()))
+        .limit(6)
+        .flatMap(page -> page.rows().stream())
+        .map(row -> row.facts().name().orElse(row.action()))
+        .toList();
+  }
+
+  @Test
+  void each_row_comes_once_wherever_the_client_begins() {
+    entry("a", "b", "c");
+    HistoryTail.Found fromNow = read(Optional.empty(), OptionalLong.empty(), false);
+    HistoryTail.Found ahead = since(2);
+    entry("d");
+    entry("e");
+    assertThat(all(since(0))).containsExactly("a", "b", "c", "d", "e");
+    assertThat(all(fromNow)).containsExactly("d", "e");
+    assertThat(all(ahead)).containsExactly("e");
+    assertThat(read(HistoryCursor.parse("2-xyz.1.0"), OptionalLong.empty(), false))
+        .isInstanceOf(HistoryTail.Gone.class);
+  }
+
+  @Test
+  void a_gap_passes_filters_and_is_told_to_who_begins_within_it() {
+    entry("a");
+    HistoryTail.Found within = since(2);
+    log.nothing();
+    log.nothing();
+    entry("b", "c");
+    name = Optional.of("c");
+    assertThat(all(since(0))).containsExactly("gap", "c");
+    assertThat(all(within)).containsExactly("gap", "c");
+    assertThat(all(since(3))).containsExactly("c");
+  }
+
+  @Test
+  void what_was_deleted_is_gone_also_if_an_older_version_deleted_it() {
+    Stream.of("a", "b", "c").forEach(this::entry);
+    database.prune(2, Instant.EPOCH);
+    database.prune(1, Instant.EPOCH);
+    assertThat(since(1)).isInstanceOf(HistoryTail.Gone.class);
+    assertThat(all(since(2))).containsExactly("c");
+
+    database.change(em -> em.createNativeQuery("drop table history_deleted").executeUpdate());
+    close();
+    open();
+    assertThat(since(1)).isInstanceOf(HistoryTail.Gone.class);
+    assertThat(all(since(2))).containsExactly("c");
+  }
+}
