@@ -266,14 +266,6 @@ public final class RaftGroup implements AutoCloseable {
     return ask((node, now, done) -> node.snapshot(() -> done.complete(null)));
   }
 
-  /** From now on a snapshot is made after so many entries. */
-  public void snapshotInterval(long entries) {
-    if (entries < 1) {
-      throw new IllegalArgumentException("entries: " + entries);
-    }
-    loop.event((node, now) -> node.snapshotInterval(entries));
-  }
-
   public RaftStatus status() {
     return loop.status();
   }

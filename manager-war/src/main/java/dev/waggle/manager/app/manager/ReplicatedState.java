@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.model.spec.RaftSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -71,6 +72,14 @@ public final class ReplicatedState implements StateMachine {
   @Override
   public long appliedIndex() {
     return state.appliedIndex();
+  }
+
+  @Override
+  public Optional<Long> snapshotInterval() {
+    return state
+        .cluster()
+        .flatMap(swarm -> swarm.spec().raft())
+        .flatMap(RaftSettings::snapshotInterval);
   }
 
   @Override

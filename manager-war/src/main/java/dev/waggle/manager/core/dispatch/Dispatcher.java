@@ -270,6 +270,10 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
 
   @Override
   public void tick(ClusterState state, long clusterMillis) {
+    if (HeartbeatTimeouts.of(state).periodMillis() != liveness.timeouts().periodMillis()) {
+      // An agent learns the period with its session, and must not be judged by another one.
+      newTerm(state, clusterMillis);
+    }
     nowMillis = clusterMillis;
     if (liveness.tick(state, me, clusterMillis)) {
       sessions.forgive(clusterMillis);

@@ -37,7 +37,10 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
             .map(cluster -> cluster.bookkeeping().settings())
             .orElse(Cluster.Settings.DEFAULT)
             .grace();
-    return new HeartbeatTimeouts(Math.max(SHORTEST_PERIOD, period.toMillis()), grace.toMillis());
+    // A shorter grace would give a node up before its period is over.
+    return new HeartbeatTimeouts(
+        Math.max(SHORTEST_PERIOD, period.toMillis()),
+        Math.max(period.toMillis(), grace.toMillis()));
   }
 
   /** Between two heartbeats of an agent: 1 s. */

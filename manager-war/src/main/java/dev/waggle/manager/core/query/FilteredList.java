@@ -57,8 +57,8 @@ final class FilteredList {
     return any(key, actual::startsWith);
   }
 
-  /** A beginning of a name: the store's indexes are lower-cased, so case does not count. */
-  boolean namePrefix(String key, String actual) {
+  /** Only in the names of secrets and configs does Docker ignore the case. */
+  private boolean namePrefix(String key, String actual) {
     String lower = actual.toLowerCase(Locale.ROOT);
     return any(key, value -> lower.startsWith(value.toLowerCase(Locale.ROOT)));
   }

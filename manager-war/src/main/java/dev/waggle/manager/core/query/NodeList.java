@@ -27,7 +27,12 @@ public final class NodeList {
     Optional<Rejection> refusal =
         list.unknownKey(KEYS)
             .or(() -> list.unknownWord("role", "role", word -> Role.fromApi(word).isPresent()))
-            .or(() -> list.unknownWord("membership", "membership", MEMBERSHIPS::contains));
+            .or(
+                () ->
+                    list.unknownWord(
+                        "membership",
+                        "membership",
+                        word -> MEMBERSHIPS.stream().anyMatch(word::equalsIgnoreCase)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -35,11 +40,11 @@ public final class NodeList {
   }
 
   private static boolean isMeant(FilteredList list, Node node) {
-    return list.namePrefix("name", node.hostname())
+    return list.prefix("name", node.hostname())
         && list.prefix("id", node.id().value())
         && list.labels("label", node.description().engine().labelsOrEmpty())
         && list.labels("node.label", node.spec().labelsOrEmpty())
         && list.any("role", node.role().apiName()::equalsIgnoreCase)
-        && list.any("membership", node.bookkeeping().membership()::equals);
+        && list.any("membership", node.bookkeeping().membership()::equalsIgnoreCase);
   }
 }

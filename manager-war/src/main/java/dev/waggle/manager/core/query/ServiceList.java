@@ -30,7 +30,7 @@ public final class ServiceList {
   private static boolean isMeant(FilteredList list, Service service) {
     ServiceSpec spec = service.spec();
     String runtime = spec.taskTemplateOrEmpty().runtime().orElse(CONTAINER);
-    return list.namePrefix("name", service.name())
+    return list.prefix("name", service.name())
         && list.prefix("id", service.id().value())
         && list.labels("label", spec.labelsOrEmpty())
         && list.any("mode", spec.modeOrDefault().apiName()::equals)

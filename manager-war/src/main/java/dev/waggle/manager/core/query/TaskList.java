@@ -93,7 +93,7 @@ public final class TaskList {
     String runtime =
         spec.flatMap(retained -> retained.taskTemplate().runtime()).orElse(ServiceList.CONTAINER);
     return list.prefix("id", task.id().value())
-        && (!list.isSet("name") || list.namePrefix("name", TaskNames.of(state, task)))
+        && (!list.isSet("name") || list.prefix("name", TaskNames.of(state, task)))
         && list.labels("label", spec.map(RetainedSpec::serviceLabels).orElse(Map.of()))
         && list.any("desired-state", task.desiredState().apiName()::equalsIgnoreCase)
         && (list.isSet("runtime") || runtime.equals(ServiceList.CONTAINER))

@@ -92,12 +92,8 @@ final class Applier {
   }
 
   void snapshotIfDue() {
-    if (snapshots.due(applied)) {
+    if (snapshots.due(applied, machine.snapshotInterval())) {
       snapshot(() -> {});
     }
-  }
-
-  void snapshotInterval(long entries) {
-    snapshots.interval(entries);
   }
 }

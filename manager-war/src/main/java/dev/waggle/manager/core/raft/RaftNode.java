@@ -302,10 +302,6 @@ public final class RaftNode {
     applier.snapshot(written);
   }
 
-  public void snapshotInterval(long entries) {
-    applier.snapshotInterval(entries);
-  }
-
   // --- leading
 
   private void appendOwn(List<LogEntry> entries) {

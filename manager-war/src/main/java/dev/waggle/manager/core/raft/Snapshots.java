@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.raft;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** When to make a snapshot, and what becomes of it. Confined to the node's thread. */
@@ -11,7 +12,7 @@ final class Snapshots {
   private final RaftLog log;
   private final RaftEnvironment.Background background;
   private final int keep;
-  private long interval;
+  private final long interval;
   private long bytes;
   private boolean making;
 
@@ -22,17 +23,15 @@ final class Snapshots {
     this.keep = keep;
   }
 
-  void interval(long entries) {
-    interval = entries;
-  }
-
   void applied(long payload) {
     bytes += payload;
   }
 
-  boolean due(long applied) {
+  boolean due(long applied, Optional<Long> wantedInterval) {
     long behind = applied - log.snapshot().map(StoredSnapshot::index).orElse(0L);
-    return !making && behind > 0 && (behind >= interval || bytes >= MOST_BYTES);
+    return !making
+        && behind > 0
+        && (behind >= wantedInterval.orElse(interval) || bytes >= MOST_BYTES);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.raft;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,11 @@ public interface StateMachine {
   default Supplier<byte[]> capture() {
     byte[] now = snapshot();
     return () -> now;
+  }
+
+  /** After how many entries the state wants a snapshot; empty leaves it to {@link RaftTuning}. */
+  default Optional<Long> snapshotInterval() {
+    return Optional.empty();
   }
 
   /** Replaces the state by that of a snapshot which contains the entries up to an index. */

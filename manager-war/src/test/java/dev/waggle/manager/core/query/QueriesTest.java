@@ -111,7 +111,8 @@ class QueriesTest {
 
   @Test
   void services_are_filtered_by_the_beginning_of_name_and_id_and_by_mode() {
-    assertThat(services("name", "WEB")).containsExactly("web", "webcam");
+    assertThat(services("name", "WEB")).isEmpty();
+    assertThat(services("name", "web")).containsExactly("web", "webcam");
     assertThat(services("name", "webc", "oth")).containsExactly("other", "webcam");
     assertThat(services("id", "webc")).containsExactly("webcam");
     assertThat(services("mode", "global")).containsExactly("other");
@@ -128,8 +129,11 @@ class QueriesTest {
     assertThat(nodes("node.label", "zone=a", "zone=b")).as("all labels must hold").isEmpty();
     assertThat(nodes("label", "disk=ssd")).containsExactly("n1");
     assertThat(nodes("role", "worker")).containsExactly("n1", "n2");
+    assertThat(nodes("name", "N")).isEmpty();
+    assertThat(nodes("name", "n")).hasSize(2);
     assertThat(nodes("role", "manager")).isEmpty();
     assertThat(nodes("membership", "accepted")).hasSize(2);
+    assertThat(nodes("membership", "ACCEPTED")).hasSize(2);
   }
 
   @Test
@@ -139,6 +143,7 @@ class QueriesTest {
     assertThat(tasks("node", "n1")).containsExactly("webcamx1", "webx1");
     assertThat(tasks("name", "web.2")).containsExactly("webx2");
     assertThat(tasks("desired-state", "running")).containsExactly("webcamx1", "webx1");
+    assertThat(tasks("name", "WEB.2")).isEmpty();
     assertThat(tasks("id", "webx")).containsExactly("webx1", "webx2");
     assertThat(
             TaskList.of(state, Map.of("service", List.of("web"), "node", List.of("n1"))).orThrow())
