@@ -37,6 +37,7 @@ class DocumentationTest {
           "PreviousSpec",
           "Reachable",
           "TaskHistoryRetentionLimit",
+          "Cursor",
           "TotalCompletions",
           "Unknown",
           "Unreachable",
