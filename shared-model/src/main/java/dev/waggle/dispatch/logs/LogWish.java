@@ -1,6 +1,5 @@
 package dev.waggle.dispatch.logs;
 
-
 /**
  * Which lines of a task a reader wants.
  *

@@ -122,9 +122,10 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   }
 
   private void startAtEngine() {
- if (requestEnded && ComposeList.isAsked(request.method(), request.uri())) {
- new ComposeList(sources()).answer(request.uri()).thenAccept(this::goOn);
- return; }
+    if (requestEnded && ComposeList.isAsked(request.method(), request.uri())) {
+      new ComposeList(sources()).answer(request.uri()).thenAccept(this::goOn);
+      return;
+    }
     Optional<Path> socket = shared.config().engine().socket();
     if ((shared.containers().get() != null || socket.isPresent() && sources().swarm().isPresent())
         && ContainerRequest.isOne(request)
