@@ -17,6 +17,14 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
   private static final String MTU = "com.docker.network.driver.mtu";
   private static final String BRIDGE = "com.docker.network.bridge.";
 
+  /**
+   * An engine before 28 looks for a container's host name in the order of its networks' names.
+   * Ingress must come last: tasks do not reach each other there.
+   */
+  String name() {
+    return row.ingress() ? "zz-" + row.name() : row.name();
+  }
+
   /** The request that makes it, but for the name. */
   Map<String, Object> settings(String engineVersion) {
     Map<String, String> pool =

@@ -127,7 +127,7 @@ final class EngineBridges implements Bridges {
   private Optional<String> make(BridgeSpec spec, List<EngineNetwork> all) {
     try {
       requests.create(
-          EngineNetwork.freeName(spec.row().name(), spec.row().id(), all),
+          EngineNetwork.freeName(spec.name(), spec.row().id(), all),
           spec.settings(questions.info().path("ServerVersion").asText("")));
       return Optional.empty();
     } catch (EngineFailure.Fatal refused) {

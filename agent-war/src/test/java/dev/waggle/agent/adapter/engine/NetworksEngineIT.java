@@ -127,7 +127,7 @@ class NetworksEngineIT {
     assertThatThrownBy(() -> run(task)).isInstanceOf(EngineFailure.Unclear.class);
     stop(holder);
 
-    docker("network prune -f; docker network create ingress");
+    docker("network prune -f; docker network create zz-ingress");
     assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Unclear.class);
     assertThat(bridges.keep(site(INGRESS, APP))).isEmpty();
     assertThat(addresses(engine.start(task)))
@@ -136,7 +136,7 @@ class NetworksEngineIT {
 
     stop(task);
     bridges.keep(site());
-    assertThat(networks()).as("the user's own stays").containsExactly("ingress");
+    assertThat(networks()).as("the user's own stays").containsExactly("zz-ingress");
   }
 
   @Test
@@ -222,7 +222,7 @@ class NetworksEngineIT {
     CompletableFuture<?> race = CompletableFuture.runAsync(() -> mates.keep(theirs));
     bridges.keep(own);
     race.join();
-    assertThat(networks()).containsExactly("app", "ingress");
+    assertThat(networks()).containsExactly("app", "zz-ingress");
 
     String made = docker("network ls -q");
     assertThat(bridges.keep(own)).isEmpty();
