@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -144,7 +145,8 @@ public final class Standby {
                   2 * pause,
                   e instanceof ProtocolException ? REFUSED_PAUSE_MILLIS : UNREACHED_PAUSE_MILLIS);
           try {
-            Thread.sleep(pause);
+            // By chance, or all nodes would shake hands at once when a manager is back.
+            Thread.sleep(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
           } catch (InterruptedException interrupted) {
             return;
           }

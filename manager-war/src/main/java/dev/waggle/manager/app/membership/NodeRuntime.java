@@ -207,7 +207,8 @@ final class NodeRuntime implements AutoCloseable {
       }
       if (withLog && opened.seat().isPresent()) {
         HistoryLine line = new HistoryLine(opened.clusterId(), opened.epoch());
-        events.opening(opened.clusterId().value());
+        // A swarm that was made anew from older data has used its indexes before.
+        events.opening(opened.clusterId() + "/" + opened.epoch().count());
         EventFeed told = new EventFeed(events, opened.nodeId(), opened.seat().get().raftId());
         Watcher watcher = new Watcher(history.feed(line), told);
         current.opened(

@@ -212,7 +212,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
 
   /**
    * Whether every node that is to take tasks has a session, or has had the time to open one since
-   * this leader was elected: one heartbeat period. It stays so when a session is lost later.
+   * this leader was elected: one heartbeat period, 5 s at most. It stays so when a session is lost
+   * later.
    */
   @Override
   public boolean isSettled(ClusterState state) {
@@ -239,7 +240,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   private long settledAtMillis() {
-    return termSinceMillis + liveness.timeouts().silent();
+    return termSinceMillis + liveness.timeouts().settling();
   }
 
   /** Whether it is the node's session in this term. */

@@ -25,6 +25,7 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   /** Who stops in good order means to come back, be the machine as slow as it likes. */
   private static final int STOPPED_GRACES = 10;
 
+  private static final long LONGEST_SETTLING = 5_000;
   private static final int BEATS = 5;
   private static final int LATE_BEATS = 3;
 
@@ -37,10 +38,8 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
             .map(cluster -> cluster.bookkeeping().settings())
             .orElse(Cluster.Settings.DEFAULT)
             .grace();
-    // A shorter grace would give a node up before its period is over.
-    return new HeartbeatTimeouts(
-        Math.max(SHORTEST_PERIOD, period.toMillis()),
-        Math.max(period.toMillis(), grace.toMillis()));
+
+    return new HeartbeatTimeouts(Math.max(SHORTEST_PERIOD, period.toMillis()), grace.toMillis());
   }
 
   /** Between two heartbeats of an agent: 1 s. */
@@ -60,7 +59,20 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
 
   /** So long one that was stopped is waited for, while its machine answers: 5 min. */
   long stoppedMillis() {
-    return STOPPED_GRACES * graceMillis;
+    return Math.max(periodMillis, STOPPED_GRACES * graceMillis);
+  }
+
+  /** The same for one that hangs: 30 s. No node is given up before its period is over. */
+  long hungMillis() {
+    return Math.max(periodMillis, graceMillis);
+  }
+
+  /**
+   * So long placing waits for agents to open their sessions: 5 s. They dial as fast with any
+   * period.
+   */
+  long settling() {
+    return Math.min(periodMillis, LONGEST_SETTLING);
   }
 
   /** Without probes that mean anything, heartbeats alone decide: 15 s. */

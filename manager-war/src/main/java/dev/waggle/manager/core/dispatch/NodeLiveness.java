@@ -162,7 +162,7 @@ final class NodeLiveness {
       return Optional.of("heartbeat failure: nothing was heard for " + seconds(silence));
     }
     long unheard = nowMillis - watch.beatMillis();
-    if (unheard >= timeouts.graceMillis()) {
+    if (unheard >= timeouts.hungMillis()) {
       OptionalLong stopped = stoppedMillis(node);
       long away = nowMillis - stopped.orElse(nowMillis);
       if (stopped.isEmpty()) {

@@ -57,4 +57,12 @@ class HeartbeatPeriodTest {
     world.pass(2_000);
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.DOWN);
   }
+
+  @Test
+  void a_long_period_neither_holds_up_placing_nor_multiplies_the_wait_for_a_stopped_node() {
+    period(120);
+    world.pass(6_000);
+    assertThat(world.dispatcher.isSettled(world.state)).isTrue();
+    assertThat(HeartbeatTimeouts.of(world.state).stoppedMillis()).isEqualTo(300_000);
+  }
 }
