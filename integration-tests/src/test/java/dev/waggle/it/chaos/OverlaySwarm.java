@@ -33,7 +33,7 @@ final class OverlaySwarm implements AutoCloseable {
   /** Makes the machines, without nodes; skips the test where there can be none. */
   OverlaySwarm(Hosts hosts) throws IOException {
     Hosts.assumePossible();
-    Hosts.assumeInstalled("nft", "conntrack", "dnsmasq", "wg", "wireguard-go", "python3");
+    Hosts.assumeInstalled("wg", "wireguard-go", "python3");
     this.hosts = hosts;
     this.swarm = FaultSwarm.unformed(hosts);
     this.socket = swarm.nodes().socket(1);

@@ -52,6 +52,7 @@ public final class Hosts {
     assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
     assumeInstalled(
         "docker", "dockerd", "ip", "iptables", "busybox", "nsenter", "unshare", "setsid");
+    assumeInstalled("nft", "conntrack", "dnsmasq");
   }
 
   /** Skips the test unless all these programs are there. */
