@@ -86,7 +86,8 @@ class GateEngineIT {
     exchange.getResponseHeaders().set("Ostype", "linux");
     byte[] body = (ping ? "OK" : "[]\n").getBytes(StandardCharsets.UTF_8);
     boolean head = exchange.getRequestMethod().equals("HEAD");
-    exchange.sendResponseHeaders(200, head ? -1 : body.length);
+    boolean unknown = exchange.getRequestURI().getPath().contains("/networks/");
+    exchange.sendResponseHeaders(unknown ? 404 : 200, head ? -1 : body.length);
     if (!head) {
       exchange.getResponseBody().write(body);
     }
