@@ -1,5 +1,6 @@
 package dev.waggle.model.validation;
 
+import dev.waggle.model.net.Ipv4;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,18 +30,9 @@ record IpPrefix(String text, BigInteger bits, int width, int length) {
   }
 
   private static Optional<IpPrefix> parseV4(String text) {
-    String[] parts = text.split("\\.", -1);
-    if (parts.length != 4) {
-      return Optional.empty();
-    }
-    BigInteger bits = BigInteger.ZERO;
-    for (String part : parts) {
-      if (!DECIMAL.matcher(part).matches() || Integer.parseInt(part) > 255) {
-        return Optional.empty();
-      }
-      bits = bits.shiftLeft(8).or(new BigInteger(part));
-    }
-    return Optional.of(new IpPrefix(text, bits, V4, V4));
+    return Ipv4.parse(text).stream()
+        .mapToObj(bits -> new IpPrefix(text, BigInteger.valueOf(bits), V4, V4))
+        .findFirst();
   }
 
   private static Optional<IpPrefix> parseV6(String text) {

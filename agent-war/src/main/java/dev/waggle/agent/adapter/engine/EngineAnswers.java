@@ -9,6 +9,7 @@ import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.EngineDescription;
 import dev.waggle.model.object.PluginDescription;
 import dev.waggle.model.spec.GenericResource;
@@ -33,7 +34,7 @@ final class EngineAnswers {
   private static final int UNAVAILABLE = 503;
 
   /** Containers of this product are not attached to it: its driver here is Docker's own. */
-  private static final String OVERLAY = "overlay";
+  private static final String OVERLAY = OverlayLabels.DRIVER;
 
   private static final Pattern VERSION = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
   private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");

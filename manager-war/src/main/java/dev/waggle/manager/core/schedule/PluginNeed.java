@@ -2,6 +2,7 @@ package dev.waggle.manager.core.schedule;
 
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.PluginDescription;
 import dev.waggle.model.object.RetainedSpec;
@@ -23,7 +24,7 @@ record PluginNeed(String type, String name) {
   static final String LOG = "Log";
 
   /** What carries networks between nodes: ingress ports and the networks of users. */
-  static final String OVERLAY = "overlay";
+  static final String OVERLAY = OverlayLabels.DRIVER;
 
   private static final List<String> PREDEFINED = List.of("bridge", "host");
   private static final String NO_NETWORK = "none";
