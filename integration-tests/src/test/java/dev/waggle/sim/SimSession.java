@@ -98,7 +98,8 @@ final class SimSession {
             Optional.of(host.bootId()),
             Optional.of(host.name() + PORT),
             Descriptions.of(host.name()),
-            agent.follows());
+            agent.follows(),
+            Optional.empty());
     byte[] bytes = Wire.of(hello);
     Runnable none = () -> ended(mine, Ending.NO_SESSION);
     world

@@ -22,6 +22,7 @@ public sealed interface AgentMessage {
    * @param probeAddress host and port where the node's kernel answers a connect, accepted or not
    * @param life the only life of the swarm whose managers it follows now, as the number of its
    *     epoch; empty if it follows any, as older versions do
+   * @param trust the mark of the credentials on its disk; empty from older versions
    */
   @RecordBuilder
   record Hello(
@@ -31,7 +32,8 @@ public sealed interface AgentMessage {
       Optional<String> bootId,
       Optional<String> probeAddress,
       NodeDescription description,
-      OptionalLong life)
+      OptionalLong life,
+      Optional<String> trust)
       implements AgentMessage, AgentMessageHelloBuilder.With {
 
     /** One that follows whoever leads. */
@@ -42,7 +44,15 @@ public sealed interface AgentMessage {
         Optional<String> bootId,
         Optional<String> probeAddress,
         NodeDescription description) {
-      this(format, nodeId, processId, bootId, probeAddress, description, OptionalLong.empty());
+      this(
+          format,
+          nodeId,
+          processId,
+          bootId,
+          probeAddress,
+          description,
+          OptionalLong.empty(),
+          Optional.empty());
     }
 
     /** The same from a node that follows that life only. */

@@ -86,7 +86,8 @@ public final class Brief {
         said.bootId().map(Brief::text),
         said.probeAddress().map(Brief::text),
         description(said.description()),
-        said.life());
+        said.life(),
+        said.trust().map(Brief::text));
   }
 
   /** What a node says of networks; a trouble tells if that is not all. */

@@ -54,8 +54,12 @@ public sealed interface ManagerMessage {
     }
   }
 
-  /** The node's role now: a node with another certificate asks for the next one. */
-  record RoleAssigned(Role role) implements ManagerMessage {}
+  /**
+   * The node's role now: a node with another certificate asks for the next one.
+   *
+   * @param trust the mark of the credentials that it is to fetch now, in a root rotation
+   */
+  record RoleAssigned(Role role, Optional<String> trust) implements ManagerMessage {}
 
   /**
    * Nodes that the agent has named beside itself and that are no longer part of the swarm: what is

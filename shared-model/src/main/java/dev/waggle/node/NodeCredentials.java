@@ -1,5 +1,7 @@
 package dev.waggle.node;
 
+import dev.waggle.model.object.TrustMark;
+
 /**
  * The three files of a node's mutual TLS, as PEM text.
  *
@@ -8,6 +10,14 @@ package dev.waggle.node;
  * @param root what the swarm trusts
  */
 public record NodeCredentials(String certificate, String key, String root) {
+
+  private static final String END = "-----END CERTIFICATE-----";
+
+  /** Their {@link TrustMark}. */
+  public String trust() {
+    int own = certificate.indexOf(END);
+    return TrustMark.of(root, own < 0 ? "" : certificate.substring(own + END.length()));
+  }
 
   @Override
   public String toString() {

@@ -14,10 +14,16 @@ import java.util.Optional;
  * sign to look: what counts is what the leader answers then.
  *
  * @param format number of the file's form
+ * @param trust the mark of the credentials that the node is to fetch, in a root rotation
  */
-public record ToldRole(int format, Role role) {
+public record ToldRole(int format, Role role, Optional<String> trust) {
   public static final String NAME = "role.json";
   public static final int FORMAT = 1;
+
+  /** Outside of a root rotation. */
+  public ToldRole(int format, Role role) {
+    this(format, role, Optional.empty());
+  }
 
   /** The file of a node. */
   public static Path file(Path data) {
@@ -29,7 +35,7 @@ public record ToldRole(int format, Role role) {
    *
    * @param stamp another one each time that the agent was told, whatever it was told
    */
-  public record Read(Role role, String stamp) {}
+  public record Read(Role role, Optional<String> trust, String stamp) {}
 
   /**
    * What is there now; empty if nothing is, or nothing that can be read and understood.
@@ -53,7 +59,7 @@ public record ToldRole(int format, Role role) {
         return before;
       }
       ToldRole told = EngineJson.log().fromJson(Files.readAllBytes(file), ToldRole.class);
-      return Optional.of(new Read(told.role(), stamp));
+      return Optional.of(new Read(told.role(), told.trust(), stamp));
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -32,7 +32,7 @@ class ToldRoleTest {
   void what_was_read_before_is_not_read_again() throws IOException {
     tell(Role.WORKER);
     Read before = ToldRole.read(data).orElseThrow();
-    Read other = new Read(Role.MANAGER, before.stamp());
+    Read other = new Read(Role.MANAGER, Optional.empty(), before.stamp());
     assertThat(ToldRole.read(data, Optional.of(other))).containsSame(other);
   }
 

@@ -38,12 +38,13 @@ final class SelfDescription implements AutoCloseable {
 
   private AgentMessage.Hello introduce(Member member, Link link, EngineFacts facts) {
     return new AgentMessage.Hello(
-        AgentMessage.FORMAT,
-        member.identity().nodeId(),
-        processId,
-        HostFacts.bootId(),
-        Optional.of(probe.address(member.identity().doors().advertise())),
-        NodeDescriber.describe(facts, config, link.tls()));
+            AgentMessage.FORMAT,
+            member.identity().nodeId(),
+            processId,
+            HostFacts.bootId(),
+            Optional.of(probe.address(member.identity().doors().advertise())),
+            NodeDescriber.describe(facts, config, link.tls()))
+        .withTrust(Optional.of(member.credentials().trust()));
   }
 
   /** What its tasks may use. */

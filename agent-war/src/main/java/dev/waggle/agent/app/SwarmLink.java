@@ -16,8 +16,8 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.spec.Role;
 import dev.waggle.node.Threads;
+import dev.waggle.node.ToldRole;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -306,7 +306,7 @@ final class SwarmLink implements AutoCloseable {
       remember(changed.managers());
       standBy();
     } else if (message instanceof ManagerMessage.RoleAssigned assigned) {
-      remember(Optional.of(assigned.role()));
+      remember(Optional.of(new ToldRole(ToldRole.FORMAT, assigned.role(), assigned.trust())));
     } else {
       listener.told(message);
     }
@@ -336,7 +336,7 @@ final class SwarmLink implements AutoCloseable {
     listener.removed();
   }
 
-  private void remember(Optional<Role> role) {
+  private void remember(Optional<ToldRole> role) {
     try {
       store.putRole(role);
     } catch (UncheckedIOException e) {

@@ -122,6 +122,7 @@ class SwarmLinkTest {
     assertThat(following.hasSession()).isTrue();
     assertThat(told).containsExactly("opened");
     assertThat(ToldRole.read(data).map(ToldRole.Read::role)).contains(Role.MANAGER);
+    assertThat(ToldRole.read(data).flatMap(ToldRole.Read::trust)).contains("mark");
   }
 
   @Test
@@ -242,7 +243,7 @@ class SwarmLinkTest {
 
     @Override
     public void assignments(Session session, Consumer<ManagerMessage> sink) {
-      sink.accept(new ManagerMessage.RoleAssigned(Role.MANAGER));
+      sink.accept(new ManagerMessage.RoleAssigned(Role.MANAGER, Optional.of("mark")));
       try {
         Thread.sleep(Long.MAX_VALUE);
       } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package dev.waggle.it.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.waggle.it.container.UnixHttp.Answer;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +22,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -202,6 +205,56 @@ class ManagerClusterContainerIT {
     assertThat(door.send("DELETE", "/services/talk", "").status()).isEqualTo(200);
   }
 
+  @Test
+  @Order(2)
+  void the_root_is_rotated_without_a_failed_request_or_a_lost_task() throws IOException {
+    UnixHttp door = trio.nodes().get(1).door();
+    String spec =
+        """
+        {"Name":"stays","Mode":{"Global":{}},"TaskTemplate":{"ContainerSpec":{"Image":"web",
+         "Command":["sleep","900"]}}}""";
+    String id = door.post("/services/create", spec).json().path("ID").asText();
+    ConditionFactory patiently = Awaitility.await().atMost(Duration.ofMinutes(3));
+    Set<String> tasks = patiently.until(() -> running(door, id), found -> found.size() == 3);
+    JsonNode before = door.get("/swarm").json();
+    String update = "/swarm/update?version=" + before.at("/Version/Index");
+    String external = "{\"CAConfig\":{\"ExternalCAs\":[{\"Protocol\":\"cfssl\"}]}}";
+    assertThat(door.post(update, external).status()).isEqualTo(501);
+    ((ObjectNode) before.at("/Spec/CAConfig")).put("ForceRotate", 1);
+
+    List<ServiceWriter> writers = trio.writers("rotated");
+    try {
+      writers.forEach(writer -> NodeTrio.awaitMore(writer, 2));
+      assertThat(door.post(update, before.path("Spec").toString()).status()).isEqualTo(200);
+      JsonNode after =
+          patiently.until(
+              () -> door.get("/swarm").json(),
+              swarm -> !swarm.path("RootRotationInProgress").asBoolean(true));
+      writers.forEach(writer -> NodeTrio.awaitMore(writer, 2));
+
+      assertThat(after.at("/TLSInfo/TrustRoot")).isNotEqualTo(before.at("/TLSInfo/TrustRoot"));
+      assertThat(door.get("/nodes").json().findValues("TLSInfo"))
+          .hasSize(3)
+          .containsOnly(after.path("TLSInfo"));
+      assertThat(running(door, id)).isEqualTo(tasks);
+    } finally {
+      writers.forEach(ServiceWriter::close);
+      door.send("DELETE", "/services/stays", "");
+    }
+    for (ServiceWriter writer : writers) {
+      assertThat(writer.refused()).isEmpty();
+      assertThat(writer.unknown()).isEmpty();
+    }
+  }
+
+  private static Set<String> running(UnixHttp door, String service) throws IOException {
+    return StreamSupport.stream(door.get("/tasks").json().spliterator(), false)
+        .filter(task -> task.path("ServiceID").asText().equals(service))
+        .filter(task -> task.at("/Status/State").asText().equals("running"))
+        .map(task -> task.path("ID").asText())
+        .collect(Collectors.toSet());
+  }
+
   private static Set<Integer> runningSlots(List<JsonNode> tasks) {
     return tasks.stream()
         .filter(row -> row.at("/Facts/State").asText().equals("running"))
@@ -211,7 +264,7 @@ class ManagerClusterContainerIT {
   }
 
   @Test
-  @Order(2)
+  @Order(3)
   void nothing_acknowledged_is_lost_while_leaders_are_killed() {
     List<ServiceWriter> writers = trio.writers("killed");
     try {
@@ -256,7 +309,7 @@ class ManagerClusterContainerIT {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void a_log_that_is_damaged_or_gone_is_set_aside_and_fetched_from_the_others() throws IOException {
     List<ServiceWriter> writers = trio.writers("damaged");
     try {

@@ -5,12 +5,14 @@ import dev.waggle.manager.adapter.agentlink.Prober;
 import dev.waggle.manager.adapter.gate.GateFilter;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.rest.EngineHeaders;
+import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.RequestProposals;
 import dev.waggle.manager.app.warmup.ServiceWarmUp;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.MachineProbe;
 import dev.waggle.manager.core.cluster.ManagerView;
+import dev.waggle.manager.core.cluster.RootMaker;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.dispatch.AgentDesk;
@@ -25,6 +27,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.metrics.MetricRegistry;
@@ -130,6 +133,12 @@ public class ManagerWiring {
   @Singleton
   Admission admission() {
     return node().admission();
+  }
+
+  @Produces
+  @Singleton
+  RootMaker rootMaker() {
+    return new Roots(InstantSource.system());
   }
 
   @Produces

@@ -92,17 +92,24 @@ public record Cluster(
       return with().workerToken(workerToken).managerToken(managerToken).build();
     }
 
-    public Bookkeeping withRoot(
-        String caKeyPem,
-        String caCertPem,
-        Optional<RootRotation> rootRotation,
-        long lastForcedRotation) {
-      return with()
-          .caKeyPem(caKeyPem)
-          .caCertPem(caCertPem)
-          .rootRotation(rootRotation)
-          .lastForcedRotation(lastForcedRotation)
-          .build();
+    /** The root that signs certificates now. */
+    public String signerCertPem() {
+      return rootRotation.map(RootRotation::caCertPem).orElse(caCertPem);
+    }
+
+    /** Its key. */
+    public String signerKeyPem() {
+      return rootRotation.map(RootRotation::caKeyPem).orElse(caKeyPem);
+    }
+
+    /** PEM text of what leads from the signer to each root that a node may trust; mostly empty. */
+    public String links() {
+      return rootRotation.map(next -> next.crossSignedCertPem() + next.bridgeCertPem()).orElse("");
+    }
+
+    /** The {@link TrustMark} of credentials that are issued now. */
+    public String trust() {
+      return TrustMark.of(caCertPem, links());
     }
 
     @Override
@@ -119,8 +126,22 @@ public record Cluster(
     }
   }
 
-  /** A root certificate that is being brought in, crossed with the present one. */
-  public record RootRotation(String caKeyPem, String caCertPem, String crossSignedCertPem) {
+  /**
+   * The root that signs during a rotation. From the second step on it is the swarm's root, too.
+   *
+   * @param crossSignedCertPem its key, signed by the swarm's root; empty if it is that root
+   * @param bridgeCertPem the key of the swarm's root, signed by the root before it; empty once no
+   *     node trusts that one
+   * @param tokens those that hold once it is the swarm's root
+   */
+  @RecordBuilder
+  public record RootRotation(
+      String caKeyPem,
+      String caCertPem,
+      String crossSignedCertPem,
+      String bridgeCertPem,
+      JoinTokens tokens)
+      implements ClusterRootRotationBuilder.With {
     @Override
     public String toString() {
       return "RootRotation[***]";

@@ -62,6 +62,7 @@ public record Node(
    * @param certificateEndedMillis cluster time at which the certificate last issued was found
    *     ended; empty as long as it is valid
    * @param network empty until it has reported on networks
+   * @param trust the {@link TrustMark} last reported; older versions report none
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -75,7 +76,8 @@ public record Node(
       Optional<String> bootId,
       Optional<ProbeTarget> probe,
       OptionalLong certificateEndedMillis,
-      Optional<NodeNetwork> network)
+      Optional<NodeNetwork> network,
+      Optional<String> trust)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -93,6 +95,7 @@ public record Node(
             Optional.empty(),
             Optional.empty(),
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty());
 
     public Bookkeeping withCertificatePem(String pem) {

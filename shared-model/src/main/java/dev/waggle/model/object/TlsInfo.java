@@ -11,4 +11,9 @@ public record TlsInfo(
   /** Not known. */
   public static final TlsInfo EMPTY =
       new TlsInfo(Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** The same issuer with another root. */
+  public TlsInfo trusting(String rootPem) {
+    return new TlsInfo(Optional.of(rootPem), certIssuerSubject, certIssuerPublicKey);
+  }
 }

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.node.CertificateChains;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
@@ -9,7 +10,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,8 +43,7 @@ final class ManagersOnly extends X509ExtendedTrustManager {
           roots.stream().map(root -> new TrustAnchor(root, null)).collect(Collectors.toSet());
       PKIXParameters parameters = new PKIXParameters(anchors);
       parameters.setRevocationEnabled(false);
-      List<X509Certificate> path =
-          Arrays.stream(chain).takeWhile(certificate -> !roots.contains(certificate)).toList();
+      List<X509Certificate> path = CertificateChains.below(roots, List.of(chain));
       CertPathValidator.getInstance("PKIX")
           .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
     } catch (GeneralSecurityException e) {

@@ -56,7 +56,8 @@ public final class NodeTls {
       SSLContext context = SSLContext.getInstance(PROTOCOL);
       context.init(
           keys.getKeyManagers(), new TrustManager[] {new ManagersOnly(roots, cluster)}, null);
-      return new NodeTls(context, shown(credentials.root(), roots.get(0)));
+      X509Certificate issuer = chain.size() > 1 ? chain.get(1) : roots.get(0);
+      return new NodeTls(context, shown(credentials.root(), issuer));
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new ManagerFailure.Refused("this node's certificate is unusable: " + e.getMessage());
     }
@@ -71,12 +72,12 @@ public final class NodeTls {
     return shown;
   }
 
-  private static TlsInfo shown(String pem, X509Certificate root) {
+  private static TlsInfo shown(String pem, X509Certificate issuer) {
     Base64.Encoder base64 = Base64.getEncoder();
     return new TlsInfo(
         Optional.of(pem),
-        Optional.of(base64.encodeToString(root.getSubjectX500Principal().getEncoded())),
-        Optional.of(base64.encodeToString(root.getPublicKey().getEncoded())));
+        Optional.of(base64.encodeToString(issuer.getSubjectX500Principal().getEncoded())),
+        Optional.of(base64.encodeToString(issuer.getPublicKey().getEncoded())));
   }
 
   private static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {

@@ -7,9 +7,9 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.AgentDirectory.KeptFence;
+import dev.waggle.node.AgentDirectory.KeptManagers;
 import dev.waggle.node.ToldRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ public final class LocalTaskStore {
   private static final Logger LOG = System.getLogger(LocalTaskStore.class.getName());
   private static final String SUFFIX = ".json";
   private static final String DAMAGED = ".damaged";
-  private static final String MANAGERS = "managers.json";
+  private static final String MANAGERS = AgentDirectory.MANAGERS;
   private static final String RUNTIME = "runtime.json";
 
   private final Path directory;
@@ -54,9 +54,6 @@ public final class LocalTaskStore {
 
   /** A task as its file has it. */
   record KeptTask(int format, LocalTask task) {}
-
-  /** The managers as their file has them. */
-  record KeptManagers(int format, List<ManagerAddress> managers) {}
 
   /** The runtime as its file has it. */
   record KeptRuntime(int format, String runtime) {}
@@ -179,11 +176,11 @@ public final class LocalTaskStore {
   }
 
   /** Keeps the role that the managers gave this node, for its manager part; or forgets it. */
-  public void putRole(Optional<Role> role) {
+  public void putRole(Optional<ToldRole> role) {
     if (role.isEmpty()) {
       delete(directory.resolve(ToldRole.NAME));
     } else {
-      byte[] json = EngineJson.log().toJsonBytes(new ToldRole(ToldRole.FORMAT, role.get()));
+      byte[] json = EngineJson.log().toJsonBytes(role.get());
       write(directory, Map.of(ToldRole.NAME, json));
     }
   }

@@ -2,6 +2,8 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.RootCommands;
+import dev.waggle.manager.core.cluster.RootMaker;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.cluster.TokenRotation;
 import dev.waggle.manager.core.decision.Proposals;
@@ -34,11 +36,13 @@ import java.util.Map;
 public class SwarmResource {
   private final SwarmMembership membership;
   private final Proposals proposals;
+  private final RootMaker roots;
 
   @Inject
-  public SwarmResource(SwarmMembership membership, Proposals proposals) {
+  public SwarmResource(SwarmMembership membership, Proposals proposals, RootMaker roots) {
     this.membership = membership;
     this.proposals = proposals;
+    this.roots = roots;
   }
 
   @GET
@@ -93,7 +97,9 @@ public class SwarmResource {
             QueryFlag.strictShort("rotateWorkerToken", rotateWorker),
             QueryFlag.strictShort("rotateManagerToken", rotateManager));
     QueryFlag.strictShort("rotateManagerUnlockKey", rotateUnlockKey);
-    proposals.submit(ClusterCommands.update(index, spec, rotation));
+    proposals.submit(
+        RootCommands.rotating(
+            ClusterCommands.update(index, spec, rotation), inspect(), index, spec, roots));
     return EmptyAnswer.ok();
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.ManagerView;
+import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.Undecided;
@@ -65,10 +66,15 @@ public class SwarmSection {
     section.put("Managers", managers);
     state.cluster().ifPresent(cluster -> section.put("Cluster", cluster.withoutJoinTokens()));
     if (managers == 2) {
-      section.merge(
-          "Warnings",
-          List.of(ManagerNodes.TWO_MANAGERS_WARNING),
-          (one, other) -> Stream.of(one, other).flatMap(all -> ((List<?>) all).stream()).toList());
+      warn(section, ManagerNodes.TWO_MANAGERS_WARNING);
     }
+    RootRotator.warning(state).ifPresent(warning -> warn(section, warning));
+  }
+
+  private static void warn(Map<String, @Nullable Object> section, String warning) {
+    section.merge(
+        "Warnings",
+        List.of(warning),
+        (one, other) -> Stream.of(one, other).flatMap(all -> ((List<?>) all).stream()).toList());
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -29,6 +30,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -57,6 +59,9 @@ public final class CertificateAuthority {
 
   private static final String ROOT_NAME = "swarm-ca";
   private static final int SERIAL_BITS = 159;
+
+  /** What RFC 5280 writes for a certificate without an end. */
+  private static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 
   private final RootCertificate root;
   private final PrivateKey key;
@@ -137,13 +142,39 @@ public final class CertificateAuthority {
     }
   }
 
+  /**
+   * The name and key of another root, signed by this one, as PEM text. It stands for a root, whose
+   * dates end nothing, so it is valid at any time.
+   */
+  String crossSign(RootCertificate other) throws GeneralSecurityException {
+    try {
+      X509v3CertificateBuilder certificate =
+          builder(
+                  root.name(),
+                  other.name(),
+                  NEVER,
+                  Instant.EPOCH.plus(BACK_DATED),
+                  other.certificate().getPublicKey(),
+                  random)
+              .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
+              .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+              .addExtension(
+                  Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(other.keyId()))
+              .addExtension(
+                  Extension.authorityKeyIdentifier,
+                  false,
+                  new AuthorityKeyIdentifier(root.keyId()));
+      return Pem.certificate(signed(certificate, key));
+    } catch (IOException e) {
+      throw new GeneralSecurityException("encoding the cross-signed " + other, e);
+    }
+  }
+
   private X509v3CertificateBuilder nodeCertificate(
       Identity identity, PublicKey requested, Instant now, Instant end)
       throws GeneralSecurityException, IOException {
     JcaX509ExtensionUtils extensions = new JcaX509ExtensionUtils();
-    X500Name issuer =
-        X500Name.getInstance(root.certificate().getSubjectX500Principal().getEncoded());
-    return builder(issuer, identity.subject(), end, now, requested, random)
+    return builder(root.name(), identity.subject(), end, now, requested, random)
         .addExtension(
             Extension.keyUsage,
             true,
@@ -157,9 +188,7 @@ public final class CertificateAuthority {
         .addExtension(
             Extension.subjectKeyIdentifier, false, extensions.createSubjectKeyIdentifier(requested))
         .addExtension(
-            Extension.authorityKeyIdentifier,
-            false,
-            extensions.createAuthorityKeyIdentifier(root.certificate().getPublicKey()))
+            Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(root.keyId()))
         .addExtension(Extension.subjectAlternativeName, false, names(identity));
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Does a chain of certificates lead to the swarm's root? */
 final class ChainCheck {
-  /** Node, cross-signed intermediate of a root rotation, root; one to spare. */
+  /** Node, two cross-signed roots where one rotation overtakes another, root. */
   private static final int LONGEST = 4;
 
   private ChainCheck() {}
@@ -31,9 +31,7 @@ final class ChainCheck {
       PKIXParameters parameters = new PKIXParameters(root.anchors());
       parameters.setRevocationEnabled(false);
       parameters.setDate(Date.from(when));
-      CertPath path =
-          CertificateFactory.getInstance("X.509")
-              .generateCertPath(chain.stream().takeWhile(c -> !root.contains(c)).toList());
+      CertPath path = CertificateFactory.getInstance("X.509").generateCertPath(root.below(chain));
       CertPathValidator.getInstance("PKIX").validate(path, parameters);
     } catch (GeneralSecurityException e) {
       throw new CertificateException(

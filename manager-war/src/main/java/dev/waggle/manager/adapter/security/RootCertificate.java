@@ -1,6 +1,8 @@
 package dev.waggle.manager.adapter.security;
 
 import dev.waggle.model.object.TlsInfo;
+import dev.waggle.node.CertificateChains;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -12,11 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 
 /**
- * The certificate, or during a root rotation the certificates, that a swarm trusts. Public data:
- * every node holds it, and anybody may ask a manager for it. The first certificate of the text is
- * the one whose key signs.
+ * The certificate that a swarm trusts. Public data: every node holds it, and anybody may ask a
+ * manager for it. The first certificate of the text is the one whose key signs.
  */
 public final class RootCertificate {
   private final String pem;
@@ -67,8 +72,22 @@ public final class RootCertificate {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  boolean contains(X509Certificate certificate) {
-    return certificates.contains(certificate);
+  List<X509Certificate> below(List<X509Certificate> chain) {
+    return CertificateChains.below(certificates, chain);
+  }
+
+  /** By which certificates name this issuer. A root that was brought along may have any. */
+  byte[] keyId() throws GeneralSecurityException, IOException {
+    byte[] own = certificate().getExtensionValue(Extension.subjectKeyIdentifier.getId());
+    SubjectKeyIdentifier id =
+        own == null
+            ? new JcaX509ExtensionUtils().createSubjectKeyIdentifier(certificate().getPublicKey())
+            : SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(own));
+    return id.getKeyIdentifier();
+  }
+
+  X500Name name() {
+    return X500Name.getInstance(certificate().getSubjectX500Principal().getEncoded());
   }
 
   private static String base64(byte[] bytes) {

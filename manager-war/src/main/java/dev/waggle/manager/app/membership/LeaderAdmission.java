@@ -23,6 +23,7 @@ import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.FormerManagers;
 import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.cluster.RoleCommands;
+import dev.waggle.manager.core.cluster.RootCommands;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
@@ -58,11 +59,14 @@ final class LeaderAdmission implements Admission {
 
   @Override
   public RootAnswer root() {
+    // The state first: in a rotation the tokens name the next root before this node's files do.
     return new RootAnswer(
         runtime
-            .home()
-            .credentials()
-            .map(NodeCredentials::root)
+            .current()
+            .known()
+            .flatMap(ClusterState::cluster)
+            .map(cluster -> cluster.bookkeeping().caCertPem())
+            .or(() -> runtime.home().credentials().map(NodeCredentials::root))
             .orElseThrow(
                 () ->
                     new RejectedException(
@@ -76,6 +80,11 @@ final class LeaderAdmission implements Admission {
     Role role =
         JoinToken.roleOf(request.token(), tokens(cluster))
             .orElseThrow(() -> new RejectedException(JoinToken.REFUSED));
+    if (cluster.rootRotationInProgress() && request.greeting().isEmpty()) {
+      throw new RejectedException(
+          Rejection.failedPrecondition(
+              "the root CA is being rotated, which this node's version of Waggle cannot follow: upgrade it, or join when the rotation has ended"));
+    }
     NodeId id = askedBefore(state, request, role).orElseGet(LeaderAdmission::freshNode);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
     String addr = reachedAt(request.addr(), peer);
@@ -87,21 +96,23 @@ final class LeaderAdmission implements Admission {
         runtime
             .current()
             .submit(
-                ClusterCommands.admit(
-                    new NewNode(
-                        id,
-                        role,
-                        request.availability().orElse(Availability.ACTIVE),
-                        certificate,
-                        NodeDescription.EMPTY,
-                        addr,
-                        raftAddr)));
+                RootCommands.signedBy(
+                    cluster,
+                    ClusterCommands.admit(
+                        new NewNode(
+                            id,
+                            role,
+                            request.availability().orElse(Availability.ACTIVE),
+                            certificate,
+                            NodeDescription.EMPTY,
+                            addr,
+                            raftAddr))));
     Roster roster = Roster.of(runtime.current().stale());
     return new JoinGrant(
         id,
         cluster.id(),
         role,
-        certificate,
+        certificate + cluster.bookkeeping().links(),
         addr,
         epoch(),
         roster.managers(),
@@ -159,7 +170,7 @@ final class LeaderAdmission implements Admission {
     Roster roster = Roster.of(runtime.current().stale());
     return new RenewGrant(
         node.role(),
-        certificate,
+        certificate + cluster.bookkeeping().links(),
         cluster.bookkeeping().caCertPem(),
         epoch(),
         roster.managers(),

@@ -39,7 +39,7 @@ final class LeaderCertificates {
   String sign(Cluster cluster, String request, NodeId id, Role role) {
     try {
       return CertificateAuthority.of(
-              cluster.bookkeeping().caCertPem(), cluster.bookkeeping().caKeyPem(), clock)
+              cluster.bookkeeping().signerCertPem(), cluster.bookkeeping().signerKeyPem(), clock)
           .sign(request, new Identity(id, role, cluster.id()), cluster.spec().nodeCertExpiry());
     } catch (GeneralSecurityException e) {
       throw new RejectedException(

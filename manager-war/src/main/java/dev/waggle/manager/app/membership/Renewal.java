@@ -27,9 +27,10 @@ import java.util.stream.Stream;
 
 /**
  * Keeps this node's certificate young, and fetches the one of another role when the managers have
- * given it one: between half and four fifths of its life, counted on this process's monotonic clock
- * and looked up on the wall clock, or at once. The leader says which role; what this node saw of a
- * change is only a sign to ask. The present certificate stays until the next one is of use.
+ * given it one, or those of a root rotation: between half and four fifths of its life, counted on
+ * this process's monotonic clock and looked up on the wall clock, or at once. The leader says which
+ * role; what this node saw of a change is only a sign to ask. The present certificate stays until
+ * the next one is of use.
  */
 final class Renewal implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Renewal.class.getName());
@@ -76,6 +77,7 @@ final class Renewal implements AutoCloseable {
   private int vain;
   private Optional<ToldRole.Read> told = Optional.empty();
   private Optional<String> settledSign = Optional.empty();
+  private Optional<String> heardOfRotation = Optional.empty();
   private volatile boolean closed;
 
   Renewal(NodeRuntime runtime, Issuer issuer, Taker taker, RandomGenerator random) {
@@ -149,10 +151,23 @@ final class Renewal implements AutoCloseable {
     if (sign.isPresent() && !sign.equals(settledSign)) {
       timing.urgent(nanoTime.getAsLong());
     }
+    followRotation();
     if (timing.isDue(nanoTime.getAsLong())) {
       renew(self.get(), sign);
     }
     issuer.lookAtOthers();
+  }
+
+  /** Each time that the agent is told to fetch other credentials than this node has, it asks. */
+  private void followRotation() {
+    Optional<String> wanted = told.flatMap(ToldRole.Read::trust);
+    Optional<String> stamp = told.map(ToldRole.Read::stamp);
+    if (wanted.isPresent() && !stamp.equals(heardOfRotation)) {
+      if (!wanted.equals(runtime.home().credentials().map(NodeCredentials::trust))) {
+        timing.atOnce(nanoTime.getAsLong());
+      }
+      heardOfRotation = stamp;
+    }
   }
 
   private void holds(NodeCertificate held, Duration untilRenewal) {
@@ -295,10 +310,14 @@ final class Renewal implements AutoCloseable {
 
   /**
    * The other managers, then this node itself: it may be the leader. Others may reach it where it
-   * does not reach itself.
+   * does not reach itself. A worker's identity names the managers of its last renewal, which may
+   * all be gone: its agent knows those of today.
    */
-  private static List<ManagerAddress> inTurn(NodeIdentity self) {
-    Stream<ManagerAddress> others = self.otherManagers().stream();
+  private List<ManagerAddress> inTurn(NodeIdentity self) {
+    Stream<ManagerAddress> today =
+        agent.managers().stream()
+            .filter(manager -> self.seat().isEmpty() && !manager.nodeId().equals(self.nodeId()));
+    Stream<ManagerAddress> others = Stream.concat(today, self.otherManagers().stream()).distinct();
     Stream<ManagerAddress> own =
         self.seat().stream()
             .map(seat -> new ManagerAddress(self.nodeId(), self.doors().fromHere()));

@@ -56,10 +56,15 @@ final class RenewalTiming {
   /** The role has changed: the next one is wanted now. Said again, it changes nothing. */
   void urgent(long now) {
     if (!urgent) {
-      urgent = true;
-      failures = 0;
-      dueNanos = now;
+      atOnce(now);
     }
+  }
+
+  /** The next one is wanted now, whatever has failed before. */
+  void atOnce(long now) {
+    urgent = true;
+    failures = 0;
+    dueNanos = now;
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.JoinToken;
 import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.LeaderContext;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
@@ -23,6 +24,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.CaConfig;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.EncryptionConfig;
 import dev.waggle.model.spec.Role;
@@ -56,7 +58,9 @@ final class SwarmInit {
     Doors doors = addresses.forInit(request);
     NewCluster.Addresses networks = networks(request);
     Availability availability = NodeAvailability.parse(request.availability());
-    CertificateAuthority authority = CertificateAuthority.create(runtime.clock());
+    CertificateAuthority authority =
+        new Roots(runtime.clock())
+            .first(request.spec().flatMap(ClusterSpec::caConfig).orElse(CaConfig.DEFAULT));
     NodeIdentity identity = identity(doors);
     NodeCredentials credentials = credentials(authority, identity, request);
     Command<ClusterId> first =

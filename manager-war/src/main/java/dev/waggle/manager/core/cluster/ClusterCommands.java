@@ -109,10 +109,7 @@ public final class ClusterCommands {
       TokenRotation rotation,
       Draft draft,
       DecisionContext context) {
-    Optional<Rejection> unsupported = ClusterSpecs.rotation(cluster.spec(), sent);
-    if (unsupported.isPresent()) {
-      return Verdict.refused(unsupported.get());
-    }
+
     if (!draft.isCurrent(cluster, version)) {
       return Verdict.refused(Rejection.outOfSequence());
     }

@@ -38,10 +38,8 @@ final class ClusterSpecs {
     }
     CaConfig ca = spec.caConfig().orElse(CaConfig.DEFAULT);
     if (!ca.externalCas().orElse(List.of()).isEmpty()) {
-      throw unsupported("external certificate authorities are not supported yet");
-    }
-    if (!ca.signingCaCert().orElse("").isEmpty()) {
-      throw unsupported("bringing a certificate authority is not supported yet");
+      throw unsupported(
+          "external certificate authorities are not supported: managers sign certificates themselves, so that a swarm recovers without another service; bring your own root with \"docker swarm ca --rotate --ca-cert FILE --ca-key FILE\"");
     }
   }
 
@@ -63,18 +61,6 @@ final class ClusterSpecs {
       }
       throw e;
     }
-  }
-
-  /** Another value of the counter asks for a new root. */
-  static Optional<Rejection> rotation(ClusterSpec before, ClusterSpec after) {
-    return forced(before) == forced(after)
-        ? Optional.empty()
-        : Optional.of(
-            unsupported("rotating the root certificate is not supported yet").rejection());
-  }
-
-  private static long forced(ClusterSpec spec) {
-    return spec.caConfig().flatMap(CaConfig::forceRotate).orElse(0L);
   }
 
   private static RejectedException unsupported(String text) {

@@ -75,6 +75,7 @@ final class NewObjects {
             Optional.empty(),
             Optional.empty(),
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty()));
   }
 }

@@ -47,7 +47,7 @@ final class NodeRegistration {
   }
 
   private static Node.Bookkeeping bookkeeping(Node.Bookkeeping known, Hello hello) {
-    Node.Bookkeeping up = known.withDownSinceMillis(OptionalLong.empty());
+    Node.Bookkeeping up = known.withDownSinceMillis(OptionalLong.empty()).withTrust(hello.trust());
     Node.Bookkeeping booted = hello.bootId().map(up::withBootId).orElse(up);
     boolean sameProbe = known.probe().map(ProbeTarget::address).equals(hello.probeAddress());
     return sameProbe

@@ -26,6 +26,11 @@ import java.util.TreeSet;
 public final class SessionFeeds {
   private static final long KEEP_ALIVE_MILLIS = 1_000;
 
+  /**
+   * So many nodes renew at a time in a root rotation: each costs the leader handshakes and writes.
+   */
+  private static final int RENEWING = 30;
+
   private final Dispatcher dispatcher;
   private final TableFeeds tables;
   private final SortedMap<NodeId, Open> open = new TreeMap<>();
@@ -41,6 +46,7 @@ public final class SessionFeeds {
     private List<ManagerAddress> managers = List.of();
     private List<NodeId> beside = List.of();
     private Optional<Role> role = Optional.empty();
+    private Optional<String> trust = Optional.empty();
     private long sentMillis;
 
     Open(SessionId session, Stream stream, AssignmentFeed feed) {
@@ -70,6 +76,7 @@ public final class SessionFeeds {
     concerned.retainAll(open.keySet());
     if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
       concerned.addAll(open.keySet()); // it may be in a new life
+      nodesMayDiffer = true; // or at another step of a root rotation
     }
     nodesMayDiffer |= events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.NODE);
   }
@@ -119,6 +126,9 @@ public final class SessionFeeds {
       nodesMayDiffer = false;
       managers(AssignmentPlanner.managers(state), nowMillis);
       gone(state, nowMillis);
+      state
+          .cluster()
+          .ifPresent(cluster -> renewals(state, cluster.bookkeeping().trust(), nowMillis));
     }
     if (!open.isEmpty()) {
       networks(state, nowMillis);
@@ -147,7 +157,26 @@ public final class SessionFeeds {
     Optional<Role> role = state.nodes().get(node).map(Node::role);
     if (role.isPresent() && !role.equals(stream.role)) {
       stream.role = role;
-      deliver(node, stream, new ManagerMessage.RoleAssigned(role.get()), nowMillis);
+      deliver(node, stream, new ManagerMessage.RoleAssigned(role.get(), stream.trust), nowMillis);
+    }
+  }
+
+  /** Tells the first nodes that have reported other credentials to fetch those with this mark. */
+  private void renewals(ClusterState state, String trust, long nowMillis) {
+    Optional<String> wanted = Optional.of(trust);
+    List<Node> due =
+        state.nodes().stream()
+            .filter(
+                node -> node.bookkeeping().trust().filter(held -> !held.equals(trust)).isPresent())
+            .filter(node -> open.containsKey(node.id()))
+            .limit(RENEWING)
+            .toList();
+    for (Node node : due) {
+      Open stream = open.get(node.id());
+      if (stream != null && !stream.trust.equals(wanted)) {
+        stream.trust = wanted;
+        deliver(node.id(), stream, new ManagerMessage.RoleAssigned(node.role(), wanted), nowMillis);
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.engine;
 
 import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.manager.core.cluster.Promotion;
+import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
@@ -24,6 +25,7 @@ public final class Deciders {
     return List.of(
         dispatcher,
         new Promotion(),
+        new RootRotator(),
         new Orphaning(),
         new ConstraintEnforcer(),
         new ReplicatedOrchestrator(),

@@ -235,6 +235,11 @@ public final class HistoryRows {
     words.add(old.managerToken().equals(now.managerToken()) ? "" : "manager join token");
     words.add(old.unlockKey().equals(now.unlockKey()) ? "" : "unlock key");
     words.add(old.caCertPem().equals(now.caCertPem()) ? "" : "CA certificate");
+    if (!old.signerCertPem().equals(now.signerCertPem())) {
+      words.add("root rotation begun");
+    } else if (before.rootRotationInProgress() && !after.rootRotationInProgress()) {
+      words.add("root rotation ended");
+    }
     words.add(old.settings().equals(now.settings()) ? "" : "settings");
     words.removeIf(String::isEmpty);
     return String.join(", ", words);

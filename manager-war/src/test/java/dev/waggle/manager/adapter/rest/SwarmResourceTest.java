@@ -63,8 +63,8 @@ class SwarmResourceTest {
             .map(parameter -> parameter.getAnnotation(QueryParam.class))
             .map(named -> named == null ? body : query.getOrDefault(named.value(), ""))
             .toArray();
-    // Membership is no part of it.
-    assertThatThrownBy(() -> update.invoke(new SwarmResource(null, proposals), arguments))
+    // Membership and roots are no part of it.
+    assertThatThrownBy(() -> update.invoke(new SwarmResource(null, proposals, null), arguments))
         .hasCauseInstanceOf(Decided.class);
     return swarm().joinTokens().orElseThrow();
   }

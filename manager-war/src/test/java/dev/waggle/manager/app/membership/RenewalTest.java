@@ -9,6 +9,8 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RenewGrant;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.SummedJson;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.JoinOutcome;
@@ -17,13 +19,18 @@ import dev.waggle.manager.app.Identities;
 import dev.waggle.manager.app.Swarm;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.NodeCredentials;
+import dev.waggle.node.ToldRole;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +93,34 @@ class RenewalTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> assertThat(asked).hasValueGreaterThan(1));
+  }
+
+  @Test
+  void in_a_root_rotation_a_worker_asks_the_managers_that_its_agent_knows() throws Exception {
+    self.home().save(identity().withRole(Role.WORKER, Optional.empty()));
+    Path told = ToldRole.file(self.home().directory());
+    ManagerAddress today = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
+    Files.write(
+        told.resolveSibling(AgentDirectory.MANAGERS),
+        SummedJson.toBytes(new AgentDirectory.KeptManagers(2, List.of(today))));
+    List<NodeId> tried = new ArrayList<>();
+    Renewal.Issuer nobody =
+        (manager, identity, key) -> {
+          tried.add(manager.nodeId());
+          return new JoinOutcome.Unanswered<>("not now");
+        };
+    renewal = new Renewal(self.runtime(), nobody, (grant, held) -> {}, new Random(1), () -> 0);
+
+    Optional<String> own = self.home().credentials().map(NodeCredentials::trust);
+    Files.write(told, EngineJson.log().toJsonBytes(new ToldRole(1, Role.WORKER, own)));
+    renewal.look();
+    assertThat(tried).as("for what it has").isEmpty();
+
+    Files.write(
+        told, EngineJson.log().toJsonBytes(new ToldRole(1, Role.WORKER, Optional.of("next"))));
+    renewal.look();
+    renewal.look();
+    assertThat(tried).containsExactly(today.nodeId(), OTHER);
   }
 
   /** It was being demoted, and the entry that makes it a manager again is not written yet. */

@@ -1,0 +1,107 @@
+package dev.waggle.manager.core.cluster;
+
+import dev.waggle.manager.core.cluster.RootMaker.NextRoot;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Cluster.RootRotation;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.spec.ClusterSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** Begins a rotation of the swarm's root; {@link RootRotator} carries it on. */
+public final class RootCommands {
+  private RootCommands() {}
+
+  /**
+   * An update of the settings, together with the rotation that they ask for, if any: by a
+   * certificate, or by another value of {@code ForceRotate}.
+   *
+   * @param read the swarm as it is now
+   * @param version that the client read; {@code update} refuses any but the present one
+   * @throws dev.waggle.manager.core.decision.RejectedException if the root in them is unusable
+   */
+  public static Command<ClusterId> rotating(
+      Command<ClusterId> update, Cluster read, long version, ClusterSpec sent, RootMaker maker) {
+    if (read.version().index() != version) {
+      // Not thrown: a request that comes again is answered from the state, without this command.
+      return Command.of(
+          ClusterId::new, (draft, context) -> Verdict.refused(Rejection.outOfSequence()));
+    }
+    CaConfig asked = sent.caConfig().orElse(CaConfig.DEFAULT);
+    if (asked.signingCaCert().orElse("").isEmpty() && forced(sent) == forced(read.spec())) {
+      return update;
+    }
+    NextRoot next = maker.next(read.bookkeeping(), asked);
+    if (next.rotation().caCertPem().equals(read.bookkeeping().signerCertPem())) {
+      return update;
+    }
+    return Command.of(
+        ClusterId::new,
+        (draft, context) -> {
+          Verdict<ClusterId> updated = update.decide(draft, context);
+          return updated instanceof Verdict.Refused
+              ? updated
+              : ClusterCommands.withCluster(draft, cluster -> begin(cluster, next, draft));
+        });
+  }
+
+  /**
+   * An admission that holds only while certificates are issued as they were when it was signed. A
+   * rotation does not wait for a node that it does not know yet.
+   *
+   * @param signer the swarm as it was then
+   */
+  public static <R> Command<R> signedBy(Cluster signer, Command<R> admission) {
+    String trust = signer.bookkeeping().trust();
+    return (draft, context) ->
+        ClusterCommands.withCluster(
+            draft,
+            now ->
+                now.bookkeeping().trust().equals(trust)
+                    ? admission.decide(draft, context)
+                    : Verdict.refused(
+                        Rejection.unavailable("the swarm's root CA has just changed: try again")));
+  }
+
+  private static Verdict<ClusterId> begin(Cluster cluster, NextRoot next, Draft draft) {
+    List<Node> older = older(draft.state());
+    if (!older.isEmpty()) {
+      return Verdict.refused(
+          Rejection.failedPrecondition(
+              "the root CA cannot be rotated while these nodes were last seen with an older version of Waggle: "
+                  + RootRotator.names(older)
+                  + "; upgrade or remove them"));
+    }
+    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    // Nodes that have not followed the rotation before this one still need its bridge.
+    RootRotation rotation =
+        next.rotation()
+            .withBridgeCertPem(kept.rootRotation().map(RootRotation::bridgeCertPem).orElse(""));
+    draft.put(
+        cluster
+            .withRootRotationInProgress(true)
+            .withTlsInfo(next.shown().trusting(kept.caCertPem()))
+            .withBookkeeping(
+                kept.withRootRotation(Optional.of(rotation))
+                    .withLastForcedRotation(forced(cluster.spec()))));
+    return Verdict.accepted(cluster.id());
+  }
+
+  /** One that is joining has said nothing yet, and is waited for like any other. */
+  private static List<Node> older(ClusterState state) {
+    return state.nodes().stream()
+        .filter(node -> !node.hostname().isEmpty() && node.bookkeeping().trust().isEmpty())
+        .toList();
+  }
+
+  private static long forced(ClusterSpec spec) {
+    return spec.caConfig().flatMap(CaConfig::forceRotate).orElse(0L);
+  }
+}

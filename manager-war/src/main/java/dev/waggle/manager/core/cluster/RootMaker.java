@@ -1,0 +1,25 @@
+package dev.waggle.manager.core.cluster;
+
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.spec.CaConfig;
+
+/** Port: the cryptography with which a root rotation begins. Runs on the request's thread. */
+@FunctionalInterface
+public interface RootMaker {
+
+  /**
+   * A root to rotate to.
+   *
+   * @param rotation without a bridge
+   * @param shown as the API shows it once it is the swarm's
+   */
+  record NextRoot(Cluster.RootRotation rotation, TlsInfo shown) {}
+
+  /**
+   * The root that the settings bring along, or else a new one.
+   *
+   * @throws dev.waggle.manager.core.decision.RejectedException 400 if what they bring is unusable
+   */
+  NextRoot next(Cluster.Bookkeeping present, CaConfig asked);
+}

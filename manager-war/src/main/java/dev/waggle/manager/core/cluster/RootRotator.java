@@ -1,0 +1,105 @@
+package dev.waggle.manager.core.cluster;
+
+import dev.waggle.manager.core.decision.Decider;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Cluster.RootRotation;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Takes a rotation from root A to root B one step further when every node has reported the
+ * credentials of the present step. Nodes of two steps in a row accept each other.
+ *
+ * <pre>
+ * step   a node trusts   and shows
+ *        A               its certificate by A
+ * 1      A               its certificate by B, B signed by A
+ * 2      B               the same
+ * 3      B               its certificate by B
+ * </pre>
+ */
+public final class RootRotator implements Decider {
+  private static final int MOST_NAMES = 10;
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    Optional<Cluster> cluster = draft.state().cluster();
+    Optional<RootRotation> rotation = cluster.flatMap(c -> c.bookkeeping().rootRotation());
+    // Also by the committed state: a transaction may be cut before the removal of a node.
+    if (rotation.isPresent()
+        && awaited(cluster.get(), draft.state()).findAny().isEmpty()
+        && awaited(cluster.get(), draft.base()).findAny().isEmpty()) {
+      draft.put(next(cluster.get(), rotation.get()).withUpdatedAt(context.wallClock()));
+    }
+  }
+
+  /** For people: the nodes that are away and hold up a rotation; empty if there are none. */
+  public static Optional<String> warning(ClusterState state) {
+    return state
+        .cluster()
+        .filter(Cluster::rootRotationInProgress)
+        .map(
+            cluster ->
+                awaited(cluster, state)
+                    .filter(node -> node.status().state() != NodeState.READY)
+                    .toList())
+        .filter(nodes -> !nodes.isEmpty())
+        .map(
+            nodes ->
+                "WARNING: The rotation of the root CA waits for "
+                    + names(nodes)
+                    + ". Start these nodes, or remove them with \"docker node rm\".");
+  }
+
+  static String names(List<Node> nodes) {
+    String first =
+        nodes.stream()
+            .map(node -> node.hostname().isEmpty() ? node.id().value() : node.hostname())
+            .sorted()
+            .limit(MOST_NAMES)
+            .collect(Collectors.joining(", "));
+    return nodes.size() > MOST_NAMES
+        ? first + " and " + (nodes.size() - MOST_NAMES) + " more"
+        : first;
+  }
+
+  private static Stream<Node> awaited(Cluster cluster, ClusterState state) {
+    Optional<String> wanted = Optional.of(cluster.bookkeeping().trust());
+    return state.nodes().stream().filter(node -> !node.bookkeeping().trust().equals(wanted));
+  }
+
+  private static Cluster next(Cluster cluster, RootRotation rotation) {
+    if (!rotation.crossSignedCertPem().isEmpty()) {
+      return trusting(cluster, rotation);
+    }
+    Optional<RootRotation> rest =
+        rotation.bridgeCertPem().isEmpty()
+            ? Optional.empty()
+            : Optional.of(rotation.withBridgeCertPem(""));
+    return cluster
+        .withRootRotationInProgress(rest.isPresent())
+        .withBookkeeping(cluster.bookkeeping().withRootRotation(rest));
+  }
+
+  private static Cluster trusting(Cluster cluster, RootRotation next) {
+    RootRotation rest =
+        next.withBridgeCertPem(next.crossSignedCertPem()).withCrossSignedCertPem("");
+    return cluster
+        .withTlsInfo(cluster.tlsInfo().trusting(next.caCertPem()))
+        .withJoinTokens(next.tokens())
+        .withBookkeeping(
+            cluster
+                .bookkeeping()
+                .withCaCertPem(next.caCertPem())
+                .withCaKeyPem(next.caKeyPem())
+                .withTokens(next.tokens().worker(), next.tokens().manager())
+                .withRootRotation(Optional.of(rest)));
+  }
+}

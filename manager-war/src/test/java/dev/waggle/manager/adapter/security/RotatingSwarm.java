@@ -1,0 +1,106 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.NewCluster;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.cluster.RootCommands;
+import dev.waggle.manager.core.cluster.RootRotator;
+import dev.waggle.manager.core.cluster.TokenRotation;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.Role;
+import dev.waggle.node.NodeCredentials;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+
+/** A swarm's state with a real authority, and the commands of a root rotation. */
+final class RotatingSwarm {
+  static final Roots ROOTS = new Roots(Swarm.CLOCK);
+  static final NodeId FOUNDER = Clusters.nodeId("founder");
+
+  final Desk desk = new Desk();
+
+  RotatingSwarm() {
+    CertificateAuthority first = ROOTS.first(CaConfig.DEFAULT);
+    RootCertificate root = first.root();
+    NewCluster.Authority authority =
+        new NewCluster.Authority(
+            first.keyPem(),
+            root.pem(),
+            root.tlsInfo(),
+            JoinToken.createPair(root, new SecureRandom()));
+    desk.done(
+        ClusterCommands.found(
+            new NewCluster(
+                Swarm.CLUSTER,
+                Optional.empty(),
+                NewCluster.Addresses.DEFAULT,
+                authority,
+                joining(FOUNDER))));
+  }
+
+  static NewNode joining(NodeId id) {
+    return new NewNode(
+        id, Role.WORKER, Availability.ACTIVE, "", NodeDescription.EMPTY, "a:1", Optional.empty());
+  }
+
+  static Hello hello(NodeId id, Optional<String> trust) {
+    NodeDescription named = NodeDescription.EMPTY.withHostname(Optional.of("host"));
+    return new Hello(1, id, "p", Optional.empty(), Optional.empty(), named).withTrust(trust);
+  }
+
+  Cluster cluster() {
+    return desk.state().cluster().orElseThrow();
+  }
+
+  CaConfig settings() {
+    return cluster().spec().caConfig().orElseThrow();
+  }
+
+  CaConfig forced() {
+    return settings().withForceRotate(Optional.of(settings().forceRotate().orElse(0L) + 1));
+  }
+
+  CaConfig bringing(String certificate, String key) {
+    return settings()
+        .withSigningCaCert(Optional.of(certificate))
+        .withSigningCaKey(Optional.of(key));
+  }
+
+  Command<ClusterId> update(CaConfig asked) {
+    ClusterSpec spec = cluster().spec().withCaConfig(asked);
+    long version = cluster().version().index();
+    return RootCommands.rotating(
+        ClusterCommands.update(version, spec, TokenRotation.NONE), cluster(), version, spec, ROOTS);
+  }
+
+  void decide() {
+    desk.done(
+        (draft, context) -> {
+          new RootRotator().decide(draft, context);
+          return Verdict.accepted(true);
+        });
+  }
+
+  /** What a node gets that asks now. */
+  NodeCredentials issue(NodeId id) throws GeneralSecurityException {
+    Cluster.Bookkeeping kept = cluster().bookkeeping();
+    NodeKey key = NodeKey.generate();
+    String signed =
+        CertificateAuthority.of(kept.signerCertPem(), kept.signerKeyPem(), Swarm.CLOCK)
+            .sign(key.request(), new Identity(id, Role.WORKER, Swarm.CLUSTER), Duration.ofDays(90));
+    return new NodeCredentials(signed + kept.links(), key.pem(), kept.caCertPem());
+  }
+}
