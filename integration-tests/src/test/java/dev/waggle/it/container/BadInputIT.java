@@ -117,7 +117,7 @@ class BadInputIT {
           POST | /waggle/v1/settings | {"Grace":"1m"} | 400 | json: cannot unmarshal string into Go struct field SettingsChange.Grace of type time.Duration
           PUT | /services/bad-input-1 || 404 | page not found
           GET | /services/ || 404 | page not found
-          GET | /v1.99/services || 400 | client version 1.99 is too new. Maximum supported API version is 1.51
+          GET | /v1.99/services || 400 | client version 1.99 is too new. Maximum supported API version is 1.56
           """)
   void wrong_requests_are_refused_in_dockers_words(
       String method, String path, String body, int status, String message) throws IOException {

@@ -229,11 +229,10 @@ class GateEngineIT {
   }
 
   @Test
-  void the_version_that_is_offered_is_one_that_the_engine_serves() throws IOException {
-    String[] question = {"version", "-f", "{{.Client.APIVersion}}"};
-    String direct = new Docker(engine.socket()).run(question).text();
-    assertThat(direct).startsWith("1.");
-    assertThat(docker.run(question).text()).isEqualTo(direct);
+  void the_client_keeps_its_own_version_whatever_the_engine_serves() throws IOException {
+    assertThat(docker.run("version", "-f", "{{.Client.APIVersion}}").text())
+        .startsWith("1.")
+        .isEqualTo(docker.run("version", "-f", "{{.Client.DefaultAPIVersion}}").text());
   }
 
   /** A node that leads itself. */

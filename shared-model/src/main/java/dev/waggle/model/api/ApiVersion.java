@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  */
 public record ApiVersion(String text) implements Comparable<ApiVersion> {
   /** The newest that is served. */
-  public static final ApiVersion HIGHEST = new ApiVersion("1.51");
+  public static final ApiVersion HIGHEST = new ApiVersion("1.56");
 
   /** The oldest that is served: the first with swarm mode. */
   public static final ApiVersion LOWEST = new ApiVersion("1.24");

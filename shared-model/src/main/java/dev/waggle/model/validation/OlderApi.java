@@ -38,7 +38,12 @@ public final class OlderApi {
 
   /** The spec as a server of that version would have read it. */
   public static ServiceSpec request(ServiceSpec sent, int minor) {
-    return new OlderApi(minor).service(sent);
+    return new OlderApi(minor).service(sent, minor < SECCOMP_AND_TASK_NETWORKS);
+  }
+
+  /** The spec of a request without a version: all fields count, the networks at the top too. */
+  public static ServiceSpec unversioned(ServiceSpec sent) {
+    return new OlderApi(Integer.MAX_VALUE).service(sent, true);
   }
 
   /** The body of an init as a server of that version would have read it. */
@@ -78,11 +83,11 @@ public final class OlderApi {
     return minor < version ? Optional.empty() : field;
   }
 
-  private ServiceSpec service(ServiceSpec sent) {
+  private ServiceSpec service(ServiceSpec sent, boolean topNetworks) {
     return new ServiceSpec(
         sent.name(),
         sent.labels(),
-        sent.taskTemplate().map(t -> task(sent, t)),
+        sent.taskTemplate().map(t -> task(sent, t, topNetworks)),
         sent.mode().map(this::mode),
         sent.updateConfig(),
         sent.rollbackConfig(),
@@ -96,8 +101,8 @@ public final class OlderApi {
   }
 
   /** Networks at the top of a service count where newer versions no longer look. */
-  private TaskSpec task(ServiceSpec service, TaskSpec sent) {
-    boolean top = minor < SECCOMP_AND_TASK_NETWORKS && sent.networksOrEmpty().isEmpty();
+  private TaskSpec task(ServiceSpec service, TaskSpec sent, boolean topNetworks) {
+    boolean top = topNetworks && sent.networksOrEmpty().isEmpty();
     return new TaskSpec(
         sent.containerSpec().map(this::container),
         sent.pluginSpec(),

@@ -31,6 +31,18 @@ record DockerAnswer(int status, String body, boolean undecided) {
     return new DockerAnswer(status, error(status, message).body(), true);
   }
 
+  /**
+   * This answer, for a step that needs it.
+   *
+   * @throws Onward.Stop unless it is 200
+   */
+  DockerAnswer required() {
+    if (status != 200) {
+      throw new Onward.Stop(this);
+    }
+    return this;
+  }
+
   FullHttpResponse response(ApiVersion offered) {
     ByteBuf bytes = Unpooled.copiedBuffer(body, StandardCharsets.UTF_8);
     FullHttpResponse response =

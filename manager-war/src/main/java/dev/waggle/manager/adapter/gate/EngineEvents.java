@@ -48,27 +48,26 @@ final class EngineEvents implements BackHandler.Receiver {
   }
 
   /** Asks with the client's own parameters. */
-  void open(Dialer dialer, Path socket) {
+  void open(Dialer dialer, Path socket, EngineDialect dialect) {
     dialer
         .dial(new Target.Engine(socket), out.front().loop())
         .addListener(
             dialed -> {
               if (dialed.isSuccess()) {
-                ask((BackHandler) dialed.getNow());
+                ask((BackHandler) dialed.getNow(), dialect.target(out.request().uri()));
               } else {
                 failed(dialed.cause());
               }
             });
   }
 
-  private void ask(BackHandler engine) {
+  private void ask(BackHandler engine, String target) {
     back = engine;
     if (closed) {
       engine.close();
       return;
     }
-    HttpRequest head =
-        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, out.request().uri());
+    HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target);
     head.headers().set(HttpHeaderNames.HOST, "localhost");
     engine.begin(this, head);
     engine.send(LastHttpContent.EMPTY_LAST_CONTENT);

@@ -1,11 +1,13 @@
 package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.model.api.ApiVersion;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,14 +20,21 @@ import org.jspecify.annotations.Nullable;
 final class EnginePing implements EngineVersions {
   private static final int ANSWER_SECONDS = 2;
 
+  /** Engines before 29 serve all old versions that Waggle does. */
+  private static final String DROPS_OLD_VERSIONS = "1.52";
+
+  /** An engine that comes up refuses new clients until its version is known here. */
+  private static final long RETRY_MILLIS = 250;
+
   private final EngineAddress engine;
   private final EventLoop loop;
   private final Duration period;
   private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
-  private volatile Optional<ApiVersion> seen = Optional.empty();
+  private volatile EngineDialect seen = EngineDialect.UNKNOWN;
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile Optional<String> builder = Optional.empty();
   private volatile boolean closed;
+  private boolean knowsLowest;
 
   EnginePing(EngineAddress engine, EventLoop loop, Duration period) {
     this.engine = engine;
@@ -34,7 +43,7 @@ final class EnginePing implements EngineVersions {
   }
 
   @Override
-  public Optional<ApiVersion> apiVersion() {
+  public EngineDialect dialect() {
     return seen;
   }
 
@@ -67,35 +76,65 @@ final class EnginePing implements EngineVersions {
                     .send(
                         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.HEAD, "/_ping"),
                         ANSWER_SECONDS,
-                        response -> {
-                          heard(response.headers());
-                          asked();
-                        },
-                        silent -> asked()),
+                        response -> heard(socket, response.headers()),
+                        silent -> missed()),
             () -> {
-              seen = Optional.empty();
+              seen = EngineDialect.UNKNOWN;
               builder = Optional.empty();
               asked();
             });
   }
 
-  private void heard(HttpHeaders headers) {
-    Optional<ApiVersion> version =
-        Optional.ofNullable(headers.get("Api-Version")).flatMap(ApiVersion::parse);
-    if (version.isPresent()) {
-      seen = version;
-      builder = Optional.ofNullable(headers.get("Builder-Version"));
+  private void heard(Path socket, HttpHeaders headers) {
+    Optional<ApiVersion> highest = ApiVersion.parse(headers.get("Api-Version", ""));
+    if (highest.isEmpty()) {
+      asked();
+      return;
+    }
+    builder = Optional.ofNullable(headers.get("Builder-Version"));
+    if (!highest.get().equals(seen.highest())) {
+      seen = new EngineDialect(ApiVersion.LOWEST, highest.get());
+      knowsLowest = false;
+    }
+    if (knowsLowest || highest.get().isBelow(DROPS_OLD_VERSIONS)) {
+      asked();
+    } else {
+      askLowest(socket, highest.get());
     }
   }
 
-  /**
-   * While the engine is silent, what it last said counts on: a client agrees on a version once and
-   * keeps it as long as it lives.
-   */
+  /** Not with every ping: the engine starts programs to answer this. */
+  private void askLowest(Path socket, ApiVersion highest) {
+    new EngineCall(loop, socket)
+        .send(
+            new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/version"),
+            ANSWER_SECONDS,
+            response -> {
+              Optional<ApiVersion> lowest =
+                  ApiVersion.parse(
+                      Tree.text(
+                          Tree.parse(ByteBufUtil.getBytes(response.content())), "MinAPIVersion"));
+              lowest.ifPresent(told -> seen = new EngineDialect(told, highest));
+              knowsLowest = lowest.isPresent();
+              asked();
+            },
+            silent -> asked());
+  }
+
+  /** While the engine is silent, what it last said counts on. It may return with other settings. */
+  private void missed() {
+    knowsLowest = false;
+    askAfter(Math.min(RETRY_MILLIS, period.toMillis()));
+  }
+
   private void asked() {
+    askAfter(period.toMillis());
+  }
+
+  private void askAfter(long millis) {
     first.complete(null);
     if (!closed) {
-      loop.schedule(this::ask, period.toMillis(), TimeUnit.MILLISECONDS);
+      loop.schedule(this::ask, millis, TimeUnit.MILLISECONDS);
     }
   }
 }

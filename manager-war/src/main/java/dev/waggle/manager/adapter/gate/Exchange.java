@@ -5,12 +5,10 @@ import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.SharedSocket;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
@@ -49,6 +47,10 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   private final AnswerRelay answer;
   private final OutgoingBody outgoing = new OutgoingBody();
   private final int hops;
+
+  /** Taken once: the request must get the version for which it was translated. */
+  private final EngineDialect dialect;
+
   private Tries tries = Tries.once();
   private @Nullable Route awaitsBody;
   private @Nullable Future<?> bodyTimeout;
@@ -68,6 +70,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     this.shared = shared;
     this.request = request;
     this.caller = caller;
+    this.dialect = shared.engineVersions().dialect();
     this.body = new BodyAdmission(request, caller, shared);
     this.hops = GateHeaders.hops(request, caller);
     this.answer = new AnswerRelay(front, request, this, GateHeaders.isHandedOn(request, caller));
@@ -98,8 +101,11 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     }
     Route route =
         Routes.of(caller, request.method().name(), request.uri(), GateHeaders.wish(request));
+    Optional<String> tooNew = dialect.tooNew(request.uri());
     if (route instanceof Route.Refused refused) {
       refuse(refused.status(), refused.message());
+    } else if (tooNew.isPresent() && hops == 0) {
+      refuse(400, tooNew.get());
     } else if (route instanceof Route.AtEngine) {
       startAtEngine();
     } else if (NodeCall.isOffered(request) && requestEnded) {
@@ -127,9 +133,17 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       return;
     }
     Optional<Path> socket = shared.config().engine().socket();
-    if ((shared.containers().get() != null || socket.isPresent() && sources().swarm().isPresent())
-        && ContainerRequest.isOne(request)
-        && !requestEnded) {
+    EngineRequest asked = EngineRequest.of(request, dialect);
+    Optional<DockerAnswer> refusal = NewerOptions.refuseQuery(asked);
+    if (refusal.isPresent()) {
+      finishWith(refusal.get());
+      return;
+    }
+    if (EngineTranslation.concerns(asked)
+        || (shared.containers().get() != null
+                || socket.isPresent() && sources().swarm().isPresent())
+            && ContainerRequest.isOne(request)
+            && !requestEnded) {
       startInSwarm(new Route.AtEngine()); // its whole body is looked at first
       return;
     }
@@ -188,7 +202,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     }
   }
 
-  private NetworkSources sources() {
+  private SideCalls sources() {
     return new SideCalls(shared, front.loop(), caller, offered());
   }
 
@@ -203,19 +217,25 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       send(new Route.AtLeader(true));
     } else if (onward instanceof Onward.ToEngine to) {
       request.setUri(to.target());
-      sendToEngine(to.body());
+      translate(to.body());
     }
   }
 
+  private void translate(byte[] whole) {
+    new EngineTranslation(EngineRequest.of(request, dialect), sources(), shared.containers().get())
+        .translate(whole)
+        .thenAccept(
+            onward -> {
+              if (onward instanceof Onward.ToEngine to && !finished) {
+                request.setUri(to.target());
+                sendToEngine(to.body());
+              } else {
+                goOn(onward);
+              }
+            });
+  }
+
   private void sendToEngine(byte[] whole) {
-    SharedSocket socket = shared.containers().get();
-    if (socket != null && ContainerRequest.isOne(request)) {
-      Optional<ContainerRequest> own = ContainerRequest.of(whole, socket);
-      if (own.isPresent()) {
-        new ContainerMaking(front.loop(), socket, this::finishWith).make(request.uri(), own.get());
-        return;
-      }
-    }
     outgoing.replace(whole);
     if (HttpUtil.isContentLengthSet(request)) {
       HttpUtil.setContentLength(request, whole.length);
@@ -249,7 +269,11 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       return;
     }
     if (route instanceof Route.AtEngine) {
-      new GuestRequest(sources()).create(request.uri(), outgoing.unsent()).thenAccept(this::goOn);
+      if (ContainerRequest.isOne(request)) {
+        new GuestRequest(sources()).create(request.uri(), outgoing.unsent()).thenAccept(this::goOn);
+      } else {
+        translate(outgoing.unsent());
+      }
       return;
     }
     if (route instanceof Route.ByNetwork by) {
@@ -367,7 +391,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   private HttpRequest head(BackHandler to) {
     OutgoingHead head = new OutgoingHead(request, caller, offered());
     if (to.target() instanceof Target.Engine) {
-      return head.toEngine();
+      return head.toEngine().setUri(dialect.target(request.uri()));
     }
     HttpRequest outgoing;
     if (to.target() instanceof Target.Leader) {
@@ -393,7 +417,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   }
 
   private ApiVersion offered() {
-    return shared.engineVersions().offered(request.headers().get(HttpHeaderNames.USER_AGENT));
+    return ApiVersion.HIGHEST;
   }
 
   /** Takes a part of the request's body. */
@@ -469,6 +493,9 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
         && LogAnswer.isOrdered(head, request, caller)) {
       sendLogs(head);
       return null;
+    }
+    if (toEngine && part instanceof HttpResponse head && head.headers().contains("Api-Version")) {
+      head.headers().set("Api-Version", ApiVersion.HIGHEST.text());
     }
     return answer.part(part);
   }

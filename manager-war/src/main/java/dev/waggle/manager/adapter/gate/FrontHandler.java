@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.model.api.ApiVersion;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -154,8 +155,7 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
   private void takeHead(HttpRequest request) {
     headTimeout.headComplete();
     if (request.decoderResult().isFailure()) {
-      HttpResponse answer =
-          malformed(request.decoderResult().cause()).response(shared.engineVersions().offered());
+      HttpResponse answer = malformed(request.decoderResult().cause()).response(ApiVersion.HIGHEST);
       HttpUtil.setKeepAlive(answer, false);
       write(answer);
       linger();

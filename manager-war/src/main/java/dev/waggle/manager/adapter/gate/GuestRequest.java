@@ -158,7 +158,7 @@ record GuestRequest(NetworkSources sources) {
     return new Onward.Stop(status, "Could not attach to network " + network + ": " + why);
   }
 
-  private static Map<String, @Nullable Object> endpoints(Map<String, @Nullable Object> container) {
+  static Map<String, @Nullable Object> endpoints(Map<String, @Nullable Object> container) {
     return Tree.object(Tree.object(container.get("NetworkingConfig")).get("EndpointsConfig"));
   }
 

@@ -80,7 +80,7 @@ final class MergedEvents implements EventOutlet.Source, EngineEvents.Reader {
     Optional<Path> socket = shared.config().engine().socket();
     if (socket.isPresent() && query.concernsEngine()) {
       after(ENGINE_ANSWERS, () -> engine.failed(new IOException("it does not answer")));
-      engine.open(shared.dialer(), socket.get());
+      engine.open(shared.dialer(), socket.get(), shared.engineVersions().dialect());
     } else {
       query.until().ifPresent(until -> after(Duration.between(journal.now(), until), this::finish));
       out.begin(format.contentType());

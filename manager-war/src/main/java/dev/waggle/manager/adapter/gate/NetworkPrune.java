@@ -62,13 +62,13 @@ final class NetworkPrune {
               networks
                   + NetworkSearch.query(
                       Map.of("dangling", List.of("true"), "scope", List.of("local"))))
-          .thenCompose(unused -> removeEach(ListedNetwork.listed(required(unused)), filter));
+          .thenCompose(unused -> removeEach(ListedNetwork.listed(unused.required()), filter));
     }
     Map<String, List<String>> sparing = new LinkedHashMap<>(filters);
     sparing.put(PruneFilter.SPARED, List.of(OverlayLabels.NETWORK));
     return sources
         .engine(HttpMethod.POST, target(sparing))
-        .thenAccept(report -> note(required(report)));
+        .thenAccept(report -> note(report.required()));
   }
 
   private CompletableFuture<?> removeEach(List<ListedNetwork> unused, PruneFilter filter) {
@@ -100,12 +100,5 @@ final class NetworkPrune {
 
   private void note(DockerAnswer report) {
     deleted.addAll(Tree.list(Tree.parse(report).get(DELETED)));
-  }
-
-  private static DockerAnswer required(DockerAnswer answer) {
-    if (answer.status() != 200) {
-      throw new Onward.Stop(answer);
-    }
-    return answer;
   }
 }

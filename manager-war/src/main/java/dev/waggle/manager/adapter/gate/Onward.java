@@ -34,6 +34,10 @@ sealed interface Onward {
       this(DockerAnswer.error(status, message));
     }
 
+    DockerAnswer answer() {
+      return answer;
+    }
+
     static Stop notFound(String network) {
       return new Stop(404, "network " + network + " not found");
     }

@@ -6,9 +6,12 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.model.api.ApiVersion;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
@@ -27,7 +30,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Requests without a body that the gate makes for a client, each on a connection of its own. */
+/** Requests that the gate makes for a client, each on a connection of its own. */
 record SideCalls(Shared shared, EventLoop loop, Caller caller, ApiVersion offered)
     implements NetworkSources {
   private static final Duration LEADER_READ = Duration.ofSeconds(2);
@@ -52,13 +55,26 @@ record SideCalls(Shared shared, EventLoop loop, Caller caller, ApiVersion offere
 
   @Override
   public CompletableFuture<DockerAnswer> engine(HttpMethod method, String target) {
-    Duration limit = method.equals(HttpMethod.GET) ? ANSWER : ENGINE_WRITE;
+    return engine(request(method, target), method.equals(HttpMethod.GET) ? ANSWER : ENGINE_WRITE);
+  }
+
+  /** For what may take the engine minutes. The body is JSON, or empty. */
+  CompletableFuture<DockerAnswer> engine(HttpMethod method, String target, byte[] body) {
+    FullHttpRequest request = request(method, target).replace(Unpooled.wrappedBuffer(body));
+    request.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json");
+    HttpUtil.setContentLength(request, body.length);
+    return engine(request, ENGINE_WRITE);
+  }
+
+  private CompletableFuture<DockerAnswer> engine(HttpRequest request, Duration limit) {
+    request.setUri(shared.engineVersions().dialect().target(request.uri()));
     return shared
         .config()
         .engine()
         .socket()
-        .map(socket -> call(new Target.Engine(socket), request(method, target), limit))
-        .orElseGet(() -> completedFuture(WithoutEngine.answer(method.name(), target)));
+        .map(socket -> call(new Target.Engine(socket), request, limit))
+        .orElseGet(
+            () -> completedFuture(WithoutEngine.answer(request.method().name(), request.uri())));
   }
 
   @Override
@@ -92,8 +108,9 @@ record SideCalls(Shared shared, EventLoop loop, Caller caller, ApiVersion offere
     return new Target.Server(shared.config().serverPort().get());
   }
 
-  private static HttpRequest request(HttpMethod method, String target) {
-    HttpRequest request = new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, target);
+  private static FullHttpRequest request(HttpMethod method, String target) {
+    FullHttpRequest request =
+        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, target, Unpooled.EMPTY_BUFFER);
     request.headers().set(HttpHeaderNames.HOST, "localhost");
     if (method.equals(HttpMethod.POST)) {
       HttpUtil.setContentLength(request, 0);
@@ -138,7 +155,10 @@ record SideCalls(Shared shared, EventLoop loop, Caller caller, ApiVersion offere
     } else {
       to.begin(answer, head.toEngine());
     }
-    to.send(LastHttpContent.EMPTY_LAST_CONTENT);
+    to.send(
+        request instanceof FullHttpRequest full
+            ? new DefaultLastHttpContent(full.content())
+            : LastHttpContent.EMPTY_LAST_CONTENT);
     to.flush();
   }
 

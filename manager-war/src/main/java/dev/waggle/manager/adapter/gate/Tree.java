@@ -47,10 +47,18 @@ final class Tree {
 
   /** The text at the end of a path of field names. */
   static String text(@Nullable Object object, String... path) {
+    return at(object, path) instanceof String text ? text : "";
+  }
+
+  static long number(@Nullable Object object, String... path) {
+    return at(object, path) instanceof Number number ? number.longValue() : 0;
+  }
+
+  static @Nullable Object at(@Nullable Object object, String... path) {
     Object at = object;
     for (String name : path) {
       at = at instanceof Map<?, ?> map ? map.get(name) : null;
     }
-    return at instanceof String text ? text : "";
+    return at;
   }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 @PreMatching
 public final class ApiVersionFilter implements ContainerRequestFilter {
   private static final String PROPERTY = ApiVersion.class.getName();
+  private static final String NAMED = PROPERTY + ".named";
 
   @Override
   public void filter(ContainerRequestContext request) {
@@ -33,6 +34,7 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
     Optional<ApiVersion.Versioned> split = ApiVersion.split(path(request));
     ApiVersion asked = split.map(ApiVersion.Versioned::version).orElse(highest);
     request.setProperty(PROPERTY, asked);
+    request.setProperty(NAMED, split.isPresent());
     Optional<String> refusal = asked.refusal(highest);
     if (refusal.isPresent()) {
       request.abortWith(refused(asked, refusal.get()));
@@ -58,7 +60,12 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
         : ApiVersion.HIGHEST;
   }
 
-  /** The gate says what the host's engine speaks: what passes through may not be newer. */
+  /** Whether the client has a version in its path. Scripts that have none rely on old forms. */
+  static boolean isNamed(ContainerRequestContext request) {
+    return Boolean.TRUE.equals(request.getProperty(NAMED));
+  }
+
+  /** What the client's own node offers, which may be of another release than this leader. */
   static ApiVersion highest(ContainerRequestContext request) {
     String told = request.getHeaderString(Headers.API_VERSION);
     return told == null || told.isEmpty() ? ApiVersion.HIGHEST : new ApiVersion(told);

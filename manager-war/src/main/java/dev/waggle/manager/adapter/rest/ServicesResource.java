@@ -147,8 +147,10 @@ public class ServicesResource {
 
   /** Fields that are newer than the asked version are dropped without a word, as Docker does. */
   private static ServiceSpec spec(ContainerRequestContext request, byte[] body) {
-    return OlderApi.request(
-        RequestBody.decode(body, ServiceSpec.class), ApiVersionFilter.of(request).minor());
+    ServiceSpec sent = RequestBody.decode(body, ServiceSpec.class);
+    return ApiVersionFilter.isNamed(request)
+        ? OlderApi.request(sent, ApiVersionFilter.of(request).minor())
+        : OlderApi.unversioned(sent);
   }
 
   @DELETE

@@ -22,31 +22,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EngineVersionsTest {
 
   @ParameterizedTest
-  @CsvSource({"1.41, 1.41", "1.9, 1.9", "1.51, 1.51", "1.52, 1.51", "2.0, 1.51"})
-  void what_is_offered_suits_us_and_the_engine(String engine, String offered) {
-    EngineVersions versions = () -> ApiVersion.parse(engine);
-    assertThat(versions.offered()).hasToString(offered);
-  }
-
-  @ParameterizedTest
   @CsvSource({
-    "Docker-Client/29.1.3 (linux), 1.41, 1.44",
-    "Docker-Client/29.2.0 (linux), 1.47, 1.47",
-    "Docker-Client/29.3.0 (linux), 1.41, 1.41",
-    "Docker-Client/28.5.2 (linux), 1.41, 1.41",
-    ", 1.41, 1.41"
+    "1.24, 1.41, /v1.56/x?a=/v1.56/, /v1.41/x?a=/v1.56/",
+    "1.24, 1.41, /v1.30/x, /v1.30/x",
+    "1.24, 1.41, /x, /x",
+    "1.24, 1.41, /v1.12/x, /v1.12/x",
+    "1.44, 1.52, /v1.24/x, /v1.44/x",
+    "1.44, 1.52, /v1.23/x, /v1.23/x",
+    "1.44, 1.90, /v1.80/x, /v1.80/x"
   })
-  void a_client_that_refuses_old_engines_is_offered_what_it_takes(
-      String client, String engine, String offered) {
-    EngineVersions versions = () -> ApiVersion.parse(engine);
-    assertThat(versions.offered(client)).hasToString(offered);
-  }
-
-  @Test
-  void without_an_engine_the_version_is_ours() {
-    assertThat(((EngineVersions) Optional::empty).offered()).isEqualTo(ApiVersion.HIGHEST);
-    assertThat(ApiVersion.parse("v1")).isEmpty();
-    assertThat(ApiVersion.parse("")).isEmpty();
+  void the_engine_is_asked_in_its_nearest_version(
+      String lowest, String highest, String asked, String sent) {
+    EngineDialect dialect = new EngineDialect(new ApiVersion(lowest), new ApiVersion(highest));
+    assertThat(dialect.target(asked)).isEqualTo(sent);
+    assertThat(dialect.tooNew(asked)).isEmpty();
   }
 
   @Test
@@ -62,11 +51,11 @@ class EngineVersionsTest {
             Duration.ofMillis(20));
     try {
       TestNode.await(ping.start());
-      assertThat(ping.apiVersion()).isEmpty();
+      assertThat(ping.dialect()).isEqualTo(EngineDialect.UNKNOWN);
       try (FakeEngine engine = new FakeEngine(socket)) {
-        Eventually.holds(() -> ping.apiVersion().equals(ApiVersion.parse("1.41")));
+        Eventually.holds(() -> ping.dialect().highest().text().equals("1.41"));
         engine.apiVersion("1.47");
-        Eventually.holds(() -> ping.apiVersion().equals(ApiVersion.parse("1.47")));
+        Eventually.holds(() -> ping.dialect().highest().text().equals("1.47"));
       }
       Files.deleteIfExists(socket);
       try (FakeEngine silent = new FakeEngine(socket)) {
@@ -74,10 +63,11 @@ class EngineVersionsTest {
         silent.onPing((head, wire) -> asked.incrementAndGet() < 0);
         Eventually.holds(() -> asked.get() > 3);
       }
-      assertThat(ping.apiVersion()).isEqualTo(ApiVersion.parse("1.47"));
+      assertThat(ping.dialect().highest()).hasToString("1.47");
       assertThat(ping.builder()).contains("1");
       engineThere.set(false);
-      Eventually.holds(() -> ping.apiVersion().isEmpty() && ping.builder().isEmpty());
+      Eventually.holds(
+          () -> ping.dialect().equals(EngineDialect.UNKNOWN) && ping.builder().isEmpty());
     } finally {
       ping.close();
       loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.testing.TlsListeners;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,7 +58,7 @@ class ForwardingTest {
           .containsIgnoringCase("X-Waggle-Caller: node node1 manager cluster1")
           .containsIgnoringCase("X-Waggle-Hops: 1")
           .containsPattern("(?i)X-Waggle-Forwarded-For: uid \\d+ @ node1")
-          .containsIgnoringCase("X-Waggle-Api-Version: 1.41")
+          .containsIgnoringCase("X-Waggle-Api-Version: " + ApiVersion.HIGHEST)
           .doesNotContainIgnoringCase("X-Waggle-Request");
       assertThat(wire.post("/services/create", "{}").text())
           .startsWith("server two\nPOST /services/create")

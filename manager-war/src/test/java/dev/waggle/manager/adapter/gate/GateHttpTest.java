@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.model.api.ApiVersion;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -96,7 +97,7 @@ class GateHttpTest {
       wire.request("GET", "/services/../containers/json");
       Answer refused = wire.answer();
       assertThat(refused.status()).isEqualTo(400);
-      assertThat(refused.header("api-version")).isEqualTo("1.41");
+      assertThat(refused.header("api-version")).isEqualTo(ApiVersion.HIGHEST.text());
       assertThat(refused.header("docker-experimental")).isEqualTo("false");
       assertThat(refused.header("ostype")).isEqualTo("linux");
       assertThat(refused.header("server")).matches("Docker/[0-9.]+.* \\(linux\\)");
@@ -133,7 +134,7 @@ class GateHttpTest {
           .containsIgnoringCase("X-Waggle-Read: stale")
           .containsIgnoringCase("X-Other: stays")
           .containsIgnoringCase("X-Waggle-Builder-Version: 1")
-          .containsIgnoringCase("X-Waggle-Api-Version: 1.41");
+          .containsIgnoringCase("X-Waggle-Api-Version: " + ApiVersion.HIGHEST);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.node.SharedSocket;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -143,7 +144,8 @@ class LocalDoorTest {
   void the_version_of_the_engine_is_known_when_the_door_opens() throws IOException {
     node.openLocal();
     try (Wire wire = node.connect()) {
-      assertThat(wire.get("/_ping").text()).containsIgnoringCase("X-Waggle-Api-Version: 1.41");
+      assertThat(wire.get("/_ping").text())
+          .containsIgnoringCase("X-Waggle-Api-Version: " + ApiVersion.HIGHEST);
     }
   }
 

@@ -1,0 +1,113 @@
+package dev.waggle.manager.adapter.gate;
+
+import dev.waggle.model.api.GoBoolean;
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code GET /system/df} of an older engine, which only lists, in the client's version. */
+record DiskUsage(EngineRequest request) {
+  /** Since this version a client can ask for some types only. */
+  static final String TYPES = "1.42";
+
+  /** Since this version the server adds up. The next one has no plain lists any more. */
+  static final String SUMS = "1.52";
+
+  private static final Set<String> LIVE = Set.of("running", "paused", "restarting");
+
+  private enum Kind {
+    IMAGE("image", "Images", "ImageUsage"),
+    CONTAINER("container", "Containers", "ContainerUsage"),
+    VOLUME("volume", "Volumes", "VolumeUsage"),
+    CACHE("build-cache", "BuildCache", "BuildCacheUsage");
+
+    final String type;
+    final String list;
+    final String sums;
+
+    Kind(String type, String list, String sums) {
+      this.type = type;
+      this.list = list;
+      this.sums = sums;
+    }
+
+    static Kind of(String type) {
+      return Arrays.stream(values())
+          .filter(kind -> kind.type.equals(type))
+          .findFirst()
+          .orElseThrow(() -> new Onward.Stop(400, "unknown object type: " + type));
+    }
+
+    boolean isActive(Object item) {
+      return switch (this) {
+        case IMAGE -> Tree.number(item, "Containers") != 0;
+        case CONTAINER -> LIVE.contains(Tree.text(item, "State"));
+        case VOLUME -> Tree.number(item, "UsageData", "RefCount") > 0;
+        case CACHE -> Boolean.TRUE.equals(Tree.at(item, "InUse"));
+      };
+    }
+
+    /** The bytes that it shares with no other. An engine says -1 of what it does not know. */
+    long ownBytes(Object item) {
+      return Math.max(
+          0,
+          switch (this) {
+            case IMAGE -> Tree.number(item, "Size") - Math.max(0, Tree.number(item, "SharedSize"));
+            case CONTAINER -> Tree.number(item, "SizeRw");
+            case VOLUME -> Tree.number(item, "UsageData", "Size");
+            case CACHE ->
+                Boolean.TRUE.equals(Tree.at(item, "Shared")) ? 0 : Tree.number(item, "Size");
+          });
+    }
+  }
+
+  /**
+   * @throws Onward.Stop if the client asks for a type that there is not
+   */
+  CompletableFuture<Onward> ask(SideCalls calls) {
+    List<Kind> named = request.values("type").stream().map(Kind::of).toList();
+    List<Kind> kinds = named.isEmpty() ? List.of(Kind.values()) : named;
+    return calls
+        .engine(HttpMethod.GET, request.target(), new byte[0])
+        .thenApply(usage -> Onward.json(shown(Tree.parse(usage.required()), kinds)));
+  }
+
+  private Map<String, Object> shown(Object usage, List<Kind> kinds) {
+    boolean verbose = GoBoolean.loose(request.value("verbose"));
+    boolean lists = request.isBelow(verbose ? SUMS : "1.53");
+    long layers = kinds.contains(Kind.IMAGE) ? Tree.number(usage, "LayersSize") : 0;
+    Map<String, Object> shown = new LinkedHashMap<>();
+    if (lists) {
+      shown.put("LayersSize", layers);
+    }
+    for (Kind kind : kinds) {
+      List<?> items = Tree.list(Tree.at(usage, kind.list));
+      if (lists) {
+        shown.put(kind.list, items);
+      }
+      if (!request.isBelow(SUMS)) {
+        shown.put(kind.sums, sums(kind, items, layers, verbose));
+      }
+    }
+    return shown;
+  }
+
+  private static Map<String, Object> sums(Kind kind, List<?> items, long layers, boolean verbose) {
+    Map<String, Object> sums = new LinkedHashMap<>();
+    sums.put("ActiveCount", items.stream().filter(kind::isActive).count());
+    sums.put("TotalCount", items.size());
+    sums.put(
+        "Reclaimable",
+        items.stream().filter(item -> !kind.isActive(item)).mapToLong(kind::ownBytes).sum());
+    sums.put(
+        "TotalSize", kind == Kind.IMAGE ? layers : items.stream().mapToLong(kind::ownBytes).sum());
+    if (verbose) {
+      sums.put("Items", items);
+    }
+    return sums;
+  }
+}

@@ -1,0 +1,115 @@
+package dev.waggle.manager.adapter.gate;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.FilterJson;
+import dev.waggle.manager.core.query.PruneFilter;
+import dev.waggle.model.api.GoBoolean;
+import io.netty.handler.codec.http.HttpMethod;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code docker volume prune}. Since API 1.42 it spares named volumes unless the filter {@code
+ * all} is set. An older engine would remove them, so the gate picks the anonymous ones itself.
+ */
+final class VolumePrune {
+  private static final String SPARES_NAMED = "1.42";
+  private static final String ALL = "all";
+  private static final byte[] NOTHING = {};
+
+  /** An older engine does not mark the volumes whose names it made up. */
+  private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
+
+  private final EngineRequest request;
+  private final SideCalls calls;
+  private final List<String> deleted = new ArrayList<>();
+  private long reclaimedBytes;
+
+  VolumePrune(EngineRequest request, SideCalls calls) {
+    this.request = request;
+    this.calls = calls;
+  }
+
+  /**
+   * @throws Onward.Stop if the filters are faulty; nothing is removed then
+   */
+  CompletableFuture<Onward> prune() {
+    boolean olderClient = request.dialect().imposes(request.target(), SPARES_NAMED);
+    if (!olderClient && !request.lacks(SPARES_NAMED)) {
+      return completedFuture(new Onward.ToEngine(request.target(), NOTHING));
+    }
+    Map<String, List<String>> filters =
+        new LinkedHashMap<>(
+            FilterJson.parse(request.value("filters"))
+                .orElseThrow(() -> new Onward.Stop(400, "invalid filter")));
+    if (olderClient) {
+      filters.putIfAbsent(ALL, List.of("true"));
+    } else if (!isTrue(filters.remove(ALL))) {
+      return pruneAnonymous(filters);
+    }
+    return completedFuture(
+        new Onward.ToEngine(request.with("filters", EngineJson.api().toJson(filters)), NOTHING));
+  }
+
+  private static boolean isTrue(@Nullable List<String> all) {
+    String value = all == null ? "false" : String.join(",", all);
+    return GoBoolean.strict(value)
+        .orElseThrow(() -> new Onward.Stop(400, "invalid filter 'all=" + value + "'"));
+  }
+
+  private CompletableFuture<Onward> pruneAnonymous(Map<String, List<String>> filters) {
+    if (filters.containsKey("until")) {
+      throw new Onward.Stop(400, "invalid filter 'until'");
+    }
+    PruneFilter filter =
+        PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
+    return calls
+        .engine(HttpMethod.GET, "/system/df", NOTHING)
+        .thenCompose(
+            usage -> removeEach(Tree.list(Tree.parse(usage.required()).get("Volumes")), filter))
+        .thenApply(
+            done ->
+                Onward.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
+  }
+
+  private CompletableFuture<?> removeEach(List<?> volumes, PruneFilter filter) {
+    CompletableFuture<?> last = completedFuture(deleted);
+    for (Object volume : volumes) {
+      Map<String, String> labels = new LinkedHashMap<>();
+      Tree.object(Tree.at(volume, "Labels"))
+          .forEach((key, value) -> labels.put(key, String.valueOf(value)));
+      if (ANONYMOUS.matcher(Tree.text(volume, "Name")).matches()
+          && Tree.text(volume, "Driver").equals("local")
+          && Tree.object(Tree.at(volume, "Options")).isEmpty()
+          && Tree.number(volume, "UsageData", "RefCount") == 0
+          && filter.takes(Instant.EPOCH, labels)) {
+        last = last.thenCompose(before -> remove(volume));
+      }
+    }
+    return last;
+  }
+
+  /** The engine refuses if a container has taken the volume meanwhile. */
+  private CompletableFuture<?> remove(Object volume) {
+    String name = Tree.text(volume, "Name");
+    return calls
+        .engine(HttpMethod.DELETE, "/volumes/" + name)
+        .thenAccept(
+            answer -> {
+              if (answer.status() == 204) {
+                deleted.add(name);
+                reclaimedBytes += Math.max(0, Tree.number(volume, "UsageData", "Size"));
+              }
+            });
+  }
+}
