@@ -2,8 +2,12 @@ package dev.waggle.up;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.api.ClientGrant;
+import dev.waggle.model.api.ClientRequest;
+import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.object.JoinTokens;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -159,8 +163,25 @@ final class SwarmApi {
     return list("/tasks?filters=" + URLEncoder.encode(filters, UTF_8), Progress.class);
   }
 
+  ClientGrant addClient(ClientRequest request) throws Refused {
+    String json = EngineJson.api().toJson(request);
+    return decoded(
+        Paths.CLIENTS, call(() -> http.post(Paths.CLIENTS, json, MEMBERSHIP)), ClientGrant.class);
+  }
+
+  List<ClientSummary> clients() throws Refused {
+    return list(Paths.CLIENTS, ClientSummary.class);
+  }
+
+  void revokeClient(String name) throws Refused {
+    call(() -> http.delete(Paths.CLIENTS + "/" + name, MEMBERSHIP));
+  }
+
   private <T> T read(String path, Class<T> type) throws Refused {
-    byte[] body = call(() -> http.get(path, QUICK));
+    return decoded(path, call(() -> http.get(path, QUICK)), type);
+  }
+
+  private static <T> T decoded(String path, byte[] body, Class<T> type) throws Refused {
     try {
       return EngineJson.api().fromJson(body, type);
     } catch (MalformedJsonException e) {

@@ -426,7 +426,8 @@ class EngineJsonTest {
             1,
             2,
             Map.of(),
-            Cluster.Settings.DEFAULT);
+            Cluster.Settings.DEFAULT,
+            List.of());
     Cluster cluster =
         API.fromJson(
                 "{\"ID\":\""

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.waggle.manager.adapter.gate.Certificates;
+import dev.waggle.manager.adapter.gate.Clients;
 import dev.waggle.manager.adapter.gate.EventJournal;
 import dev.waggle.manager.adapter.gate.EventSources;
 import dev.waggle.manager.adapter.gate.Gate;
@@ -67,6 +68,7 @@ class GateEngineIT {
                 Optional::empty,
                 Optional::empty,
                 shown -> Certificates.Worth.VALID,
+                Clients.NONE,
                 () -> Optional.of("ours")),
             GateSecret.random());
     Path socket = dir.resolve("waggle.sock");

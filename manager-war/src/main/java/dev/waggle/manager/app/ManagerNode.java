@@ -13,8 +13,10 @@ import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
+import dev.waggle.manager.app.membership.RemoteClients;
 import dev.waggle.manager.app.membership.Steps;
 import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.node.SharedSocket;
 import java.lang.System.Logger;
@@ -35,6 +37,7 @@ final class ManagerNode implements AutoCloseable {
   private final HistoryProjector history;
   private final NodeMembership membership;
   private final LocalHost host;
+  private final RemoteClients clients;
   private final Gate gate;
 
   /**
@@ -64,6 +67,7 @@ final class ManagerNode implements AutoCloseable {
             config.acceptCut(),
             clock);
     this.host = new LocalHost(config.engineSocket(), config.hostname(), home.directory());
+    this.clients = membership.newClients();
     this.gate =
         new Gate(
             new GateConfig(
@@ -76,6 +80,7 @@ final class ManagerNode implements AutoCloseable {
                 membership::serverTls,
                 membership::clientTls,
                 membership::worth,
+                clients,
                 membership::swarmId),
             secret);
     gate.callNodesOf(membership.current()::known);
@@ -163,6 +168,10 @@ final class ManagerNode implements AutoCloseable {
 
   Admission admission() {
     return membership.admission();
+  }
+
+  ClientDesk clients() {
+    return clients;
   }
 
   LocalHost host() {

@@ -9,6 +9,7 @@ import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.RequestProposals;
 import dev.waggle.manager.app.warmup.ServiceWarmUp;
 import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.MachineProbe;
 import dev.waggle.manager.core.cluster.ManagerView;
@@ -139,6 +140,12 @@ public class ManagerWiring {
   @Singleton
   RootMaker rootMaker() {
     return new Roots(InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  ClientDesk clientDesk() {
+    return node().clients();
   }
 
   @Produces

@@ -14,6 +14,7 @@ import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.Step;
 import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -203,6 +204,10 @@ final class LoopbackNode implements AutoCloseable {
   }
 
   /** What it does for other nodes while it leads. */
+  ClientDesk clients() {
+    return node.orElseThrow().clients();
+  }
+
   Admission admission() {
     return node.orElseThrow().admission();
   }

@@ -8,6 +8,7 @@ import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.TlsInfo;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.OrchestrationConfig;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,7 +49,8 @@ public final class ClusterFixture implements Clusters.Part {
             1,
             1,
             Map.of(),
-            Cluster.Settings.DEFAULT));
+            Cluster.Settings.DEFAULT,
+            List.of()));
   }
 
   @Override

@@ -68,6 +68,7 @@ public record Cluster(
    * @param nextRaftNumber next {@code n} for a Raft id {@code <node id>.<n>}
    * @param removedNodes node id to the cluster time until which its certificate stays refused
    * @param settings settings of our own
+   * @param clients who has got a certificate for the API, the oldest first
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -82,10 +83,12 @@ public record Cluster(
       long format,
       long nextRaftNumber,
       Map<String, Long> removedNodes,
-      Settings settings)
+      Settings settings,
+      List<RemoteClient> clients)
       implements ClusterBookkeepingBuilder.With {
     public Bookkeeping {
       removedNodes = Copies.of(removedNodes);
+      clients = Copies.of(clients);
     }
 
     public Bookkeeping withTokens(String workerToken, String managerToken) {

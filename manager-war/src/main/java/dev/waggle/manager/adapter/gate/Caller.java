@@ -1,5 +1,7 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.model.object.RemoteClient;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
@@ -87,6 +89,40 @@ sealed interface Caller {
     }
   }
 
+  /**
+   * A person or a tool on another machine, known by a client's certificate.
+   *
+   * @param key the digest of its key: a name may be given again after it was revoked
+   */
+  record Client(String name, String key) implements Caller {
+    private static final Pattern FORM =
+        Pattern.compile("client (" + RemoteClient.NAME + ") ([0-9a-f]{64})");
+    private static final Pattern SUBJECT =
+        Pattern.compile("CN=(" + RemoteClient.NAME + "),OU=" + RemoteClient.UNIT + ",O=\\w+");
+
+    @Override
+    public String text() {
+      return "client " + name + " " + key;
+    }
+
+    /** The client that a certificate names; empty for every other one. */
+    static Optional<Caller> of(X509Certificate shown) {
+      Matcher subject = SUBJECT.matcher(shown.getSubjectX500Principal().getName());
+      return subject.matches()
+          ? Optional.of(
+              new Client(subject.group(1), RemoteClient.digest(shown.getPublicKey().getEncoded())))
+          : Optional.empty();
+    }
+  }
+
+  /** A client that is not served: each of its requests gets this answer. */
+  record Barred(int status, String message) implements Caller {
+    @Override
+    public String text() {
+      return "barred";
+    }
+  }
+
   /** Anyone on the network who showed no certificate of the swarm. */
   record Anonymous(String address) implements Caller {
     private static final Pattern FORM = Pattern.compile("anonymous ([0-9A-Za-z.:%-]{1,64})");
@@ -114,6 +150,9 @@ sealed interface Caller {
     if (this instanceof Local local) {
       return Optional.of("uid " + Integer.toUnsignedString(local.uid()));
     }
+    if (this instanceof Client client) {
+      return Optional.of("client " + client.name());
+    }
     if (this instanceof Ended peer) {
       return Optional.of("node " + peer.id());
     }
@@ -130,7 +169,16 @@ sealed interface Caller {
 
   /** Whether it gets only what is left for those who are no members. */
   default boolean isStranger() {
-    return this instanceof Anonymous || this instanceof Ended ended && !ended.renewable();
+    return this instanceof Anonymous
+        || this instanceof Barred
+        || this instanceof Ended ended && !ended.renewable();
+  }
+
+  /**
+   * Whether it uses the node as one uses a Docker Engine: the swarm, and the host's engine, too.
+   */
+  default boolean isOperator() {
+    return this instanceof Local || this instanceof Client;
   }
 
   default boolean isManager() {
@@ -168,6 +216,10 @@ sealed interface Caller {
     if (node.matches()) {
       Role role = node.group(2).equals(Role.MANAGER.word) ? Role.MANAGER : Role.WORKER;
       return Optional.of(new Node(node.group(1), role, node.group(3)));
+    }
+    Matcher client = Client.FORM.matcher(text);
+    if (client.matches()) {
+      return Optional.of(new Client(client.group(1), client.group(2)));
     }
     Matcher anonymous = Anonymous.FORM.matcher(text);
     return anonymous.matches() ? Optional.of(new Anonymous(anonymous.group(1))) : Optional.empty();

@@ -7,10 +7,25 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.unix.Errors.NativeIoException;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
 /** The cluster port: TLS 1.3, certificates of the swarm asked for and not required. */
 final class ClusterDoor {
+  static final String PROTOCOL = "TLSv1.3";
+
+  /** For clients only: docker-py before version 6 speaks nothing newer. */
+  private static final String OLDER_PROTOCOL = "TLSv1.2";
+
+  /** Those of TLS 1.3, and their equals in 1.2. */
+  private static final Pattern CIPHERS =
+      Pattern.compile("TLS_(ECDHE_ECDSA_WITH_)?(AES_\\d+_GCM|CHACHA20_POLY1305)_SHA\\d+");
+
   /** Linux' numbers of errors on both processors that the gate runs on. */
   private static final int ADDRESS_IN_USE = 98;
 
@@ -46,6 +61,26 @@ final class ClusterDoor {
       throw new GateException(why(listen, binding.cause()), binding.cause());
     }
     return new ClusterDoor(binding.channel(), front);
+  }
+
+  /** The server's side of TLS for a connection; empty while the node has no certificate. */
+  static Optional<SSLEngine> engine(GateConfig config, Channel channel) {
+    return Optional.ofNullable((InetSocketAddress) channel.localAddress())
+        .flatMap(here -> config.clients().tls(NetUtil.toAddressString(here.getAddress())))
+        .map(tls -> engine(tls, PROTOCOL, OLDER_PROTOCOL))
+        .or(() -> config.serverTls().get().map(tls -> engine(tls, PROTOCOL)));
+  }
+
+  private static SSLEngine engine(SSLContext tls, String... protocols) {
+    SSLEngine engine = tls.createSSLEngine();
+    engine.setUseClientMode(false);
+    engine.setWantClientAuth(true);
+    engine.setEnabledProtocols(protocols);
+    engine.setEnabledCipherSuites(
+        Stream.of(engine.getEnabledCipherSuites())
+            .filter(CIPHERS.asMatchPredicate())
+            .toArray(String[]::new));
+    return engine;
   }
 
   private static String why(InetSocketAddress listen, Throwable cause) {

@@ -403,7 +403,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       shared.departures().answered(connectionId);
       connectionId = shared.departures().open();
       outgoing = head.toServer(shared.secret(), connectionId, tries.forwarded());
-      if (front.isLocal()) {
+      if (caller.isOperator()) {
         shared
             .engineVersions()
             .builder()

@@ -144,7 +144,7 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
     } else if (withoutBody != null && part instanceof LastHttpContent last) {
       HttpRequest request = withoutBody;
       withoutBody = null;
-      current = new Exchange(this, shared, request, callerNow());
+      current = new Exchange(this, shared, request, callerNow(request));
       current.part(last);
       current.start();
     } else {
@@ -164,14 +164,18 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
       // Its end is the next thing that the decoder hands over.
       withoutBody = request;
     } else {
-      current = new Exchange(this, shared, request, callerNow());
+      current = new Exchange(this, shared, request, callerNow(request));
       current.start();
     }
   }
 
   /** Asked for each request: a connection may stand longer than its node is a manager. */
-  private Caller callerNow() {
-    return caller.amongst(shared.config().managers());
+  private Caller callerNow(HttpRequest request) {
+    if (caller instanceof Caller.Barred) {
+      HttpUtil.setKeepAlive(request, false); // its next connection is judged anew
+    }
+    return ClientGuard.checked(
+        caller.amongst(shared.config().managers()), request, shared.config().clients());
   }
 
   private static DockerAnswer malformed(Throwable cause) {

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +25,7 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
   private final Shared shared;
   private final boolean local;
   private final ConnectionLimit known;
+  private final ConnectionLimit clients;
   private final Strangers strangers;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
@@ -36,6 +36,8 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
     this.known =
         new ConnectionLimit(
             limits.connections(), local ? limits.connections() : limits.connectionsPerNode());
+    // Places of their own: no tool can take those of the agents.
+    this.clients = new ConnectionLimit(limits.connections() / 4, limits.connectionsPerNode());
     this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
   }
 
@@ -63,17 +65,13 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
         channel.remoteAddress() instanceof InetSocketAddress address
             ? address.getAddress().getHostAddress()
             : "";
-    Optional<SSLContext> tls = shared.config().serverTls().get();
+    Optional<SSLEngine> tls = ClusterDoor.engine(shared.config(), channel);
     if (tls.isEmpty() || !strangers.enter(channel, peer)) {
       channel.close();
       return;
     }
     channel.closeFuture().addListener(closed -> strangers.leave(channel));
-    SSLEngine engine = tls.get().createSSLEngine();
-    engine.setUseClientMode(false);
-    engine.setWantClientAuth(true);
-    engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-    SslHandler ssl = new SslHandler(engine);
+    SslHandler ssl = new SslHandler(tls.get());
     ssl.setHandshakeTimeout(shared.limits().head().toMillis(), TimeUnit.MILLISECONDS);
     channel
         .pipeline()
@@ -84,7 +82,8 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
                 caller -> greeted(channel, caller.orElse(new Caller.Anonymous(peer)), peer)));
   }
 
-  private void greeted(Channel channel, Caller caller, String peer) {
+  private void greeted(Channel channel, Caller shown, String peer) {
+    Caller caller = ClientGuard.checked(shown, shared.config().clients());
     if (caller.isStranger()) {
       Deadline.closes(channel, shared.limits().strangerLife());
       addHttp(channel, caller, peer);
@@ -100,12 +99,21 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
       addHttp(channel, caller, peer);
       return;
     }
-    String client = caller.nodeId();
-    if (!known.enter(client)) {
+    if (caller instanceof Caller.Client client) {
+      ClientGuard.watch(channel, client, shared.config().clients());
+      letInCounted(channel, caller, peer, clients, client.name());
+    } else {
+      letInCounted(channel, caller, peer, known, caller.nodeId());
+    }
+  }
+
+  private void letInCounted(
+      Channel channel, Caller caller, String peer, ConnectionLimit places, String client) {
+    if (!places.enter(client)) {
       channel.close();
       return;
     }
-    channel.attr(PLACE).set(() -> known.leave(client));
+    channel.attr(PLACE).set(() -> places.leave(client));
     channel.closeFuture().addListener(closed -> freePlace(channel));
     addHttp(channel, caller, peer);
   }

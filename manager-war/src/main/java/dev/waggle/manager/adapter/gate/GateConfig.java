@@ -18,6 +18,7 @@ import javax.net.ssl.SSLContext;
  *     against; empty before the node has one
  * @param clientTls the same for connections to the leader
  * @param certificates what those are worth that clients show
+ * @param clients who may use the API from another machine
  * @param swarm the id of this node's swarm; empty outside of one
  */
 public record GateConfig(
@@ -30,4 +31,5 @@ public record GateConfig(
     Supplier<Optional<SSLContext>> serverTls,
     Supplier<Optional<SSLContext>> clientTls,
     Certificates certificates,
+    Clients clients,
     Supplier<Optional<String>> swarm) {}

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The secret is the servlet context's attribute {@link #SECRET}; as long as it is missing all is
  * refused. To what lies behind, the caller is the request's principal: its name is {@code local
- * uid=0 pid=123}, {@code node ID manager|worker CLUSTER} or {@code anonymous ADDRESS}, its roles
- * are {@code local}, {@code manager}, {@code worker}. For a node's request that a manager hands on,
- * that is the node, not the manager.
+ * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY} or {@code
+ * anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code worker}, {@code client}.
+ * For a node's request that a manager hands on, that is the node, not the manager.
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public final class GateFilter implements Filter {
@@ -36,7 +36,7 @@ public final class GateFilter implements Filter {
 
   /**
    * The attribute of a request that says for whom it is: {@code uid 0} on this node, {@code uid 0 @
-   * NODE} on another, or {@code node NODE}; not set for somebody unknown.
+   * NODE} on another, {@code client NAME} or {@code node NODE}; not set for somebody unknown.
    */
   public static final String ACTOR = "dev.waggle.gate.actor";
 
@@ -130,7 +130,7 @@ public final class GateFilter implements Filter {
       }
       return caller.get() instanceof Caller.Node node
           ? node.role().word.equals(role)
-          : role.equals("local");
+          : role.equals(caller.get() instanceof Caller.Local ? "local" : "client");
     }
   }
 }

@@ -79,7 +79,9 @@ final class GateHeaders {
 
   /** Whether another node's gate sends this, for somebody who asked it. */
   static boolean isHandedOn(HttpRequest request, Caller caller) {
-    return !(caller instanceof Caller.Local) && request.headers().contains(Headers.HOPS);
+    return !caller.isOperator()
+        && !(caller instanceof Caller.Barred)
+        && request.headers().contains(Headers.HOPS);
   }
 
   /**

@@ -4,8 +4,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 /** Waits for the end of the TLS handshake and tells who it is; then it gives its place to HTTP. */
 final class Greeting extends ChannelInboundHandlerAdapter {
@@ -14,8 +17,8 @@ final class Greeting extends ChannelInboundHandlerAdapter {
 
   /**
    * @param certificates what the one is worth that is shown
-   * @param greeted told the node whose certificate was shown, empty for a stranger; puts what reads
-   *     requests into the pipeline
+   * @param greeted told the node or client whose certificate was shown, empty for a stranger; puts
+   *     what reads requests into the pipeline
    */
   Greeting(Certificates certificates, Consumer<Optional<Caller>> greeted) {
     this.certificates = certificates;
@@ -35,10 +38,24 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         context.close();
         return;
       }
-      greeted.accept(Dialer.caller(ssl.engine(), certificates));
+      SSLSession session = ssl.engine().getSession();
+      Optional<Caller> client = client(session);
+      if (client.isEmpty() && !session.getProtocol().equals(ClusterDoor.PROTOCOL)) {
+        context.close();
+        return;
+      }
+      greeted.accept(client.or(() -> Dialer.caller(ssl.engine(), certificates)));
       if (!context.isRemoved()) {
         context.pipeline().remove(this);
       }
+    }
+  }
+
+  private static Optional<Caller> client(SSLSession session) {
+    try {
+      return Caller.Client.of((X509Certificate) session.getPeerCertificates()[0]);
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
     }
   }
 

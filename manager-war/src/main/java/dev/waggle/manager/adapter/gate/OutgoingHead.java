@@ -44,7 +44,7 @@ record OutgoingHead(HttpRequest request, Caller caller, ApiVersion offered) {
         .set(Headers.GATE, secret.headerValue())
         .set(Headers.CALLER, caller.text())
         .set(Headers.CONNECTION, connectionId);
-    if (caller instanceof Caller.Local) {
+    if (caller.isOperator()) {
       headers.set(Headers.API_VERSION, offered.toString());
     }
     forwarded.ifPresent(id -> headers.set(Headers.REQUEST, id.text()));

@@ -34,7 +34,7 @@ final class RequestDecoder extends HttpRequestDecoder {
 
   /** With the limits for that caller: who may ask for the swarm's objects may name many. */
   static RequestDecoder of(Caller caller) {
-    return caller instanceof Caller.Local || caller.isManager()
+    return caller.isOperator() || caller.isManager()
         ? new RequestDecoder(TRUSTED_BYTES, TRUSTED_BYTES)
         : new RequestDecoder(LINE_BYTES, HEAD_BYTES);
   }

@@ -9,12 +9,17 @@ import java.util.List;
 /**
  * The table of what is open to whom and where it is served. The first row that fits the path and
  * the method decides; what no row names is the engine's, and the engine is root on the host, so it
- * is open on the local socket only.
+ * is open to operators only.
  */
 final class Routes {
   private enum Open {
     LOCAL,
+    /** Also clients on other machines, but no node. */
+    OPERATORS,
+    /** Operators and managers. */
     MANAGERS,
+    /** The same without clients. */
+    PEERS,
     NODES,
     /** Also those whose certificate has ended, for as long as the swarm waits for them. */
     AWAITED_NODES,
@@ -26,8 +31,13 @@ final class Routes {
       if (caller instanceof Caller.Local) {
         return true;
       }
-      if (caller instanceof Caller.Node node) {
-        return this != LOCAL && (this != MANAGERS || node.role() == Caller.Role.MANAGER);
+      if (caller instanceof Caller.Client) {
+        return this == OPERATORS || this == MANAGERS || this == ANYONE;
+      }
+      if (caller instanceof Caller.Node) {
+        return this == MANAGERS || this == PEERS
+            ? caller.isManager()
+            : this != LOCAL && this != OPERATORS;
       }
       if (caller instanceof Caller.Ended ended) {
         return this == FORMER_NODES || this == ANYONE || this == AWAITED_NODES && ended.renewable();
@@ -43,7 +53,7 @@ final class Routes {
     AT_LEADER_ONCE,
     /** Here; at the leader only if the caller asks for it, because it cannot reach the leader. */
     HERE_OR_RELAYED,
-    /** At the leader; for a local caller merged with what the engine has. */
+    /** At the leader; for an operator merged with what the engine has. */
     WITH_ENGINE,
     EVENTS,
     HISTORY,
@@ -104,17 +114,19 @@ final class Routes {
           new Row("*", Paths.AGENT + "/**", Open.NODES, Served.HERE_OR_RELAYED),
           // Managers that were off for long must hear of a swarm that was made anew without them.
           new Row("GET", Paths.EPOCH, Open.FORMER_NODES, Served.HERE),
-          new Row("*", Paths.RAFT + "/**", Open.MANAGERS, Served.HERE),
-          new Row("*", Paths.SEAT + "/**", Open.MANAGERS, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.RAFT + "/**", Open.PEERS, Served.HERE),
+          new Row("*", Paths.SEAT + "/**", Open.PEERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.V1 + "/local/**", Open.LOCAL, Served.HERE),
           new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE),
-          new Row("GET", "events", Open.LOCAL, Served.EVENTS),
-          new Row("GET", Paths.V1 + "/events", Open.LOCAL, Served.HISTORY),
+          new Row("GET", "events", Open.OPERATORS, Served.EVENTS),
+          new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HISTORY),
+          // A client that made certificates would outlast its own.
+          new Row("POST", Paths.CLIENTS + "/**", Open.PEERS, Served.AT_LEADER),
           new Row("*", "waggle/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("*", "health/**", Open.LOCAL, Served.HERE),
-          new Row("*", "metrics/**", Open.LOCAL, Served.HERE),
+          new Row("*", "health/**", Open.OPERATORS, Served.HERE),
+          new Row("*", "metrics/**", Open.OPERATORS, Served.HERE),
           new Row("*", "openapi/**", Open.LOCAL, Served.HERE),
-          new Row("*", "**", Open.LOCAL, Served.AT_ENGINE));
+          new Row("*", "**", Open.OPERATORS, Served.AT_ENGINE));
 
   /** What the request asks for beside its path. */
   enum Wish {
@@ -128,6 +140,9 @@ final class Routes {
   private Routes() {}
 
   static Route of(Caller caller, String method, String target, Wish wish) {
+    if (caller instanceof Caller.Barred barred) {
+      return new Route.Refused(barred.status(), barred.message());
+    }
     RequestPath path;
     try {
       path = RequestPath.of(target);
@@ -137,7 +152,7 @@ final class Routes {
 
     for (Row row : TABLE) {
       if (row.fits(method, path.segments())) {
-        if (row.served() == Served.WITH_ENGINE && caller instanceof Caller.Local) {
+        if (row.served() == Served.WITH_ENGINE && caller.isOperator()) {
           return new Route.ByNetwork(path.segments().subList(1, path.segments().size()));
         }
         return row.open().to(caller) ? served(row, method, wish) : refused(row, caller);
@@ -162,7 +177,7 @@ final class Routes {
   }
 
   private static Route refused(Row row, Caller caller) {
-    if (row.open() == Open.LOCAL) {
+    if (row.open() == Open.LOCAL || row.open() == Open.OPERATORS || caller.isOperator()) {
       return new Route.Refused(
           403, "this is not open to the network: use the socket on the node itself");
     }

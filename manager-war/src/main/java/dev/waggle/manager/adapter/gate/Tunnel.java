@@ -12,6 +12,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +104,8 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-    if (event instanceof ChannelInputShutdownEvent) {
+    if (event instanceof ChannelInputShutdownEvent
+        || event instanceof SslCloseCompletionEvent closed && closed.isSuccess()) {
       end(ctx);
     }
     ctx.fireUserEventTriggered(event);
@@ -122,7 +125,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
                 ctx.close();
                 there.close();
               } else if (there instanceof DuplexChannel duplex) {
-                duplex.shutdownOutput();
+                endOutput(duplex);
               }
             });
   }
@@ -134,12 +137,22 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     ChannelFuture flushed = there.writeAndFlush(Unpooled.EMPTY_BUFFER);
     if (toClient && there instanceof DuplexChannel client) {
       refuseOpposite();
-      flushed.addListener(done -> client.shutdownOutput());
+      flushed.addListener(done -> endOutput(client));
       flushed.addListener(done -> closeLater(there));
     } else {
       flushed.addListener(ChannelFutureListener.CLOSE);
     }
     ctx.fireChannelInactive();
+  }
+
+  /** TLS has its own word for it, without which the end looks like a broken connection. */
+  private static void endOutput(DuplexChannel channel) {
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    if (tls == null) {
+      channel.shutdownOutput();
+    } else {
+      tls.closeOutbound().addListener(said -> channel.shutdownOutput());
+    }
   }
 
   private void refuseOpposite() {

@@ -270,6 +270,11 @@ public final class RaftGroup implements AutoCloseable {
     return loop.status();
   }
 
+  /** Whether this member had all that a leader had committed, at most that long ago. */
+  public boolean wasInformedWithin(Duration time) {
+    return loop.wasInformedWithin(time);
+  }
+
   /**
    * The Raft addresses of all managers, at each change: how a separated member finds them again.
    */

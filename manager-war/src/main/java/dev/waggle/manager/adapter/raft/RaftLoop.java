@@ -60,6 +60,10 @@ final class RaftLoop {
     return System.nanoTime() / 1_000_000;
   }
 
+  boolean wasInformedWithin(Duration time) {
+    return status.informedAt().stream().anyMatch(at -> now() - at <= time.toMillis());
+  }
+
   RaftStatus status() {
     return status;
   }

@@ -24,6 +24,7 @@ public class EngineApiApplication extends Application {
         ConfigsResource.class,
         HistoryResource.class,
         SettingsResource.class,
+        ClientsResource.class,
         SwarmDoorResource.class,
         ProbeResource.class,
         ApiVersionFilter.class,

@@ -223,7 +223,7 @@ public final class CertificateAuthority {
     }
   }
 
-  private static X509v3CertificateBuilder builder(
+  static X509v3CertificateBuilder builder(
       X500Name issuer,
       X500Name subject,
       Instant end,
@@ -239,7 +239,7 @@ public final class CertificateAuthority {
         publicKey);
   }
 
-  private static X509Certificate signed(X509v3CertificateBuilder certificate, PrivateKey signer)
+  static X509Certificate signed(X509v3CertificateBuilder certificate, PrivateKey signer)
       throws CertificateException {
     return new JcaX509CertificateConverter().getCertificate(certificate.build(Keys.signer(signer)));
   }

@@ -7,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A node's key, its certificate and the root that both sides trust. Immutable; holds a secret. */
 public final class NodeCertificate {
@@ -117,6 +118,12 @@ public final class NodeCertificate {
     } catch (GeneralSecurityException e) {
       throw new AssertionError("a certificate that was read can be written", e);
     }
+  }
+
+  /** The same with another certificate of the same key, subject and issuer. */
+  NodeCertificate shownAs(X509Certificate twin) {
+    return new NodeCertificate(
+        key, Stream.concat(Stream.of(twin), chain.stream().skip(1)).toList(), root, identity);
   }
 
   PrivateKey key() {

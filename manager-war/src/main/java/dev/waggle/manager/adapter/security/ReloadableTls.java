@@ -1,8 +1,10 @@
 package dev.waggle.manager.adapter.security;
 
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -58,6 +60,13 @@ public final class ReloadableTls {
     return context(
         new KeyManager[] {key},
         new SwarmTrust(() -> certificate().root(), ours(rule), whose, clock));
+  }
+
+  /** For the cluster port: any node of the swarm, and the clients that pass the test. */
+  SSLContext doorContext(Predicate<X509Certificate> clients) {
+    SwarmTrust nodes =
+        new SwarmTrust(() -> certificate().root(), ours(PeerRule.MEMBER), EndedRule.ANYBODY, clock);
+    return context(new KeyManager[] {key}, new DoorTrust(nodes, clients));
   }
 
   /** Another swarm may have been made from the same root. */

@@ -188,6 +188,11 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.serverTls();
   }
 
+  /** Makes what serves clients on other machines. */
+  public RemoteClients newClients() {
+    return new RemoteClients(runtime.current(), runtime::shown, runtime.clock());
+  }
+
   /** The id of this node's swarm; empty outside of one. */
   public Optional<String> swarmId() {
     return runtime.swarm().map(ClusterId::value);

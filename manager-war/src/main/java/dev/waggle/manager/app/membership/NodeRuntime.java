@@ -160,6 +160,11 @@ final class NodeRuntime implements AutoCloseable {
     return serverTls;
   }
 
+  /** What the cluster door shows; empty while it is closed. */
+  Optional<NodeCertificate> shown() {
+    return tls.map(ReloadableTls::certificate);
+  }
+
   /** Stays the same while the node is closed to change its role. */
   Optional<ClusterId> swarm() {
     return identity.or(() -> becoming).map(NodeIdentity::clusterId);

@@ -10,6 +10,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.NodeStatus;
 import dev.waggle.model.spec.NodeSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -50,7 +51,8 @@ final class NewObjects {
         NetworkUpgrade.FORMAT,
         RaftIds.FIRST + 1,
         Map.of(),
-        Cluster.Settings.DEFAULT);
+        Cluster.Settings.DEFAULT,
+        List.of());
   }
 
   /** Not ready before its agent has opened a session. */

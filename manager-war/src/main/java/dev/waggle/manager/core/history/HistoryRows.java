@@ -241,6 +241,11 @@ public final class HistoryRows {
       words.add("root rotation ended");
     }
     words.add(old.settings().equals(now.settings()) ? "" : "settings");
+    now.clients().stream()
+        .filter(client -> !old.clients().contains(client))
+        .forEach(
+            client ->
+                words.add("client " + client.name() + (client.revoked() ? " revoked" : " added")));
     words.removeIf(String::isEmpty);
     return String.join(", ", words);
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -39,6 +40,7 @@ public final class RaftNode {
   private long firstOfTerm;
   private long now;
   private long tickedAt;
+  private OptionalLong informedAt = OptionalLong.empty();
   private Leadership announced = new Leadership.NoLeader();
 
   public RaftNode(RaftMember member, RaftLog log, StateMachine machine, RaftEnvironment around) {
@@ -325,6 +327,9 @@ public final class RaftNode {
     if (!leads()) {
       return;
     }
+    if (ownEntryApplied()) {
+      informedAt = OptionalLong.of(now);
+    }
     reads.start(log.commitIndex(), () -> current.startRound(now));
     if (reads.onItsWay() && confirms(current)) {
       reads.confirmed();
@@ -371,6 +376,9 @@ public final class RaftNode {
     elections.follow(now, from);
     outbox.send(from, followed.append(m));
     applyCommitted();
+    if (applier.index() >= m.commit()) {
+      informedAt = OptionalLong.of(now);
+    }
   }
 
   private void install(String from, RaftMessage.InstallSnapshot m) {
@@ -484,6 +492,7 @@ public final class RaftNode {
         elections.lost(),
         Duration.ofMillis(timeout.limit()),
         longestStall,
+        informedAt,
         failure);
   }
 

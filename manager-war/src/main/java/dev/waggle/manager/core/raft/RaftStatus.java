@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,8 @@ import java.util.stream.Collectors;
  *     which the operator accepts that
  * @param silenceLimit how long it waits at the moment for others that say nothing
  * @param longestStall the longest time that one step of the log thread took so far
+ * @param informedAt when it last had applied all that a leader had committed, in the milliseconds
+ *     of its events
  * @param failure why the group has stopped, empty while it runs
  */
 public record RaftStatus(
@@ -38,6 +41,7 @@ public record RaftStatus(
     Map<String, String> lost,
     Duration silenceLimit,
     Duration longestStall,
+    OptionalLong informedAt,
     Optional<String> failure) {
 
   /** What a member does in its group. */

@@ -65,6 +65,7 @@ final class TestNode implements AutoCloseable {
   final FakeEngine engine;
   final FakeLeaders leaders = new FakeLeaders();
   final Set<String> formerManagers = ConcurrentHashMap.newKeySet();
+  final FakeClients clients = new FakeClients();
   final Gate gate;
   volatile Optional<String> swarm = Optional.empty();
   volatile Heartbeats heartbeats = (node, session, beat, answer) -> answer.accept(NO_SESSION);
@@ -93,6 +94,7 @@ final class TestNode implements AutoCloseable {
                 () -> tls,
                 () -> tls,
                 shown -> worth,
+                clients,
                 () -> swarm),
             secret,
             limits);

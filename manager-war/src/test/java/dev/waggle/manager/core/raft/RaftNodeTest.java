@@ -117,6 +117,17 @@ class RaftNodeTest {
   }
 
   @Test
+  void a_follower_is_informed_only_with_all_that_the_leader_has_committed() {
+    holds(1);
+    RaftNode node = node();
+    node.receive(now, "b.1", new RaftMessage.Append(1, 2, 1, List.of(), 3, 0));
+    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).isEmpty();
+    node.receive(now + 5, "b.1", new RaftMessage.Append(1, 2, 1, entries(1), 3, 0));
+    node.tick(now + 50);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).hasValue(now + 5);
+  }
+
+  @Test
   void each_rule_is_needed() {
     needs(
         WithoutRule.R1,

@@ -1,0 +1,49 @@
+package dev.waggle.manager.adapter.rest;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.core.cluster.ClientCommands;
+import dev.waggle.manager.core.cluster.ClientDesk;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.model.api.ClientGrant;
+import dev.waggle.model.api.ClientRequest;
+import dev.waggle.model.api.ClientSummary;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+
+/** Certificates for people and tools on other machines. */
+@RestResource
+@Path(Paths.CLIENTS)
+public class ClientsResource {
+  private final Proposals proposals;
+  private final ClientDesk clients;
+
+  @Inject
+  public ClientsResource(Proposals proposals, ClientDesk clients) {
+    this.proposals = proposals;
+    this.clients = clients;
+  }
+
+  @GET
+  public List<ClientSummary> list() {
+    return clients.list(proposals);
+  }
+
+  @POST
+  public ClientGrant add(byte[] body) {
+    return clients.add(RequestBody.decode(body, ClientRequest.class), proposals);
+  }
+
+  @DELETE
+  @Path("{name}")
+  public Response revoke(@PathParam("name") String name) {
+    proposals.submit(ClientCommands.revoke(name));
+    proposals.read(); // tells the other managers of the commit now, not with the next heartbeat
+    return Response.noContent().build();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.manager.core.cluster.ClientRules;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.object.RemoteClient;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.bouncycastle.asn1.x500.RDN;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x500.style.IETFUtils;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+
+/** Certificates of clients: they prove a name and a key, and are good for no server and no node. */
+public final class ClientCertificates {
+  private ClientCertificates() {}
+
+  /** The ECDSA P-256 key in that base64 text; empty for anything else. */
+  public static Optional<PublicKey> key(String text) {
+    try {
+      PublicKey key =
+          KeyFactory.getInstance("EC")
+              .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(text)));
+      return Optional.of(key)
+          .filter(
+              any -> ((ECPublicKey) key).getParams().getCurve().getField().getFieldSize() == 256);
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The client's certificate as PEM text. */
+  public static String sign(
+      RemoteClient client, PublicKey key, ClusterId cluster, ClientRules.Root root) {
+    X500Name subject =
+        new X500NameBuilder()
+            .addRDN(BCStyle.O, cluster.value())
+            .addRDN(BCStyle.OU, RemoteClient.UNIT)
+            .addRDN(BCStyle.CN, client.name())
+            .build();
+    try {
+      X500Name issuer = subject(RootCertificate.parse(root.certificate()).certificate());
+      X509v3CertificateBuilder certificate =
+          CertificateAuthority.builder(
+                  issuer, subject, client.expiresAt(), client.createdAt(), key, new SecureRandom())
+              .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+              .addExtension(
+                  Extension.extendedKeyUsage,
+                  false,
+                  new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth))
+              .addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+      return Pem.certificate(CertificateAuthority.signed(certificate, Pem.privateKey(root.key())));
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("signing the certificate of client " + client.name(), e);
+    }
+  }
+
+  /** Whether it says that it is a client's, and nothing else. */
+  static boolean isOne(X509Certificate shown) {
+    RDN[] units = subject(shown).getRDNs(BCStyle.OU);
+    return units.length == 1
+        && !units[0].isMultiValued()
+        && IETFUtils.valueToString(units[0].getFirst().getValue()).equals(RemoteClient.UNIT);
+  }
+
+  /** The root whose key has signed that certificate, whatever the date. */
+  static Optional<ClientRules.Root> signer(
+      X509Certificate certificate, List<ClientRules.Root> roots) {
+    return roots.stream().filter(root -> hasSigned(root, certificate)).findFirst();
+  }
+
+  private static boolean hasSigned(ClientRules.Root root, X509Certificate certificate) {
+    try {
+      certificate.verify(RootCertificate.parse(root.certificate()).certificate().getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  private static X500Name subject(X509Certificate certificate) {
+    return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+  }
+}

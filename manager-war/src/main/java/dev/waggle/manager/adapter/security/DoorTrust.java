@@ -1,0 +1,26 @@
+package dev.waggle.manager.adapter.security;
+
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
+import javax.net.ssl.X509TrustManager;
+
+/** Lets clients through the handshake beside nodes. It is for servers, and trusts none. */
+record DoorTrust(SwarmTrust nodes, Predicate<X509Certificate> clients) implements X509TrustManager {
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    if (chain.length == 0 || !clients.test(chain[0])) {
+      nodes.checkClientTrusted(chain, type);
+    }
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    throw new CertificateException("the cluster port dials nobody");
+  }
+
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return nodes.getAcceptedIssuers();
+  }
+}

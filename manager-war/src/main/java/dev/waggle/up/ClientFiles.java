@@ -1,0 +1,82 @@
+package dev.waggle.up;
+
+import dev.waggle.model.api.ClientGrant;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * A new directory with a client's files, for its owner alone. Closing removes an incomplete one.
+ */
+final class ClientFiles implements AutoCloseable {
+  private final Path directory;
+  private final List<Path> written = new ArrayList<>();
+  private boolean complete;
+
+  private ClientFiles(Path directory) {
+    this.directory = directory;
+  }
+
+  static ClientFiles create(Path directory) throws SwarmApi.Refused {
+    try {
+      return new ClientFiles(
+          Files.createDirectory(
+              directory,
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
+    } catch (IOException e) {
+      String why = e instanceof FileAlreadyExistsException ? " exists already" : " cannot be made";
+      throw new SwarmApi.Refused(directory + why + ": name a new directory with --out");
+    }
+  }
+
+  /** Writes a new private key; returns the public one as the API takes it. */
+  String newKey() throws IOException {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+      generator.initialize(256);
+      KeyPair pair = generator.generateKeyPair();
+      String lines =
+          Base64.getMimeEncoder(64, new byte[] {'\n'})
+              .encodeToString(pair.getPrivate().getEncoded());
+      write(
+          "key.pem",
+          "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted("PRIVATE KEY", lines));
+      return Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every JDK has elliptic curves", e);
+    }
+  }
+
+  void complete(ClientGrant grant) throws IOException {
+    write("cert.pem", grant.certificate());
+    write("ca.pem", grant.trustRoot());
+    complete = true;
+  }
+
+  private void write(String name, String text) throws IOException {
+    Path file =
+        Files.createFile(
+            directory.resolve(name),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    written.add(file);
+    Files.writeString(file, text);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (!complete) {
+      for (Path file : written) {
+        Files.delete(file);
+      }
+      Files.delete(directory);
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package dev.waggle.manager.adapter.gate;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+
+/** What a manager knows of clients, as a test says. */
+final class FakeClients implements Clients {
+  final Set<String> revoked = ConcurrentHashMap.newKeySet();
+  volatile Optional<SSLContext> tls = Optional.empty();
+  volatile boolean informed = true;
+
+  @Override
+  public Optional<SSLContext> tls(String address) {
+    return tls;
+  }
+
+  @Override
+  public Optional<String> refusal(String name, String key) {
+    return Optional.of(name + " was revoked").filter(why -> revoked.contains(name));
+  }
+
+  @Override
+  public boolean isInformed() {
+    return informed;
+  }
+}

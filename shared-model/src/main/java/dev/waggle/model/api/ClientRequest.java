@@ -1,0 +1,20 @@
+package dev.waggle.model.api;
+
+import dev.waggle.model.meta.Copies;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks for a client's certificate.
+ *
+ * @param publicKey ECDSA P-256, as base64 of its X.509 form; the other half stays with the asker
+ * @param lifetime 90 days if absent
+ * @param hosts names and addresses of managers that these cannot know: of a balancer, of a NAT
+ */
+public record ClientRequest(
+    String name, String publicKey, Optional<Duration> lifetime, List<String> hosts) {
+  public ClientRequest {
+    hosts = Copies.of(hosts);
+  }
+}
