@@ -5,6 +5,7 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.HostFacts;
 import dev.waggle.agent.adapter.engine.ProcessEngine;
+import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
@@ -15,12 +16,14 @@ import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.app.exec.ContainerCalls;
 import dev.waggle.agent.app.logs.LogSender;
 import dev.waggle.agent.app.network.NetworkDesk;
 import dev.waggle.agent.app.network.NetworkKeeper;
 import dev.waggle.agent.app.network.NetworkedEngine;
 import dev.waggle.agent.app.warmup.TaskWarmUp;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogQuestion;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.node.NodeDirectory;
@@ -106,7 +109,10 @@ public class AgentWiring {
         Optional.of(new NetworkKeeper(desk, planeOf(config, chosen, file), file, HostSurvey::look));
     networks.ifPresent(NetworkKeeper::start);
     LogSender logs = new LogSender((TaskOutput.Source) chosen, config.dataDir().resolve("agent"));
-    Standby standby = new Standby(Map.of(LogQuestion.PURPOSE, logs));
+    ContainerCalls containers =
+        new ContainerCalls(
+            chosen instanceof TaskContainers own ? Optional.of(own) : Optional.empty());
+    Standby standby = new Standby(Map.of(LogQuestion.PURPOSE, logs, ExecFrame.PURPOSE, containers));
     managers.takeCalls(standby);
     AgentKeeper started =
         new AgentKeeper(

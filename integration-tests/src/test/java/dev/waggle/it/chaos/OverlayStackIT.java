@@ -162,6 +162,27 @@ class OverlayStackIT {
   }
 
   @Test
+  void the_manager_reaches_a_container_on_a_worker() {
+    swarm.create(
+        "shell",
+        "--restart-condition none --constraint node.hostname==" + hosts.name(2),
+        "sh -c \"trap 'exit 5' USR1; while sleep 0.2; do echo tick; done\"");
+    String name = "shell.1." + swarm.awaitTasks("shell", 1).get(0);
+    try {
+      swarm
+          .client(1)
+          .shell(
+              "python3 src/test/resources/overlay/reach.py "
+                  + name
+                  + " "
+                  + swarm.container(2, "shell"))
+          .required();
+    } finally {
+      swarm.docker("service rm shell");
+    }
+  }
+
+  @Test
   void a_rolling_update_loses_no_request() {
     Reply.answered(swarm.underLoad(8080, ALL, () -> swarm.update("shop_web", 3, 8080, "")));
   }

@@ -2,9 +2,7 @@ package dev.waggle.agent.adapter.engine;
 
 import dev.waggle.dispatch.logs.LogWish;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SocketChannel;
@@ -55,11 +53,7 @@ final class ContainerOutput implements TaskOutput {
             wish.tail() < 0 ? "all" : Long.toString(wish.tail()),
             since.getEpochSecond(),
             since.getNano());
-    SocketChannel channel =
-        SocketChannel.open(
-            "unix".equals(engine.getScheme())
-                ? UnixDomainSocketAddress.of(engine.getPath())
-                : new InetSocketAddress(engine.getHost(), engine.getPort()));
+    SocketChannel channel = EngineClients.connect(engine);
     try {
       channel.write(StandardCharsets.US_ASCII.encode(request));
       channel.configureBlocking(false);

@@ -14,6 +14,7 @@ import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogWish;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.id.NodeId;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,7 +40,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs tasks as containers of a Docker Engine, through docker-java. */
-public final class DockerEngine implements Engine, TaskOutput.Source, AutoCloseable {
+public final class DockerEngine
+    implements Engine, TaskOutput.Source, TaskContainers, AutoCloseable {
   private static final Logger LOG = System.getLogger(DockerEngine.class.getName());
 
   /** How long the engine may take to begin an answer that needs no waiting for anything. */
@@ -298,8 +301,7 @@ public final class DockerEngine implements Engine, TaskOutput.Source, AutoClosea
 
   @Override
   public Optional<TaskOutput> output(TaskRef task, LogWish wish) throws IOException {
-    Optional<JsonNode> shown =
-        owners.known(task).or(() -> find(task)).flatMap(questions::container);
+    Optional<JsonNode> shown = containerOf(task).flatMap(questions::container);
     if (shown.isEmpty()) {
       return Optional.of(TaskOutput.none());
     }
@@ -308,6 +310,26 @@ public final class DockerEngine implements Engine, TaskOutput.Source, AutoClosea
     return view.phase() == Phase.CREATED
         ? Optional.empty()
         : Optional.of(ContainerOutput.open(clients.address(), view.id(), terminal, wish));
+  }
+
+  @Override
+  public Optional<String> containerOf(TaskRef task) {
+    return owners.known(task).or(() -> find(task));
+  }
+
+  @Override
+  public Optional<String> containerOfExec(String exec) {
+    return questions.exec(exec).map(shown -> shown.path("ContainerID").asText(""));
+  }
+
+  @Override
+  public ExecFrame.Ready apiVersions() {
+    return questions.apiVersions();
+  }
+
+  @Override
+  public SocketChannel connect() throws IOException {
+    return EngineClients.connect(clients.address());
   }
 
   @Override

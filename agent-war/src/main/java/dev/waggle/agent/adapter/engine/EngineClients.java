@@ -8,7 +8,11 @@ import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -67,6 +71,14 @@ final class EngineClients {
   /** Over a connection that others may use, too; closing the client closes it. */
   DockerClient client(DockerHttpClient connection) {
     return DockerClientImpl.getInstance(config, connection);
+  }
+
+  /** A blocking connection without docker-java. */
+  static SocketChannel connect(URI engine) throws IOException {
+    return SocketChannel.open(
+        "unix".equals(engine.getScheme())
+            ? UnixDomainSocketAddress.of(engine.getPath())
+            : new InetSocketAddress(engine.getHost(), engine.getPort()));
   }
 
   URI address() {

@@ -7,6 +7,8 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.model.api.ApiVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -58,6 +60,29 @@ final class EngineQuestions {
   List<JsonNode> containers(List<String> labels) {
     String filters = JSON.valueToTree(Map.of("label", labels)).toString();
     return list("containers", "/containers/json", "all=true&filters=" + filters);
+  }
+
+  Optional<JsonNode> exec(String id) {
+    return ask("/exec/" + id + "/json", "");
+  }
+
+  /** For {@code /version} an engine starts programs, and those before 29 serve all old versions. */
+  ExecFrame.Ready apiVersions() {
+    Optional<ApiVersion> highest = apiVersion().flatMap(ApiVersion::parse);
+    Optional<JsonNode> told =
+        highest.filter(it -> !it.isBelow("1.52")).flatMap(any -> ask("/version", ""));
+    return new ExecFrame.Ready(
+        told.map(it -> it.path("MinAPIVersion").asText("")).orElse(""),
+        highest.map(ApiVersion::text).orElse(""));
+  }
+
+  private Optional<String> apiVersion() {
+    try (Response pong =
+        http.execute(Request.builder().method(Request.Method.GET).path("/_ping").build())) {
+      return Optional.ofNullable(pong.getHeader("Api-Version"));
+    } catch (RuntimeException e) {
+      throw EngineFailure.temporary(EngineAnswers.failure("", e).text(), e);
+    }
   }
 
   List<JsonNode> allContainers() {

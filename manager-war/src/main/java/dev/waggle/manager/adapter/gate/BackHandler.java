@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +103,11 @@ final class BackHandler extends ChannelInboundHandlerAdapter {
     exchange = null;
     channel().pipeline().addLast(tunnel);
     channel().pipeline().remove(this);
-    channel().pipeline().remove(HttpClientCodec.class);
+    if (target instanceof Target.Container) {
+      channel().pipeline().remove(HttpResponseDecoder.class);
+    } else {
+      channel().pipeline().remove(HttpClientCodec.class);
+    }
   }
 
   @Override

@@ -172,6 +172,14 @@ final class Dialer {
         : Optional.empty();
   }
 
+  static HttpDecoderConfig answerLimits() {
+    return new HttpDecoderConfig()
+        .setMaxInitialLineLength(8 * 1024)
+        .setMaxHeaderSize(64 * 1024)
+        .setMaxChunkSize(64 * 1024)
+        .setValidateHeaders(false);
+  }
+
   private static Bootstrap bootstrap(
       EventLoop loop, BackHandler back, @Nullable SslHandler ssl, int connectMillis) {
     return new Bootstrap()
@@ -188,13 +196,7 @@ final class Dialer {
                 if (ssl != null) {
                   channel.pipeline().addLast(ssl);
                 }
-                HttpDecoderConfig config =
-                    new HttpDecoderConfig()
-                        .setMaxInitialLineLength(8 * 1024)
-                        .setMaxHeaderSize(64 * 1024)
-                        .setMaxChunkSize(64 * 1024)
-                        .setValidateHeaders(false);
-                channel.pipeline().addLast(new HttpClientCodec(config, true, false), back);
+                channel.pipeline().addLast(new HttpClientCodec(answerLimits(), true, false), back);
               }
             });
   }

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.NodeId;
 import io.netty.channel.ChannelFuture;
@@ -148,6 +149,20 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       return;
     }
     toEngine = true;
+    shared.calls().state().ifPresentOrElse(this::searchContainer, this::streamToEngine);
+  }
+
+  private void searchContainer(ClusterState state) {
+    new ContainerSearch(state, sources())
+        .decide(request.method().name(), request.uri())
+        .thenAccept(elsewhere -> elsewhere.ifPresentOrElse(this::goOn, this::streamToEngine));
+  }
+
+  private void streamToEngine() {
+    if (finished) {
+      return;
+    }
+    Optional<Path> socket = shared.config().engine().socket();
     if (socket.isEmpty()) {
       finishWith(WithoutEngine.answer(request.method().name(), request.uri()));
       return;
@@ -218,6 +233,10 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     } else if (onward instanceof Onward.ToEngine to) {
       request.setUri(to.target());
       translate(to.body());
+    } else if (onward instanceof Onward.ToNode to) {
+      tries = Tries.once();
+      continueExpected();
+      ask(to.target());
     }
   }
 
@@ -345,9 +364,9 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   private void dial(Target target) {
     front.keep(null);
     int dial = ++dials;
-    shared
-        .dialer()
-        .dial(target, front.loop())
+    (target instanceof Target.Container container
+            ? new ContainerDial(shared, container, front.channel()).dial()
+            : shared.dialer().dial(target, front.loop()))
         .addListener(
             dialed -> {
               BackHandler fresh = dialed.isSuccess() ? (BackHandler) dialed.getNow() : null;
@@ -367,6 +386,8 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
   private void dialFailed(Target target, Throwable cause) {
     if (target instanceof Target.Leader && search != null) {
       search.dialFailed(cause);
+    } else if (cause instanceof Onward.Stop stop) {
+      finishWith(stop.answer());
     } else if (target instanceof Target.Engine) {
       refuse(502, "cannot reach the engine: " + cause.getMessage());
     } else {
@@ -392,6 +413,9 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     OutgoingHead head = new OutgoingHead(request, caller, offered());
     if (to.target() instanceof Target.Engine) {
       return head.toEngine().setUri(dialect.target(request.uri()));
+    }
+    if (to.target() instanceof Target.Container) {
+      return head.toEngine();
     }
     HttpRequest outgoing;
     if (to.target() instanceof Target.Leader) {
@@ -605,6 +629,12 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
               + " broke before it answered"
               + (isRead() ? "" : ": the request may or may not have been carried out"));
     }
+    if (target instanceof Target.Container container) {
+      return (cause instanceof Onward.Stop stop
+              ? stop
+              : container.failure(502, "broke off before it answered"))
+          .answer();
+    }
     String who = target instanceof Target.Engine ? "the engine" : "this node's server";
     return DockerAnswer.error(502, who + " broke off before it answered: " + cause.getMessage());
   }
@@ -651,7 +681,7 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
     release();
     shared.departures().answered(connectionId);
     if (back != null) {
-      if (answer.closesBack() || !requestEnded) {
+      if (answer.closesBack() || !requestEnded || back.target() instanceof Target.Container) {
         front.keep(null);
       } else {
         back.release();

@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -54,12 +55,16 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
     FrontInitializer.freePlace(channel);
     // When the other side closes, Netty reads unasked all that the kernel holds.
     channel.config().setOption(ChannelOption.SO_RCVBUF, 64 << 10);
-    // A machine that lost its power closes nothing.
+    keepAlive(channel);
+    channel.read();
+    return call;
+  }
+
+  /** A machine that lost its power closes nothing. */
+  static void keepAlive(Channel channel) {
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, 30);
     channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, 5);
-    channel.read();
-    return call;
   }
 
   void begin(Executor loop, Calls.Hearer hearer) {
@@ -72,6 +77,25 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
                   hearer.heard(bytes);
                 });
     whenClosed(() -> tell(loop, hearer::ended));
+  }
+
+  /**
+   * Gives the connection up, with nothing but TLS in its pipeline, to a client's event loop: a back
+   * connection shares its state with the client's. One of the two is told, on that loop.
+   */
+  void moveTo(EventLoop loop, Consumer<Channel> moved, Runnable closed) {
+    Runnable arrived =
+        () -> {
+          if (channel.isActive()) {
+            channel.pipeline().remove(this);
+            moved.accept(channel);
+          } else {
+            closed.run();
+          }
+        };
+    channel
+        .deregister()
+        .addListener(left -> loop.register(channel).addListener(done -> tell(loop, arrived)));
   }
 
   private void tell(Executor loop, Runnable news) {

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.logs.Calls;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.NodeState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -89,7 +90,6 @@ final class NodeCalls {
         return take(node)
             .map(
                 call -> {
-                  call.whenClosed(() -> release(node));
                   call.begin(loop, hearer);
                   return call;
                 });
@@ -107,12 +107,21 @@ final class NodeCalls {
     };
   }
 
-  private synchronized Optional<NodeCall> take(NodeId node) {
+  boolean isDown(NodeId node) {
+    return state()
+        .flatMap(now -> now.nodes().get(node))
+        .filter(known -> known.status().state() != NodeState.DOWN)
+        .isEmpty();
+  }
+
+  /** The node's waiting connection, which counts as in use until it is closed. */
+  synchronized Optional<NodeCall> take(NodeId node) {
     NodeCall call = hasNoRoom(node) ? null : waiting.remove(node);
     if (call != null) {
       allInUse++;
       inUse.merge(node, 1, Integer::sum);
       takenNanos.put(node, System.nanoTime());
+      call.whenClosed(() -> release(node));
     }
     return Optional.ofNullable(call);
   }
@@ -122,13 +131,13 @@ final class NodeCalls {
     inUse.computeIfPresent(node, (id, calls) -> calls == 1 ? null : calls - 1);
   }
 
-  private synchronized boolean wasJustTaken(NodeId node) {
+  synchronized boolean wasJustTaken(NodeId node) {
     long now = System.nanoTime();
     takenNanos.values().removeIf(taken -> now - taken > REDIAL.toNanos());
     return takenNanos.containsKey(node) || waiting.containsKey(node);
   }
 
-  private synchronized boolean hasNoRoom(NodeId node) {
+  synchronized boolean hasNoRoom(NodeId node) {
     return allInUse >= most || inUse.getOrDefault(node, 0) >= MOST_PER_NODE;
   }
 }

@@ -4,7 +4,10 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.decision.RejectedException;
 import java.util.concurrent.CompletionException;
 
-/** What becomes of a request after the gate has looked at the networks that it names. */
+/**
+ * What becomes of a request after the gate has looked at the networks or the container that it
+ * names.
+ */
 sealed interface Onward {
   /** The gate answers it. */
   record Answered(DockerAnswer answer) implements Onward {}
@@ -14,6 +17,9 @@ sealed interface Onward {
 
   /** The leader gets it, with this target. */
   record ToLeader(String target) implements Onward {}
+
+  /** The engine of another node gets it. */
+  record ToNode(Target.Container target) implements Onward {}
 
   static Onward json(Object value) {
     return new Answered(new DockerAnswer(200, EngineJson.api().toJson(value) + "\n"));

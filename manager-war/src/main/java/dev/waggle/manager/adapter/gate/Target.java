@@ -1,7 +1,11 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.dispatch.exec.ContainerOperation;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The other end of a back connection. */
 sealed interface Target {
@@ -11,6 +15,21 @@ sealed interface Target {
 
   /** The host's container engine. */
   record Engine(Path socket) implements Target {}
+
+  /**
+   * The engine of a task's node, through its agent, for one request.
+   *
+   * @param exec that engine's id of the exec that the request is about
+   * @param place says which container is on which node
+   */
+  record Container(
+      NodeId node, TaskId task, ContainerOperation operation, Optional<String> exec, String place)
+      implements Target {
+    /** The answer to the client, from words that follow the node's name. */
+    Onward.Stop failure(int status, String reason) {
+      return new Onward.Stop(status, place + ", which " + reason);
+    }
+  }
 
   /** The cluster port of the manager that leads. */
   record Leader(InetSocketAddress addr, String nodeId) implements Target {}

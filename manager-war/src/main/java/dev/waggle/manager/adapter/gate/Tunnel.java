@@ -124,6 +124,8 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
               if (opposite == null || opposite.finished) {
                 ctx.close();
                 there.close();
+              } else if (ContainerStream.isIn(there)) {
+                ContainerStream.endOutput(there);
               } else if (there instanceof DuplexChannel duplex) {
                 endOutput(duplex);
               }

@@ -1,0 +1,162 @@
+package dev.waggle.agent.app.exec;
+
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.node.Threads;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Carries one request to the engine and its answer back. Each direction has a thread that stands
+ * still while its receiver takes nothing, and a third shows life meanwhile.
+ */
+final class EngineRelay {
+  private static final Logger LOG = System.getLogger(EngineRelay.class.getName());
+
+  /** With its header a frame fits into two records of TLS. */
+  private static final int READ_BYTES = 32_000;
+
+  private static final int STATUS_BYTES = "HTTP/1.1 101".length();
+  private static final long ALIVE_MILLIS = 1_000;
+
+  private final Frames manager;
+  private final SocketChannel engine;
+  private final EngineRequest request;
+  private volatile boolean hijacked;
+  private boolean engineReads = true;
+
+  EngineRelay(Frames manager, SocketChannel engine, EngineRequest request) {
+    this.manager = manager;
+    this.engine = engine;
+    this.request = request;
+  }
+
+  /** Returns or throws when the manager has hung up. The caller closes both connections. */
+  void run() throws IOException {
+    Thread alive = Threads.daemon("waggle-agent-call-alive", this::showLife);
+    alive.start();
+    try {
+      Threads.daemon("waggle-agent-call-output", this::passOutput).start();
+      send(request.head());
+      passBody();
+      passInput();
+      manager.awaitHangUp();
+    } finally {
+      alive.interrupt();
+    }
+  }
+
+  private void passBody() throws IOException {
+    boolean chunked = request.length() < 0;
+    long left = request.length();
+    for (Optional<byte[]> part = data(); part.isPresent(); part = data()) {
+      byte[] bytes = part.get();
+      if (!chunked) {
+        left -= bytes.length;
+        if (left < 0) {
+          throw new ProtocolException("a body is longer than it was said to be");
+        }
+        send(bytes);
+      } else if (bytes.length > 0) {
+        send(Integer.toHexString(bytes.length) + "\r\n");
+        send(bytes);
+        send("\r\n");
+      }
+    }
+    if (chunked) {
+      send("0\r\n\r\n");
+    }
+  }
+
+  /** An engine that still reads HTTP would take these bytes for a second request. */
+  private void passInput() throws IOException {
+    for (Optional<byte[]> part = data(); part.isPresent(); part = data()) {
+      if (hijacked) {
+        send(part.get());
+      }
+    }
+    if (engineReads) {
+      try {
+        engine.shutdownOutput();
+      } catch (IOException e) {
+        LOG.log(Level.DEBUG, "the engine has closed before the input's end: {0}", e.toString());
+      }
+    }
+  }
+
+  private Optional<byte[]> data() throws IOException {
+    return manager.next(ExecFrame.DATA);
+  }
+
+  private void send(String text) {
+    send(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  private void send(byte[] bytes) {
+    ByteBuffer rest = ByteBuffer.wrap(bytes);
+    try {
+      while (engineReads && rest.hasRemaining()) {
+        engine.write(rest);
+      }
+    } catch (IOException e) {
+      engineReads = false; // its answer is still on its way
+    }
+  }
+
+  private void passOutput() {
+    ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES);
+    boolean open = true;
+    while (open && buffer.position() < STATUS_BYTES) {
+      open = receive(buffer);
+    }
+    hijacked =
+        request.isHijackedBy(
+            new String(buffer.array(), 0, STATUS_BYTES, StandardCharsets.ISO_8859_1));
+    try {
+      while (open) {
+        manager.write(ExecFrame.DATA.around(Arrays.copyOf(buffer.array(), buffer.position())));
+        open = receive(buffer.clear());
+      }
+      manager.write(ExecFrame.END.alone());
+    } catch (IOException e) {
+      managerIsGone();
+    }
+  }
+
+  /** False at the end. An engine that closes with input unread ends by an error. */
+  private boolean receive(ByteBuffer buffer) {
+    try {
+      return engine.read(buffer) >= 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private void showLife() {
+    try {
+      while (true) {
+        Thread.sleep(ALIVE_MILLIS);
+        manager.write(ExecFrame.ALIVE.alone());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      managerIsGone();
+    }
+  }
+
+  /** Frees the call's thread, which may be writing to a process that reads nothing. */
+  private void managerIsGone() {
+    try {
+      engine.close();
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "closing a connection to the engine: {0}", e.toString());
+    }
+  }
+}

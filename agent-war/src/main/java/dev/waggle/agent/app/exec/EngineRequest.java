@@ -1,0 +1,63 @@
+package dev.waggle.agent.app.exec;
+
+import dev.waggle.dispatch.exec.ContainerOperation;
+import dev.waggle.dispatch.exec.ExecFrame;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/**
+ * The one request of a call. No word of the manager's can change its method, its path or its end.
+ *
+ * @param head up to the empty line
+ * @param length of the body in bytes; negative if it goes in chunks
+ * @param hijackStatus with which the engine says that it reads no more HTTP on the connection
+ */
+record EngineRequest(String head, long length, OptionalInt hijackStatus) {
+  private static final Pattern VERSION = Pattern.compile("[0-9.]+");
+  private static final Pattern QUERY = Pattern.compile("[!-~\\x80-\\xff]*");
+  private static final Pattern VALUE = Pattern.compile("[\\t -~]*");
+
+  /**
+   * @param id of a container or an exec, as the engine has told it
+   */
+  static EngineRequest of(ContainerOperation operation, String id, ExecFrame.Head asked)
+      throws RefusedCall {
+    StringBuilder head = new StringBuilder(operation.method()).append(' ');
+    if (asked.apiVersion().isPresent()) {
+      head.append("/v").append(checked("API version", asked.apiVersion().get(), VERSION));
+    }
+    head.append(operation.path(id));
+    if (!asked.query().isEmpty()) {
+      head.append('?').append(checked("query", asked.query(), QUERY));
+    }
+    head.append(asked.oldHttp() && asked.length() >= 0 ? " HTTP/1.0" : " HTTP/1.1");
+    head.append("\r\nHost: localhost\r\n");
+    for (String name : ExecFrame.Head.HEADERS) {
+      String value = asked.headers().get(name);
+      if (value != null) {
+        head.append(name).append(": ").append(checked(name, value, VALUE)).append("\r\n");
+      }
+    }
+    boolean upgrade = operation.mayHijack() && asked.headers().containsKey("Upgrade");
+    head.append(upgrade ? "Connection: Upgrade\r\n" : "Connection: close\r\n");
+    head.append(
+        asked.length() < 0 ? "Transfer-Encoding: chunked" : "Content-Length: " + asked.length());
+    // Without an upgrade a 200 may be a plain answer, too: after that the engine closes.
+    return new EngineRequest(
+        head + "\r\n\r\n",
+        asked.length(),
+        operation.mayHijack() ? OptionalInt.of(upgrade ? 101 : 200) : OptionalInt.empty());
+  }
+
+  private static String checked(String what, String text, Pattern form) throws RefusedCall {
+    if (!form.matcher(text).matches()) {
+      throw new RefusedCall(400, "refuses the request for a character in its " + what);
+    }
+    return text;
+  }
+
+  boolean isHijackedBy(String statusLine) {
+    return hijackStatus.isPresent()
+        && statusLine.startsWith(" " + hijackStatus.getAsInt(), "HTTP/1.1".length());
+  }
+}

@@ -1,0 +1,70 @@
+package dev.waggle.agent.app.exec;
+
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.util.Optional;
+
+/**
+ * The agent's end of a call about a container. One thread reads; any may write. All calls block.
+ */
+final class Frames {
+  /** A manager speaks every second; one that is silent so long is frozen, or without power. */
+  private static final int SILENCE_MILLIS = 60_000;
+
+  private final DataInputStream in;
+  private final OutputStream out;
+
+  Frames(Socket call) throws IOException {
+    call.setSoTimeout(SILENCE_MILLIS);
+    in = new DataInputStream(call.getInputStream());
+    out = call.getOutputStream();
+  }
+
+  <T> T read(ExecFrame kind, Class<T> type) throws IOException {
+    byte[] json = next(kind).orElseThrow(() -> new ProtocolException("no " + kind));
+    try {
+      return EngineJson.log().fromJson(json, type);
+    } catch (MalformedJsonException e) {
+      throw new IOException("a malformed " + kind, e);
+    }
+  }
+
+  /** The content of the next frame, which must be of that kind; empty at an {@code END}. */
+  Optional<byte[]> next(ExecFrame expected) throws IOException {
+    while (true) {
+      ExecFrame kind =
+          ExecFrame.of(in.readUnsignedByte())
+              .orElseThrow(() -> new ProtocolException("an unknown frame"));
+      byte[] content = new byte[in.readUnsignedShort()];
+      in.readFully(content);
+      if (kind == expected) {
+        return Optional.of(content);
+      }
+      if (kind == ExecFrame.END) {
+        return Optional.empty();
+      }
+      if (kind != ExecFrame.ALIVE) {
+        throw new ProtocolException(kind + " instead of " + expected);
+      }
+    }
+  }
+
+  /** The manager closes first: a close with its bytes unread would throw ours away. */
+  void awaitHangUp() throws IOException {
+    in.transferTo(OutputStream.nullOutputStream());
+  }
+
+  void write(ExecFrame kind, Object message) throws IOException {
+    write(kind.around(EngineJson.log().toJsonBytes(message)));
+  }
+
+  synchronized void write(byte[] frame) throws IOException {
+    out.write(frame);
+  }
+}

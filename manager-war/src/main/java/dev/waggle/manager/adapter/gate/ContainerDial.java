@@ -1,0 +1,107 @@
+package dev.waggle.manager.adapter.gate;
+
+import dev.waggle.dispatch.exec.ContainerOperation;
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.model.id.NodeId;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes a node's waiting call the back connection of one request. Touched by the client
+ * connection's event loop only.
+ */
+final class ContainerDial {
+  private static final int LOOK_MILLIS = 10;
+
+  /** Twice the pause of an agent that has found this manager away. */
+  private static final int OFFER_MILLIS = 2_000;
+
+  /** A node offers one call after the other, and many clients may want one at once. */
+  private static final int QUEUE_MILLIS = 30_000;
+
+  /** What an engine tells of an exec has the command line in it. */
+  private static final int MOST_EXEC_BYTES = 4 << 20;
+
+  private final NodeCalls calls;
+  private final Target.Container target;
+  private final Channel client;
+  private final Duration patience;
+  private final Promise<BackHandler> ready;
+  private int waitedMillis;
+
+  ContainerDial(Shared shared, Target.Container target, Channel client) {
+    this.calls = shared.calls();
+    this.target = target;
+    this.client = client;
+    this.patience = shared.limits().head();
+    this.ready = client.eventLoop().newPromise();
+  }
+
+  /** Succeeds when the agent has found the container; fails with an {@link Onward.Stop}. */
+  Future<BackHandler> dial() {
+    look();
+    return ready;
+  }
+
+  private void look() {
+    NodeId node = target.node();
+    if (calls.isDown(node)) {
+      fail("is down: docker service ps shows where its tasks run now");
+    } else if (calls.hasNoRoom(node)) {
+      fail(
+          "is not asked, since too many clients use containers and logs through this manager: end some, or ask another manager");
+    } else if (!client.isActive()) {
+      fail("is not asked, since the client has left");
+    } else {
+      calls.take(node).ifPresentOrElse(this::open, this::lookAgain);
+    }
+  }
+
+  private void lookAgain() {
+    waitedMillis += LOOK_MILLIS;
+    if (waitedMillis > (calls.wasJustTaken(target.node()) ? QUEUE_MILLIS : OFFER_MILLIS)) {
+      fail(
+          "does not reach this manager, or runs an older version: use the docker command on that node");
+    } else {
+      client.eventLoop().schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void open(NodeCall call) {
+    call.moveTo(client.eventLoop(), this::speak, () -> fail("has broken off: try again"));
+  }
+
+  private void speak(Channel call) {
+    BackHandler back = new BackHandler(target);
+    ContainerStream stream = new ContainerStream(target, client, patience, back, ready);
+    ContainerOperation operation = target.operation();
+    call.pipeline()
+        .addLast(
+            new LengthFieldBasedFrameDecoder(ExecFrame.HEADER_BYTES + ExecFrame.MOST_BYTES, 1, 2),
+            stream,
+            new HttpResponseDecoder(Dialer.answerLimits()) {
+              @Override
+              protected boolean isContentAlwaysEmpty(HttpMessage answer) {
+                return operation.method().equals("HEAD") || super.isContentAlwaysEmpty(answer);
+              }
+            });
+    if (operation == ContainerOperation.EXEC_CREATE
+        || operation == ContainerOperation.EXEC_INSPECT) {
+      call.pipeline()
+          .addLast(new HttpObjectAggregator(MOST_EXEC_BYTES), new ExecId.Writer(target.task()));
+    }
+    call.pipeline().addLast(back);
+    call.read();
+  }
+
+  private void fail(String reason) {
+    ready.tryFailure(target.failure(503, reason));
+  }
+}
