@@ -20,6 +20,8 @@ final class SwarmSetup {
   /** So long nothing moves: we go on without what is missing. */
   private static final Duration READY = Duration.ofSeconds(30);
 
+  private static final Duration LOCKED_LOOK = Duration.ofMillis(500);
+
   private final List<UpNode> nodes;
   private final Consumer<String> progress;
   private final NodeWait waiting;
@@ -57,6 +59,7 @@ final class SwarmSetup {
    * @throws CannotStart if one cannot become a member
    */
   void gather() throws InterruptedException {
+    awaitUnlocked();
     UpNode first = nodes.get(0);
     for (UpNode node : nodes) {
       if (state(node).equals("active")) {
@@ -77,6 +80,26 @@ final class SwarmSetup {
     }
     for (UpNode node : nodes) {
       awaitActive(node);
+    }
+  }
+
+  /** Without a limit: it waits for a person, and the nodes would end with this process. */
+  private void awaitUnlocked() throws InterruptedException {
+    List<UpNode> locked = new ArrayList<>();
+    for (UpNode node : nodes) {
+      if (state(node).equals("locked")) {
+        locked.add(node);
+        progress.accept(
+            node.name()
+                + " is locked; in another terminal: docker -H unix://"
+                + node.api().socket()
+                + " swarm unlock");
+      }
+    }
+    for (UpNode node : locked) {
+      while (state(node).equals("locked")) {
+        Thread.sleep(LOCKED_LOOK.toMillis());
+      }
     }
   }
 
@@ -148,12 +171,7 @@ final class SwarmSetup {
     if (membership.localNodeState().equals("error")) {
       throw new CannotStart(node.name() + ": " + membership.error());
     }
-    if (membership.localNodeState().equals("locked")) {
-      throw new CannotStart(
-          "the swarm is locked: export DOCKER_HOST=unix://"
-              + node.api().socket()
-              + " and run docker swarm unlock");
-    }
+
     return membership.localNodeState();
   }
 

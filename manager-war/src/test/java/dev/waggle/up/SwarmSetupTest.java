@@ -125,11 +125,21 @@ class SwarmSetupTest {
   }
 
   @Test
-  void a_locked_swarm_is_said_to_be_locked() {
+  void each_locked_node_is_named_and_waited_for() throws Exception {
     swarm.set(1, "locked");
-    assertThatThrownBy(setup::gather)
-        .isInstanceOf(CannotStart.class)
-        .hasMessageContaining("docker swarm unlock");
+    swarm.set(2, "active");
+    swarm.set(3, "locked");
+
+    new SwarmSetup(
+            swarm.nodes(),
+            line -> {
+              progress.add(line);
+              swarm.set(line.startsWith("waggle-1") ? 1 : 3, "active");
+            })
+        .gather();
+
+    assertThat(progress).hasSize(2).allMatch(line -> line.endsWith("waggle.sock swarm unlock"));
+    assertThat(swarm.told).isEmpty();
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param certificate PEM text: the node's certificate, and what leads from it to the root
  * @param addr the node's advertised address as the leader knows it now
  * @param seat of a new manager: its raft id and the voters, without itself; empty for a worker
+ * @param lock how a manager is to keep its keys; empty for a worker, and from older versions
  */
 public record JoinGrant(
     NodeId nodeId,
@@ -22,8 +23,22 @@ public record JoinGrant(
     String addr,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> seat) {
+    Optional<RaftSeat> seat,
+    Optional<LockSetting> lock) {
   public JoinGrant {
     managers = Copies.of(managers);
+  }
+
+  /** One that says nothing of autolock. */
+  public JoinGrant(
+      NodeId nodeId,
+      ClusterId clusterId,
+      Role role,
+      String certificate,
+      String addr,
+      Epoch epoch,
+      List<ManagerAddress> managers,
+      Optional<RaftSeat> seat) {
+    this(nodeId, clusterId, role, certificate, addr, epoch, managers, seat, Optional.empty());
   }
 }

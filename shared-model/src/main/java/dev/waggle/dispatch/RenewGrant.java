@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param managers where they are now
  * @param seat of a manager: its raft id and those who vote now; empty for a worker, and for a
  *     manager of an earlier life of the swarm
+ * @param lock how a manager is to keep its keys; empty for a worker, and from older versions
  */
 public record RenewGrant(
     Role role,
@@ -21,8 +22,20 @@ public record RenewGrant(
     String root,
     Epoch epoch,
     List<ManagerAddress> managers,
-    Optional<RaftSeat> seat) {
+    Optional<RaftSeat> seat,
+    Optional<LockSetting> lock) {
   public RenewGrant {
     managers = Copies.of(managers);
+  }
+
+  /** One that says nothing of autolock. */
+  public RenewGrant(
+      Role role,
+      String certificate,
+      String root,
+      Epoch epoch,
+      List<ManagerAddress> managers,
+      Optional<RaftSeat> seat) {
+    this(role, certificate, root, epoch, managers, seat, Optional.empty());
   }
 }

@@ -26,6 +26,9 @@ public final class NodeDirectory {
   public static final String KEY = "key.pem";
   public static final String ROOT = "ca.pem";
 
+  /** With autolock it stands in place of all keys, and holds them under the unlock key. */
+  public static final String SEALED = "keys.sealed";
+
   /** Lists single files that are being replaced together, in directories of form 1. */
   public static final String COMMIT = ".commit";
 
@@ -35,12 +38,14 @@ public final class NodeDirectory {
   private static final int ATTEMPTS = 1000;
 
   private final Path directory;
+  private final UnlockedCredentials unlocked;
 
   /**
    * @param data the node's data directory; neither it nor {@code node/} in it need be there
    */
   public NodeDirectory(Path data) {
     this.directory = data.resolve(NAME);
+    this.unlocked = new UnlockedCredentials(data);
   }
 
   /**
@@ -79,11 +84,21 @@ public final class NodeDirectory {
   }
 
   /**
-   * The certificate, its key and the root, of one issue; empty if one of them is not there.
+   * The certificate, its key and the root, of one issue; empty if one of them is not there, or the
+   * node is locked.
    *
    * @throws UncheckedIOException if one cannot be read
    */
   public Optional<NodeCredentials> credentials() {
+    return inFiles().or(unlocked::get);
+  }
+
+  /** Whether the node's keys are kept under an unlock key. */
+  public boolean isSealed() {
+    return membership().map(kept -> kept.file(SEALED)).orElseGet(() -> read(SEALED)).isPresent();
+  }
+
+  private Optional<NodeCredentials> inFiles() {
     Optional<MembershipFile> kept = membership();
     return kept.isPresent()
         ? credentials(text(kept.get(), CERTIFICATE), text(kept.get(), KEY), text(kept.get(), ROOT))
@@ -123,7 +138,7 @@ public final class NodeDirectory {
     for (String name : WATCHED) {
       stamp.append(name).append('=').append(stampOf(directory.resolve(name))).append(' ');
     }
-    return stamp.toString();
+    return stamp.append(unlocked.stamp()).toString();
   }
 
   private static String stampOf(Path file) {

@@ -18,6 +18,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -198,16 +199,22 @@ final class AgentLoop
       now.ifPresent(m -> perform(tasks.disown(m.identity().nodeId(), m.identity().clusterId())));
     }
     knowsMembership = true;
+    if (member.isPresent()
+        && now.filter(member.get()::isSameNode)
+            .filter(m -> m.credentials().isEmpty())
+            .isPresent()) {
+      return; // its key is just being sealed, or the process ends: the session goes on
+    }
     if (now.isPresent() && !now.equals(member)) {
-      dial(now.get());
+      now.get().credentials().ifPresent(shown -> dial(now.get(), shown));
     }
     member = now;
     engine.follow(now.map(m -> m.identity().nodeId()));
   }
 
-  private void dial(Member now) {
+  private void dial(Member now, NodeCredentials credentials) {
     try {
-      Link dialed = ports.dialer().dial(now.identity(), now.credentials());
+      Link dialed = ports.dialer().dial(now.identity(), credentials);
       link = Optional.of(dialed);
       swarm.follow(now, dialed.managers());
       if (member.isEmpty()) {

@@ -17,8 +17,10 @@ final class Membership {
   private String stamp = "";
   private String complaint = "";
 
-  /** The node's identity, and the certificate that it shows the managers. */
-  record Member(NodeIdentity identity, NodeCredentials credentials) {
+  /**
+   * The node's identity, and the certificate that it shows the managers: none while it is locked.
+   */
+  record Member(NodeIdentity identity, Optional<NodeCredentials> credentials) {
     boolean isSameNode(Member other) {
       return identity.nodeId().equals(other.identity.nodeId())
           && identity.clusterId().equals(other.identity.clusterId());
@@ -81,6 +83,7 @@ final class Membership {
     return directory
         .identity()
         .filter(identity -> identity.stage().isMember())
-        .flatMap(identity -> directory.credentials().map(c -> new Member(identity, c)));
+        .map(identity -> new Member(identity, directory.credentials()))
+        .filter(member -> member.credentials().isPresent() || directory.isSealed());
   }
 }

@@ -7,6 +7,7 @@ import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.node.NodeCredentials;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,7 +45,7 @@ final class SelfDescription implements AutoCloseable {
             HostFacts.bootId(),
             Optional.of(probe.address(member.identity().doors().advertise())),
             NodeDescriber.describe(facts, config, link.tls()))
-        .withTrust(Optional.of(member.credentials().trust()));
+        .withTrust(member.credentials().map(NodeCredentials::trust));
   }
 
   /** What its tasks may use. */

@@ -104,7 +104,7 @@ class SwarmLinkTest {
 
   private static Membership.Member member() {
     return new Membership.Member(
-        TestTasks.worker(MANAGER), new NodeCredentials("cert", "key", "ca"));
+        TestTasks.worker(MANAGER), Optional.of(new NodeCredentials("cert", "key", "ca")));
   }
 
   /** The next thing that a session tells, not delivered yet. */
@@ -134,7 +134,7 @@ class SwarmLinkTest {
     following.follow(
         new Membership.Member(
             TestTasks.worker(told).withSeat(new RaftSeat(NODE + ".1", List.of())),
-            new NodeCredentials("cert", "key", "ca")),
+            Optional.of(new NodeCredentials("cert", "key", "ca"))),
         managers);
 
     assertThat(following.knownManagers()).contains(MANAGER).doesNotContain(told);

@@ -251,6 +251,10 @@ final class LoopbackNode implements AutoCloseable {
   }
 
   NodeId init(boolean force) {
+    return init(force, false);
+  }
+
+  NodeId init(boolean force, boolean autolock) {
     return lifecycle()
         .init(
             new SwarmInitRequest(
@@ -262,7 +266,7 @@ final class LoopbackNode implements AutoCloseable {
                 Optional.empty(),
                 Optional.of(force),
                 Optional.empty(),
-                Optional.empty(),
+                Optional.of(autolock),
                 Optional.empty(),
                 Extra.NONE));
   }

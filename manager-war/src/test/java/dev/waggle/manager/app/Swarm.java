@@ -35,7 +35,7 @@ public final class Swarm {
     this.nodes = nodes;
   }
 
-  private LoopbackNode leader() {
+  LoopbackNode leader() {
     return await()
         .atMost(PATIENCE)
         .until(
@@ -92,11 +92,13 @@ public final class Swarm {
   }
 
   /** As its agent's session does, while there is a leader to open one with. */
-  private void ready(NodeId id) {
+  void ready(NodeId id) {
     Hello hello =
         new Hello(
             1, id, "p", Optional.empty(), Optional.of("127.0.0.1:9"), stored(id).description());
-    leader().current().open(hello, "127.0.0.1", verdict -> {});
+    leader()
+        .current()
+        .open(hello.withTrust(Optional.of("as of this version")), "127.0.0.1", verdict -> {});
   }
 
   void wanted(NodeId id, Role role) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class LogsAside {
   private static final String PREFIX = NodeHome.RAFT + ".damaged-";
   private static final String LOCK = "lock";
+  private static final String NEXT_KEY = "." + NodeHome.RAFT_KEY + ".next";
   private static final int MOST = 3;
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -44,10 +45,7 @@ final class LogsAside {
     disk.sync(home);
     Disk.ensureDirectory(log);
     if (key.isPresent()) {
-      Path next = kept.resolve("." + NodeHome.RAFT_KEY + ".next");
-      disk.create(next, key.get());
-      disk.rename(next, kept.resolve(NodeHome.RAFT_KEY));
-      disk.sync(kept);
+      putKey(nameOf(kept), key.get());
     }
     List<Path> all = all();
     for (Path old : all.subList(0, Math.max(0, all.size() - MOST))) {
@@ -60,6 +58,45 @@ final class LogsAside {
   static boolean holdsNothing(Path log) throws IOException {
     try (Stream<Path> entries = Files.list(log)) {
       return entries.allMatch(entry -> String.valueOf(entry.getFileName()).equals(LOCK));
+    }
+  }
+
+  static String nameOf(Path log) {
+    return String.valueOf(log.getFileName());
+  }
+
+  static boolean isName(String name) {
+    return name.startsWith(PREFIX);
+  }
+
+  List<String> names() throws IOException {
+    return all().stream().map(LogsAside::nameOf).toList();
+  }
+
+  /** The key beside the log of that name; empty if none can be read there. */
+  Optional<byte[]> key(String name) {
+    try {
+      return Optional.of(Files.readAllBytes(home.resolve(name).resolve(NodeHome.RAFT_KEY)));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  void putKey(String name, byte[] key) throws IOException {
+    Path kept = home.resolve(name);
+    disk.create(kept.resolve(NEXT_KEY), key);
+    disk.rename(kept.resolve(NEXT_KEY), kept.resolve(NodeHome.RAFT_KEY));
+    disk.sync(kept);
+  }
+
+  void deleteKeys() throws IOException {
+    for (Path kept : all()) {
+      for (String name : List.of(NodeHome.RAFT_KEY, NEXT_KEY)) {
+        if (Files.exists(kept.resolve(name))) {
+          disk.delete(kept.resolve(name));
+          disk.sync(kept);
+        }
+      }
     }
   }
 
@@ -77,10 +114,7 @@ final class LogsAside {
   /** The oldest first. */
   private List<Path> all() throws IOException {
     try (Stream<Path> entries = Files.list(home)) {
-      return entries
-          .filter(entry -> String.valueOf(entry.getFileName()).startsWith(PREFIX))
-          .sorted()
-          .toList();
+      return entries.filter(entry -> isName(nameOf(entry))).sorted().toList();
     }
   }
 }

@@ -2,17 +2,18 @@ package dev.waggle.manager.adapter.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.node.UnlockedCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,10 +44,10 @@ public final class NodeHome implements AutoCloseable {
           NodeDirectory.KEY,
           NodeDirectory.ROOT,
           RAFT_KEY,
+          NodeDirectory.SEALED,
+          SealedFiles.VERSION,
           PENDING_JOIN,
           RAFT_WIPING);
-
-  private static final int RAFT_KEY_BYTES = 32;
 
   private final Path directory;
   private final HomeLock lock;
@@ -55,6 +56,7 @@ public final class NodeHome implements AutoCloseable {
   private final NodeDirectory reader;
   private final FileSet files;
   private final LogsAside aside;
+  private final SealedFiles keys;
   private final AtomicLong changes = new AtomicLong();
   private volatile Known known = new Known(-1, Optional.empty());
 
@@ -69,6 +71,7 @@ public final class NodeHome implements AutoCloseable {
     this.reader = new NodeDirectory(directory);
     this.files = new FileSet(directory.resolve(NodeDirectory.NAME), FILES, disk);
     this.aside = new LogsAside(directory, disk);
+    this.keys = new SealedFiles(files, aside, new UnlockedCredentials(directory));
   }
 
   /**
@@ -112,6 +115,8 @@ public final class NodeHome implements AutoCloseable {
       opened.finishWipe();
     }
     opened.files.open(older);
+    opened.keys.forget();
+    opened.keys.tidy();
     HomeCheck.ensureNewestFormat(home, disk);
     if (older && opened.files.isEmpty()) {
       // What a leave of form 1 has left. Not before: an older version could still join a swarm
@@ -186,9 +191,51 @@ public final class NodeHome implements AutoCloseable {
     return last.identity();
   }
 
-  /** The certificate with its key and root; empty before the first one is installed. */
+  /**
+   * The certificate with its key and root; empty before the first one is installed, and while
+   * locked.
+   */
   public Optional<NodeCredentials> credentials() {
+    return reader.credentials().or(this::credentialsAfterChange);
+  }
+
+  /** They may just be on their way between file and memory. */
+  private synchronized Optional<NodeCredentials> credentialsAfterChange() {
     return reader.credentials();
+  }
+
+  /**
+   * Whether the keys wait for the unlock key. Till then whatever reads the log's key or changes any
+   * key throws {@link IllegalStateException}.
+   */
+  public boolean isLocked() {
+    return keys.isLocked();
+  }
+
+  /** Opens the keys for this process, if that is the unlock key; says whether it is. */
+  public synchronized boolean unlock(byte[] key) {
+    return keys.unlock(key);
+  }
+
+  /** How the keys are kept. */
+  public synchronized LockSetting lockSetting() {
+    return keys.setting();
+  }
+
+  /**
+   * Keeps the keys as the setting says. When they are sealed, the log gets one more: the blocks of
+   * a deleted file stay on the disk.
+   *
+   * @return whether the log has got one more
+   */
+  public synchronized boolean keep(LockSetting next) {
+    boolean seals = next.key().isPresent() && !keys.isSealed();
+    Optional<byte[]> ofLog = keys.get(RAFT_KEY).map(old -> seals ? RaftKeys.extended(old) : old);
+    if (next.key().isEmpty()) {
+      changing(Set.of(RAFT_KEY), keys::releaseKeysAside);
+    }
+    change(Map.of(RAFT_KEY, ofLog), next);
+    return seals && ofLog.isPresent();
   }
 
   /** The join to go on with; empty if none is under way. */
@@ -206,28 +253,34 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /** Makes the node a member, all at once: identity, credentials, and no pending join any more. */
-  public synchronized void install(NodeIdentity identity, NodeCredentials credentials) {
+  public void install(NodeIdentity identity, NodeCredentials credentials) {
+    install(identity, credentials, LockSetting.NONE);
+  }
+
+  /** The same, with keys that are kept as the setting says from the first moment. */
+  public synchronized void install(
+      NodeIdentity identity, NodeCredentials credentials, LockSetting setting) {
     Map<String, Optional<byte[]>> all = credentialFiles(credentials);
     all.put(NodeDirectory.IDENTITY, json(identity));
     all.put(PENDING_JOIN, Optional.empty());
-    changing(all.keySet(), () -> files.begin(all));
+    changing(all.keySet(), () -> keys.change(all, setting, files::begin));
   }
 
   /** Replaces certificate, key, root and identity together. */
   public synchronized void replace(NodeIdentity identity, NodeCredentials credentials) {
     Map<String, Optional<byte[]>> all = credentialFiles(credentials);
     all.put(NodeDirectory.IDENTITY, json(identity));
-    change(all);
+    change(all, keys.setting());
   }
 
   /**
-   * The 32 bytes that this member encrypts its log with; made at the first call. A secret.
+   * The {@link RaftKeys} that this member encrypts its log with; made at the first call. A secret.
    *
    * @throws HomeRefused if it is gone although there is a log, which nothing else can read
    */
   public synchronized byte[] raftKey() {
     Path file = node().resolve(RAFT_KEY);
-    Optional<byte[]> known = files.get(RAFT_KEY);
+    Optional<byte[]> known = keys.get(RAFT_KEY);
     if (known.isPresent()) {
       return requireLength(file, known.get());
     }
@@ -239,15 +292,14 @@ public final class NodeHome implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("reading " + raftDirectory(), e);
     }
-    byte[] key = new byte[RAFT_KEY_BYTES];
-    new SecureRandom().nextBytes(key);
-    change(Map.of(RAFT_KEY, Optional.of(key)));
+    byte[] key = RaftKeys.extended(new byte[0]);
+    change(Map.of(RAFT_KEY, Optional.of(key)), keys.setting());
     return key;
   }
 
   private static byte[] requireLength(Path file, byte[] key) {
-    if (key.length != RAFT_KEY_BYTES) {
-      throw new HomeRefused(file + " is damaged: " + key.length + " bytes, not " + RAFT_KEY_BYTES);
+    if (key.length == 0 || key.length % RaftKeys.BYTES != 0) {
+      throw new HomeRefused(file + " is damaged: " + key.length + " bytes, not " + RaftKeys.BYTES);
     }
     return key;
   }
@@ -272,6 +324,7 @@ public final class NodeHome implements AutoCloseable {
       files.clear();
       disk.empty(raftDirectory());
     } finally {
+      keys.forget();
       changes.incrementAndGet();
     }
     aside.deleteAll();
@@ -284,12 +337,21 @@ public final class NodeHome implements AutoCloseable {
    * and the Raft log of its former self is deleted with its key. No start of the node finds the one
    * without the other.
    */
-  public synchronized void become(NodeIdentity next, NodeCredentials credentials) {
+  public void become(NodeIdentity next, NodeCredentials credentials) {
+    become(next, credentials, LockSetting.NONE);
+  }
+
+  /**
+   * The same, with keys that are kept as the setting says. Sealed keys of logs that were set aside
+   * are never opened by this: without autolock they are gone.
+   */
+  public synchronized void become(
+      NodeIdentity next, NodeCredentials credentials, LockSetting setting) {
     Map<String, Optional<byte[]>> all = credentialFiles(credentials);
     all.put(NodeDirectory.IDENTITY, json(next));
     all.put(RAFT_KEY, Optional.empty());
     all.put(RAFT_WIPING, Optional.of(new byte[0]));
-    change(all);
+    change(all, setting);
     try {
       finishWipeOfRaft();
     } catch (IOException e) {
@@ -311,9 +373,17 @@ public final class NodeHome implements AutoCloseable {
    */
   public synchronized Optional<Path> setRaftAside(Instant now) {
     try {
-      Optional<Path> kept = aside.keep(raftDirectory(), files.get(RAFT_KEY), now);
+      Optional<byte[]> key = keys.get(RAFT_KEY);
+      boolean sealed = keys.isSealed();
+      Optional<Path> kept = aside.keep(raftDirectory(), key.filter(open -> !sealed), now);
       if (kept.isPresent()) {
-        files.change(Map.of(RAFT_KEY, Optional.empty()));
+        change(
+            Map.of(
+                RAFT_KEY,
+                Optional.empty(),
+                LogsAside.nameOf(kept.get()),
+                key.filter(hidden -> sealed)),
+            keys.setting());
       }
       return kept;
     } catch (IOException e) {
@@ -341,6 +411,11 @@ public final class NodeHome implements AutoCloseable {
     changing(replaced.keySet(), () -> files.change(replaced));
   }
 
+  /** For whatever has a key in it. */
+  private void change(Map<String, Optional<byte[]>> replaced, LockSetting setting) {
+    changing(replaced.keySet(), () -> keys.change(replaced, setting, files::change));
+  }
+
   private void changing(Set<String> names, Change change) {
     try {
       change.make();
@@ -357,7 +432,8 @@ public final class NodeHome implements AutoCloseable {
 
   /** Lets the next process in. */
   @Override
-  public void close() {
+  public synchronized void close() {
+    keys.forget();
     try {
       lock.close();
     } catch (IOException e) {

@@ -266,6 +266,11 @@ public final class RaftGroup implements AutoCloseable {
     return ask((node, now, done) -> node.snapshot(() -> done.complete(null)));
   }
 
+  /** Writes the log anew with a cipher that has one more key; done when that is on disk. */
+  public CompletableFuture<Void> reseal(LogCipher next) {
+    return CompletableFuture.runAsync(() -> log.reseal(next), background);
+  }
+
   public RaftStatus status() {
     return loop.status();
   }

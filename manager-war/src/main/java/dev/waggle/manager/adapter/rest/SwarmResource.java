@@ -9,10 +9,9 @@ import dev.waggle.manager.core.cluster.TokenRotation;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.Rejection.ByEngine;
-import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
+import dev.waggle.model.api.UnlockKey;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.validation.OlderApi;
@@ -95,26 +94,26 @@ public class SwarmResource {
     TokenRotation rotation =
         new TokenRotation(
             QueryFlag.strictShort("rotateWorkerToken", rotateWorker),
-            QueryFlag.strictShort("rotateManagerToken", rotateManager));
-    QueryFlag.strictShort("rotateManagerUnlockKey", rotateUnlockKey);
+            QueryFlag.strictShort("rotateManagerToken", rotateManager),
+            QueryFlag.strictShort("rotateManagerUnlockKey", rotateUnlockKey));
     proposals.submit(
         RootCommands.rotating(
             ClusterCommands.update(index, spec, rotation), inspect(), index, spec, roots));
+    membership.awaitSealed();
     return EmptyAnswer.ok();
   }
 
-  /** Managers are never locked yet, so there is no key; Docker says that with an empty one. */
+  /** Without autolock there is no key; Docker says that with an empty one. */
   @GET
   @Path("unlockkey")
   public Map<String, String> unlockKey() {
-    proposals.read();
-    return Map.of("UnlockKey", "");
+    return Map.of("UnlockKey", inspect().bookkeeping().unlockKey().orElse(""));
   }
 
   @POST
   @Path("unlock")
   public Response unlock(byte[] body) {
-    proposals.stale();
-    throw new RejectedException(new ByEngine(EngineKind.CONFLICT, "swarm is not locked"));
+    membership.unlock(RequestBody.decode(body, UnlockKey.class).unlockKey().orElse(""));
+    return EmptyAnswer.ok();
   }
 }

@@ -170,9 +170,7 @@ public final class CurrentManager
     }
     return switch (now.controlAvailable() ? LocalSwarm.State.PENDING : now.state()) {
       case INACTIVE, ERROR -> LocalSwarm.IN_NO_SWARM;
-      case LOCKED ->
-          "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker"
-              + " swarm unlock\" to unlock it.";
+      case LOCKED -> LocalSwarm.IS_LOCKED;
       case PENDING -> LocalSwarm.MANAGER_IS_PREPARED;
       case ACTIVE -> LocalSwarm.WORKER_CANNOT_TELL;
     };

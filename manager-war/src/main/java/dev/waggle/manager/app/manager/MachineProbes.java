@@ -7,6 +7,7 @@ import dev.waggle.dispatch.ProbeAnswer;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.agentlink.Prober;
+import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.node.Threads;
@@ -15,6 +16,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +60,23 @@ public final class MachineProbes implements AutoCloseable {
     self.otherManagers().stream()
         .filter(manager -> !manager.nodeId().equals(request.node()))
         .forEach(manager -> threads.execute(() -> ask(manager, request, result)));
+    self.otherManagers().stream()
+        .filter(manager -> manager.nodeId().equals(request.node()))
+        .forEach(
+            manager -> threads.execute(() -> locked(self, manager, request).ifPresent(result)));
+  }
+
+  private static Optional<ProbeResult> locked(
+      NodeIdentity self, ManagerAddress manager, ProbeRequest request) {
+    return LockedGreeting.hear(manager.nodeId(), manager.addr())
+        .map(
+            boot ->
+                new ProbeResult(
+                    request.node(),
+                    self.nodeId(),
+                    true,
+                    request.sentAtMillis(),
+                    Optional.of(boot)));
   }
 
   /** A manager that does not answer gives no result: it judges nobody. */

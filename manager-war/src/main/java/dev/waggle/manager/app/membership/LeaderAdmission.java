@@ -3,6 +3,7 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.NodeIdentity;
@@ -19,6 +20,7 @@ import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.LeaderContext;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.Admitted;
+import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.FormerManagers;
 import dev.waggle.manager.core.cluster.NewNode;
@@ -85,6 +87,11 @@ final class LeaderAdmission implements Admission {
           Rejection.failedPrecondition(
               "the root CA is being rotated, which this node's version of Waggle cannot follow: upgrade it, or join when the rotation has ended"));
     }
+    Autolock.refusal(state, request, role)
+        .ifPresent(
+            why -> {
+              throw new RejectedException(why);
+            });
     NodeId id = askedBefore(state, request, role).orElseGet(LeaderAdmission::freshNode);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
     String addr = reachedAt(request.addr(), peer);
@@ -116,7 +123,8 @@ final class LeaderAdmission implements Admission {
         addr,
         epoch(),
         roster.managers(),
-        admitted.raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))));
+        admitted.raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))),
+        admitted.raftId().map(seated -> LockSetting.of(cluster)));
   }
 
   /** A manager that the others do not reach would stay in the list of nodes, and never be one. */
@@ -174,7 +182,8 @@ final class LeaderAdmission implements Admission {
         cluster.bookkeeping().caCertPem(),
         epoch(),
         roster.managers(),
-        node.bookkeeping().raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))));
+        node.bookkeeping().raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))),
+        node.bookkeeping().raftId().map(seated -> LockSetting.of(cluster)));
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.HomeRefused;
 import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.RaftKeys;
 import dev.waggle.manager.adapter.raft.RaftConfig;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.app.manager.ManagerRuntime;
@@ -13,7 +14,6 @@ import dev.waggle.manager.core.raft.RaftTuning;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -21,7 +21,6 @@ import javax.net.ssl.SSLContext;
 /** Opens a manager's log with what the node's directory holds. */
 final class ManagerStart {
   private static final Duration FOUNDING_JOIN_TIMEOUT = Duration.ofMillis(300);
-  private static final int RAFT_KEY_NUMBER = 1;
 
   private ManagerStart() {}
 
@@ -60,7 +59,7 @@ final class ManagerStart {
             tuning(voters, seat.raftId()),
             acceptCut,
             mayHaveNoLog(identity, seat));
-    LogCipher cipher = LogCipher.of(Map.of(RAFT_KEY_NUMBER, raftKey(home)));
+    LogCipher cipher = cipher(home);
     return ForceNewCluster.isUnfinished(identity)
         ? ManagerRuntime.force(identity.nodeId(), config, cipher, watcher)
         : ManagerRuntime.open(identity.nodeId(), config, cipher, watcher);
@@ -74,9 +73,9 @@ final class ManagerStart {
     return seat.isAlone() ? identity.stage() == NodeIdentity.Stage.ISSUED : !seat.includesSelf();
   }
 
-  private static byte[] raftKey(NodeHome home) {
+  static LogCipher cipher(NodeHome home) {
     try {
-      return home.raftKey();
+      return LogCipher.of(RaftKeys.numbered(home.raftKey()));
     } catch (HomeRefused e) {
       throw new DamagedLogException(String.valueOf(e.getMessage()), e);
     }

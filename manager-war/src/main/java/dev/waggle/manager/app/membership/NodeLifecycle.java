@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.node.PendingJoin;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
@@ -117,6 +118,8 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
       ways.leave().resume(identity);
     } else if (ways.init().isUnfinished(identity)) {
       ways.init().resume(identity);
+    } else if (runtime.home().isLocked()) {
+      runtime.awaitKey(identity);
     } else if (ForceNewCluster.isUnfinished(identity)) {
       resumeForcing(identity);
     } else if (identity.stage() == Stage.ISSUED || LearnerPromotion.isNeeded(identity)) {
@@ -162,6 +165,11 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   }
 
   private void lookNow() {
+    if (runtime.home().isLocked()) {
+      runtime.home().identity().ifPresent(this::resume);
+      return;
+    }
+    runtime.lock().follow();
     Optional<NodeIdentity> self =
         runtime.home().identity().filter(identity -> !LearnerPromotion.isNeeded(identity));
     if (self.isEmpty()) {
@@ -235,6 +243,9 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   @Override
   public NodeId init(SwarmInitRequest request) {
     boolean force = request.forceNewCluster().orElse(false);
+    if (force && runtime.home().isLocked()) {
+      throw new RejectedException(Rejection.unavailable(LocalSwarm.IS_LOCKED));
+    }
     if (force) {
       cancelWaits();
     } else {
@@ -246,7 +257,9 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
                 () -> {
                   Optional<NodeIdentity> self = runtime.home().identity();
                   if (force && self.isPresent()) {
-                    return forced(self.get(), request);
+                    NodeId alone = forced(self.get(), request);
+                    ways.init().lockIfAsked(request);
+                    return alone;
                   }
                   requireInactive();
                   return ways.init().found(request);
@@ -311,6 +324,27 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
             }),
         CHANGE_SECONDS,
         JOIN_TIMEOUT);
+  }
+
+  @Override
+  public void unlock(String key) {
+    runtime.lock().requireLocked(); // at once, also while a join is under way
+    await(thread.submit(() -> runtime.lock().unlock(key)), CHANGE_SECONDS, Undecided.DEADLINE);
+    resume(Optional.empty());
+    // The rest may need managers that are locked, too: their turn comes when this one has answered.
+    CompletableFuture.runAsync(() -> {}, thread)
+        .completeOnTimeout(null, JOIN_SECONDS, TimeUnit.SECONDS)
+        .join();
+  }
+
+  @Override
+  public void awaitSealed() {
+    Optional<String> failure =
+        await(thread.submit(runtime.lock()::follow), CHANGE_SECONDS, Undecided.DEADLINE);
+    if (failure.isPresent()) {
+      throw new RejectedException(
+          new ByEngine(EngineKind.SYSTEM, "The swarm is updated. " + failure.get()));
+    }
   }
 
   private void cancelWaits() {

@@ -37,6 +37,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -57,6 +58,7 @@ final class NodeRuntime implements AutoCloseable {
   private final Optional<String> acceptCut;
   private final InstantSource clock;
   private final Steps steps;
+  private final ManagerLock lock;
   private final EventJournal events;
   private volatile Optional<NodeIdentity> identity = Optional.empty();
 
@@ -88,6 +90,7 @@ final class NodeRuntime implements AutoCloseable {
       Optional<String> acceptCut,
       InstantSource clock) {
     this.home = home;
+    this.lock = new ManagerLock(home, current);
     this.gate = gate;
     this.thread = thread;
     this.history = observers.history();
@@ -145,6 +148,16 @@ final class NodeRuntime implements AutoCloseable {
   /** What this node says of itself. */
   LocalStatus status() {
     return status;
+  }
+
+  ManagerLock lock() {
+    return lock;
+  }
+
+  /** Opens nothing: the node is in its swarm, and waits for the unlock key. */
+  void awaitKey(NodeIdentity self) {
+    becoming = Optional.of(self);
+    lock.greet(self);
   }
 
   CurrentManager current() {
@@ -310,6 +323,7 @@ final class NodeRuntime implements AutoCloseable {
 
   private void closeParts(Optional<NodeIdentity> next) {
     becoming = next;
+    lock.close();
     closeLog();
     if (next.flatMap(NodeIdentity::seat).isEmpty()) {
       events.retired();
@@ -322,11 +336,13 @@ final class NodeRuntime implements AutoCloseable {
   }
 
   LocalSwarm local() {
-    return status.describe(becoming.or(() -> identity), current);
+    return lock.shown(status.describe(becoming.or(() -> identity), current));
   }
 
   @Override
   public void close() {
+    lock.follow(); // what came in the last moment
+
     closeParts();
     probes.close();
   }
@@ -350,6 +366,9 @@ final class NodeRuntime implements AutoCloseable {
       known.told(entry.state());
       feed.applied(entry);
       told.applied(entry);
+      if (entry.events().stream().anyMatch(event -> event.ref().kind() == ObjectKind.CLUSTER)) {
+        followLock();
+      }
       List<ClusterEvent> ofNodes =
           entry.events().stream().filter(event -> event.ref().kind() == ObjectKind.NODE).toList();
       if (ofNodes.stream().anyMatch(this::removesThisNode)) {
@@ -371,6 +390,15 @@ final class NodeRuntime implements AutoCloseable {
       known.told(state);
       feed.restored(state);
       told.restored(state);
+      followLock();
+    }
+
+    private void followLock() {
+      try {
+        thread.execute(lock::follow);
+      } catch (RejectedExecutionException e) {
+        // The process ends, and follows once more as it does.
+      }
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,6 +31,7 @@ final class ReachabilityCheck implements AutoCloseable {
 
   private final String greeting;
   private final List<ServerSocket> doors = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
 
   private ReachabilityCheck(String greeting) {
     this.greeting = greeting;
@@ -67,6 +69,13 @@ final class ReachabilityCheck implements AutoCloseable {
     return greeter;
   }
 
+  /** Says that at one door. */
+  static ReachabilityCheck saying(String greeting, InetSocketAddress at) throws IOException {
+    ReachabilityCheck greeter = new ReachabilityCheck(greeting);
+    greeter.open(at);
+    return greeter;
+  }
+
   private void open(InetSocketAddress at) throws IOException {
     ServerSocket door = new ServerSocket();
     try {
@@ -77,7 +86,9 @@ final class ReachabilityCheck implements AutoCloseable {
       throw e;
     }
     doors.add(door);
-    Threads.daemon("waggle-greeter", () -> greet(door)).start();
+    Thread thread = Threads.daemon("waggle-greeter", () -> greet(door));
+    threads.add(thread);
+    thread.start();
   }
 
   private void greet(ServerSocket door) {
@@ -120,5 +131,7 @@ final class ReachabilityCheck implements AutoCloseable {
         LOG.log(Level.DEBUG, "a door did not close: {0}", e.getMessage());
       }
     }
+    // The port is free only when its thread has come back from accepting.
+    threads.forEach(thread -> Threads.end(Duration.ofMillis(PATIENCE_MILLIS), thread));
   }
 }

@@ -131,7 +131,7 @@ final class Renewal implements AutoCloseable {
   /** Renews what is due; for the thread of this, and tests in its place. */
   void look() throws InterruptedException {
     Optional<NodeIdentity> self = runtime.home().identity().filter(Renewal::mayAsk);
-    if (self.isEmpty()) {
+    if (self.isEmpty() || runtime.home().isLocked()) {
       timing.none();
       present = Optional.empty();
       return;

@@ -1,5 +1,6 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.manager.core.cluster.RoleChange;
@@ -36,16 +37,16 @@ final class RoleSwitch {
       runtime.renewed(keeps.next(), credentials);
     } else if (change instanceof RoleChange.Becomes becomes) {
       LOG.log(Level.INFO, "this node is a " + becomes.next().role().apiName() + " now");
-      become(becomes.next(), credentials);
+      become(becomes.next(), credentials, grant.lock().orElse(LockSetting.NONE));
     } else {
       throw new AssertionError("unreachable: " + change);
     }
   }
 
-  private void become(NodeIdentity next, NodeCredentials credentials) {
+  private void become(NodeIdentity next, NodeCredentials credentials, LockSetting lock) {
     runtime.closePartsToBecome(next);
     runtime.done(Step.CLOSED);
-    runtime.home().become(next, credentials);
+    runtime.home().become(next, credentials, lock);
     runtime.done(Step.IDENTITY_KEPT);
     if (LearnerPromotion.isNeeded(next)) {
       seating.begin();

@@ -1,6 +1,7 @@
 package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Doors;
@@ -14,19 +15,19 @@ import dev.waggle.manager.adapter.security.JoinToken;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.LeaderContext;
+import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.cluster.UnlockKeys;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.CaConfig;
 import dev.waggle.model.spec.ClusterSpec;
-import dev.waggle.model.spec.EncryptionConfig;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeCredentials;
 import java.security.GeneralSecurityException;
@@ -67,7 +68,7 @@ final class SwarmInit {
         ClusterCommands.found(
             new NewCluster(
                 identity.clusterId(),
-                spec(request),
+                request.spec(),
                 networks,
                 new NewCluster.Authority(
                     authority.keyPem(),
@@ -75,11 +76,14 @@ final class SwarmInit {
                     authority.root().tlsInfo(),
                     JoinToken.createPair(authority.root(), RANDOM)),
                 node(identity, availability, credentials)));
+    Optional<String> unlockKey = unlockKey(request);
     try {
-      runtime.home().install(identity, credentials);
+      runtime.home().install(identity, credentials, new LockSetting(unlockKey, 0, 0));
       runtime.done(Step.IDENTITY_KEPT);
       runtime.open(identity);
       leadership.decide(first);
+      unlockKey.map(Autolock::switchOn).ifPresent(leadership::decide);
+      runtime.lock().follow();
       runtime.done(Step.CLUSTER_WRITTEN);
       runtime.settled(identity);
       return identity.nodeId();
@@ -102,11 +106,19 @@ final class SwarmInit {
   }
 
   /** The one asks for autolock in the spec, the other beside it. */
-  private static Optional<ClusterSpec> spec(SwarmInitRequest request) {
-    EncryptionConfig autolock = new EncryptionConfig(Optional.of(true), Extra.NONE);
-    return request.autoLockManagers().orElse(false)
-        ? Optional.of(request.spec().orElse(ClusterSpec.DEFAULT).withEncryptionConfig(autolock))
-        : request.spec();
+  private static Optional<String> unlockKey(SwarmInitRequest request) {
+    boolean asked =
+        request.autoLockManagers().orElse(false)
+            || request.spec().filter(ClusterSpec::autoLockManagers).isPresent();
+    return asked ? Optional.of(UnlockKeys.fresh(LeaderContext::randomId)) : Optional.empty();
+  }
+
+  /**
+   * For a swarm that was made anew on this manager; one that had autolock keeps it, and its key.
+   */
+  void lockIfAsked(SwarmInitRequest request) {
+    unlockKey(request).map(Autolock::switchOn).ifPresent(leadership::decide);
+    runtime.lock().follow();
   }
 
   private static NewCluster.Addresses networks(SwarmInitRequest request) {
@@ -130,6 +142,10 @@ final class SwarmInit {
 
   /** Ends what a kill interrupted: the swarm is there if its first entry is, else it never was. */
   void resume(NodeIdentity identity) {
+    if (runtime.home().isLocked()) {
+      undo(); // nobody was told its key
+      return;
+    }
     runtime.open(identity);
     leadership.await();
     if (runtime.current().read().cluster().isPresent()) {

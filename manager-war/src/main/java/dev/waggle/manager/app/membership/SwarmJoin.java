@@ -2,6 +2,7 @@ package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Doors;
 import dev.waggle.dispatch.NodeIdentity.Place;
@@ -92,9 +93,8 @@ final class SwarmJoin {
           .install(
               identity,
               new NodeCredentials(
-                  granted.grant().certificate(),
-                  pending.key(),
-                  granted.certificate().root().pem()));
+                  granted.grant().certificate(), pending.key(), granted.certificate().root().pem()),
+              granted.grant().lock().orElse(LockSetting.NONE));
       runtime.done(Step.IDENTITY_KEPT);
       return settle(identity);
     } catch (CancellationException e) {

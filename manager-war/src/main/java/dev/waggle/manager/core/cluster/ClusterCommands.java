@@ -113,17 +113,22 @@ public final class ClusterCommands {
     if (!draft.isCurrent(cluster, version)) {
       return Verdict.refused(Rejection.outOfSequence());
     }
+    Optional<Rejection> cannotLock = Autolock.refusal(draft.state(), sent);
+    if (cannotLock.isPresent()) {
+      return Verdict.refused(cannotLock.get());
+    }
     Cluster.Bookkeeping kept = cluster.bookkeeping();
     JoinTokens tokens =
         new JoinTokens(
             rotation.worker() ? rotated(kept.workerToken(), context) : kept.workerToken(),
             rotation.manager() ? rotated(kept.managerToken(), context) : kept.managerToken());
-    draft.put(
+    Cluster updated =
         cluster
             .withSpec(ClusterSpecs.updated(sent))
             .withJoinTokens(tokens)
             .withBookkeeping(kept.withTokens(tokens.worker(), tokens.manager()))
-            .withUpdatedAt(context.wallClock()));
+            .withUpdatedAt(context.wallClock());
+    draft.put(Autolock.updated(updated, sent.autoLockManagers(), rotation.unlockKey(), context));
     return Verdict.accepted(cluster.id());
   }
 

@@ -33,9 +33,7 @@ final class ClusterSpecs {
    */
   static void check(ClusterSpec spec) {
     SpecFaults.refuse(SpecValidator.cluster(spec));
-    if (spec.autoLockManagers()) {
-      throw unsupported("autolock is not supported yet");
-    }
+
     CaConfig ca = spec.caConfig().orElse(CaConfig.DEFAULT);
     if (!ca.externalCas().orElse(List.of()).isEmpty()) {
       throw unsupported(

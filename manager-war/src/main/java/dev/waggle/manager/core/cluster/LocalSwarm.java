@@ -58,6 +58,16 @@ public record LocalSwarm(
       "This node is not a swarm manager. Manager is being prepared or has trouble connecting to the"
           + " cluster.";
 
+  /** What Docker tells whoever asks a locked manager. */
+  public static final String IS_LOCKED =
+      "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker"
+          + " swarm unlock\" to unlock it.";
+
+  /** A manager at that address which waits for its unlock key. */
+  public static LocalSwarm locked(String address) {
+    return new LocalSwarm(State.LOCKED, Optional.empty(), address, false, IS_LOCKED, List.of());
+  }
+
   /** With these shown, too. */
   public LocalSwarm withWarnings(Collection<String> more) {
     return more.isEmpty()

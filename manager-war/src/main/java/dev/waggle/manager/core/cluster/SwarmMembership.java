@@ -31,4 +31,10 @@ public interface SwarmMembership {
 
   /** Leaves: stops the tasks of this node and wipes its part of the swarm. */
   void leave(boolean force);
+
+  /** Opens a locked manager with the key as it was typed. Does not wait for a leader. */
+  void unlock(String key);
+
+  /** Returns when this manager's disk has followed what its state says of autolock. */
+  void awaitSealed();
 }

@@ -26,6 +26,7 @@ import java.util.TreeSet;
  *   <li>late → Down: the kernel answers, and grace is over without a heartbeat; ten times grace if
  *       the agent said that it stops
  *   <li>late → Down: probes never told anything, and three heartbeat periods are over
+ *   <li>late → late: a manager says that it is locked, which begins its grace anew
  *   <li>late → heard: a heartbeat
  * </ul>
  *
@@ -161,7 +162,7 @@ final class NodeLiveness {
     if (silence >= timeouts.blind()) {
       return Optional.of("heartbeat failure: nothing was heard for " + seconds(silence));
     }
-    long unheard = nowMillis - watch.beatMillis();
+    long unheard = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
     if (unheard >= timeouts.hungMillis()) {
       OptionalLong stopped = stoppedMillis(node);
       long away = nowMillis - stopped.orElse(nowMillis);
@@ -235,6 +236,13 @@ final class NodeLiveness {
   /** Nodes whose kernel has answered for the first time. */
   SortedSet<NodeId> learned() {
     return learned;
+  }
+
+  /** Whether the node waits for its unlock key, by its own word. */
+  boolean isLocked(Node node, long nowMillis) {
+    Watch watch = watches.get(node.id());
+    return watch != null
+        && watch.lockedMillis(node) > Math.max(watch.beatMillis(), nowMillis - timeouts.late());
   }
 
   /** Since when there was no heartbeat. */

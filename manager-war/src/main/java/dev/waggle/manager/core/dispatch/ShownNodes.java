@@ -22,11 +22,18 @@ record ShownNodes(
     long termSinceMillis,
     long nowMillis) {
 
+  private static final ShownStatus LOCKED =
+      new ShownStatus(
+          NodeState.UNKNOWN, "locked, its tasks run on: type \"docker swarm unlock\" there");
+
   SortedMap<NodeId, ShownStatus> of(ClusterState state) {
     SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
     state.nodes().stream()
         .filter(node -> node.status().state() == NodeState.READY)
         .forEach(node -> reason(state, node.id()).ifPresent(why -> shown.put(node.id(), why)));
+    state.nodes().stream()
+        .filter(node -> liveness.isLocked(node, nowMillis))
+        .forEach(node -> shown.put(node.id(), LOCKED));
     return shown;
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.dispatch;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -17,6 +18,8 @@ final class Watch {
   private long answerMillis = NEVER;
   private long answerToMeMillis = NEVER;
   private long vainMillis = NEVER;
+  private long lockedMillis = NEVER;
+  private String lockedInBoot = "";
   private boolean heard;
   private OptionalLong probedMillis = OptionalLong.empty();
   private boolean answersNew;
@@ -50,8 +53,12 @@ final class Watch {
   }
 
   void result(ProbeResult result, boolean mine) {
+    if (result.lockedInBoot().isPresent()) {
+      lockedMillis = Math.max(lockedMillis, result.sentAtMillis());
+      lockedInBoot = result.lockedInBoot().get();
+    }
     if (result.answered()) {
-      answersNew = true;
+      answersNew |= result.lockedInBoot().isEmpty(); // that comes from another port
       answerMillis = Math.max(answerMillis, result.sentAtMillis());
       answerToMeMillis =
           mine ? Math.max(answerToMeMillis, result.sentAtMillis()) : answerToMeMillis;
@@ -67,6 +74,15 @@ final class Watch {
     probesNeeded = PROBES_AFTER_PAUSE;
     beatMillis = Math.max(beatMillis, nowMillis);
     vain.clear();
+  }
+
+  /**
+   * When it last said that it is locked; not after a restart of its machine, which ends all tasks.
+   */
+  long lockedMillis(Node node) {
+    return node.bookkeeping().bootId().orElse(lockedInBoot).equals(lockedInBoot)
+        ? lockedMillis
+        : NEVER;
   }
 
   long beatMillis() {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.node;
 
+import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.DemotionRule;
 import dev.waggle.manager.core.cluster.LogMembers;
 import dev.waggle.manager.core.cluster.RoleStep;
@@ -54,7 +55,9 @@ public final class NodeCommands {
       DecisionContext context) {
     boolean demotes = node.spec().wantedRole() == Role.MANAGER && spec.wantedRole() == Role.WORKER;
     Optional<Rejection> refusal =
-        demotes ? DemotionRule.refusal(draft.state(), node, log.get()) : Optional.empty();
+        demotes
+            ? DemotionRule.refusal(draft.state(), node, log.get())
+            : Autolock.refusal(draft.state(), node, spec.wantedRole());
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

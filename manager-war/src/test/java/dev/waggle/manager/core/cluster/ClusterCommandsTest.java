@@ -23,7 +23,6 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.CaConfig;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.DispatcherConfig;
-import dev.waggle.model.spec.EncryptionConfig;
 import dev.waggle.model.spec.OrchestrationConfig;
 import dev.waggle.model.spec.RaftSettings;
 import dev.waggle.model.spec.Role;
@@ -256,7 +255,7 @@ class ClusterCommandsTest {
   @Test
   void a_rotated_token_has_another_secret_part_and_the_other_stays() {
     Desk desk = founded();
-    update(desk, ClusterSpec.DEFAULT, new TokenRotation(true, false));
+    update(desk, ClusterSpec.DEFAULT, new TokenRotation(true, false, false));
     JoinTokens tokens = cluster(desk).joinTokens().orElseThrow();
 
     assertThat(tokens.worker()).matches("SWMTKN-1-x-[0-9a-z]{25}");
@@ -274,19 +273,12 @@ class ClusterCommandsTest {
   }
 
   @Test
-  void faults_and_what_is_not_supported_are_refused_by_name() {
+  void faults_are_refused_by_name() {
     Desk desk = founded();
     ClusterSpec named = ClusterSpec.DEFAULT.withName("other");
-    ClusterSpec locked =
-        ClusterSpec.DEFAULT.withEncryptionConfig(
-            new EncryptionConfig(Optional.of(true), Extra.NONE));
 
     assertThat(desk.refused(() -> ClusterCommands.update(1, named, TokenRotation.NONE)))
         .isEqualTo("swarm spec must be named \"default\"");
-    assertThat(desk.refused(() -> ClusterCommands.update(1, locked, TokenRotation.NONE)))
-        .isEqualTo("rpc error: code = Unimplemented desc = autolock is not supported yet");
-    assertThat(desk.refused(() -> ClusterCommands.found(founding(Optional.of(locked)))))
-        .contains("autolock");
   }
 
   @Test

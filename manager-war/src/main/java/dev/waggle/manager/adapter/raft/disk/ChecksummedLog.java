@@ -28,7 +28,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   private static final System.Logger LOG = System.getLogger(ChecksummedLog.class.getName());
 
   private final LogFiles files;
-  private final LogCipher cipher;
+  private volatile LogCipher cipher;
   private final List<LogEntry> entries;
   private long base;
   private long baseTerm;
@@ -185,6 +185,35 @@ public final class ChecksummedLog implements RaftLog, Closeable {
       beginAnew(received.index(), received.term());
     }
     commitIndex(received.index());
+  }
+
+  /**
+   * Writes all files anew with another cipher, which must read what the present one wrote. Not
+   * beside {@link #stage}.
+   */
+  public void reseal(LogCipher next) {
+    cipher = next;
+    // Encoded without the lock, which takes long: the log goes on meanwhile.
+    snapshot().ifPresent(held -> resealed(held, SnapshotFile.encode(held, next)));
+    synchronized (this) {
+      overwrite(LogLoader.ENTRIES, EntriesFile.encode(base, baseTerm, entries, commit, next));
+    }
+  }
+
+  private synchronized void resealed(StoredSnapshot held, ByteBuffer content) {
+    if (snapshot.equals(Optional.of(held))) {
+      overwrite(LogLoader.SNAPSHOT, content);
+    }
+  }
+
+  /** Also the file's previous form. */
+  private void overwrite(String name, ByteBuffer content) {
+    attempt(
+        "write its " + name + " with a new key",
+        () -> {
+          files.replace(name, content);
+          files.keepPrevious(name);
+        });
   }
 
   private void rebase(long newBase) {

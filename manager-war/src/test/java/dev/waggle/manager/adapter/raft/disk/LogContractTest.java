@@ -504,6 +504,23 @@ class LogContractTest {
   }
 
   @Test
+  void a_log_that_is_sealed_anew_needs_nothing_of_the_old_key() {
+    append(1, "a", "b", "c");
+    log.commitIndex(2);
+    compact(log, new StoredSnapshot(2, 1, List.of("m"), new byte[] {7}), 1);
+    byte[] second = new byte[32];
+    second[0] = 1;
+
+    log.reseal(LogCipher.of(Map.of(1, new byte[32], 2, second)));
+
+    assertThat(disk.get("entries.prev")).isEqualTo(disk.get("entries"));
+    append(1, "d");
+    ChecksummedLog again = ChecksummedLog.open(disk, LogCipher.of(Map.of(2, second)));
+    assertThat(text(again, 3) + text(again, 4)).isEqualTo("cd");
+    assertThat(again.snapshot().orElseThrow().state()).containsExactly(7);
+  }
+
+  @Test
   void a_newer_format_is_refused_in_one_line() {
     byte[] meta = disk.get("meta");
     byte[] body = Arrays.copyOfRange(meta, 20, meta.length);

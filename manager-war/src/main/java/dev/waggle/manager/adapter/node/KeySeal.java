@@ -1,0 +1,52 @@
+package dev.waggle.manager.adapter.node;
+
+import dev.waggle.json.SummedJson;
+import dev.waggle.node.MembershipFile;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Keys by their names as one text under an unlock key: a nonce, then AES-256-GCM. */
+final class KeySeal {
+  private static final int NONCE = 12;
+  private static final int TAG = 16;
+
+  private KeySeal() {}
+
+  static byte[] seal(MembershipFile keys, byte[] unlockKey) {
+    byte[] nonce = new byte[NONCE];
+    new SecureRandom().nextBytes(nonce);
+    try {
+      byte[] text = cipher(Cipher.ENCRYPT_MODE, unlockKey, nonce).doFinal(keys.toBytes());
+      return ByteBuffer.allocate(NONCE + text.length).put(nonce).put(text).array();
+    } catch (GeneralSecurityException e) {
+      throw new AssertionError("AES-GCM of this JDK", e);
+    }
+  }
+
+  /** Empty if they were sealed with another key. */
+  static Optional<MembershipFile> open(byte[] sealed, byte[] unlockKey) {
+    if (sealed.length < NONCE + TAG || unlockKey.length == 0) {
+      return Optional.empty();
+    }
+    try {
+      byte[] plain =
+          cipher(Cipher.DECRYPT_MODE, unlockKey, sealed)
+              .doFinal(sealed, NONCE, sealed.length - NONCE);
+      return Optional.of(SummedJson.fromBytes(plain, MembershipFile.class));
+    } catch (GeneralSecurityException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
+    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    cipher.init(
+        mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG * 8, nonce, 0, NONCE));
+    return cipher;
+  }
+}

@@ -1,0 +1,49 @@
+package dev.waggle.manager.adapter.node;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.waggle.model.id.NodeId;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Optional;
+
+/**
+ * What a locked manager says to whoever connects to its cluster port: which node it is, and in
+ * which boot of its machine. It has no key for TLS, so this proves no more than a probe does.
+ */
+public final class LockedGreeting {
+  private static final int PATIENCE_MILLIS = 500;
+  private static final int MOST_BYTES = 128;
+
+  private LockedGreeting() {}
+
+  /** The greeting of that node on this machine. */
+  public static String of(NodeId node) {
+    return prefix(node) + Places.bootId();
+  }
+
+  private static String prefix(NodeId node) {
+    return "locked " + node.value() + " ";
+  }
+
+  /**
+   * Listens to a node; blocks for a second at most.
+   *
+   * @param address host and port of its cluster door
+   * @return its boot id if it says that it is locked
+   */
+  public static Optional<String> hear(NodeId node, String address) {
+    try (Socket socket = new Socket()) {
+      socket.connect(Addressing.socketAddress(address), PATIENCE_MILLIS);
+      socket.setSoTimeout(PATIENCE_MILLIS);
+      byte[] said = new byte[MOST_BYTES];
+      // It comes in one packet. More reads would let a slow speaker keep this thread.
+      int length = Math.max(0, socket.getInputStream().read(said));
+      return Optional.of(new String(said, 0, length, US_ASCII))
+          .filter(text -> text.startsWith(prefix(node)))
+          .map(text -> text.substring(prefix(node).length()));
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}

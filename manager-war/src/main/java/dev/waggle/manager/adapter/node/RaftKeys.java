@@ -1,0 +1,29 @@
+package dev.waggle.manager.adapter.node;
+
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The form of {@code raft.key}: keys of 32 bytes, one after the other, numbered from 1. */
+public final class RaftKeys {
+  static final int BYTES = 32;
+
+  private RaftKeys() {}
+
+  /** With one more, a random one. */
+  static byte[] extended(byte[] keys) {
+    byte[] fresh = new byte[BYTES];
+    new SecureRandom().nextBytes(fresh);
+    return ByteBuffer.allocate(keys.length + BYTES).put(keys).put(fresh).array();
+  }
+
+  public static Map<Integer, byte[]> numbered(byte[] keys) {
+    Map<Integer, byte[]> all = new TreeMap<>();
+    for (int at = 0; at < keys.length; at += BYTES) {
+      all.put(all.size() + 1, Arrays.copyOfRange(keys, at, at + BYTES));
+    }
+    return all;
+  }
+}

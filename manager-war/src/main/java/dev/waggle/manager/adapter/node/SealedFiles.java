@@ -1,0 +1,174 @@
+package dev.waggle.manager.adapter.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.UnlockKeys;
+import dev.waggle.node.MembershipFile;
+import dev.waggle.node.NodeCredentials;
+import dev.waggle.node.NodeDirectory;
+import dev.waggle.node.UnlockedCredentials;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A {@link FileSet} whose keys may be sealed. With autolock the node's key, the log's and those of
+ * logs that were set aside are in one file of the set, under the unlock key. So switching it on or
+ * off, and each rotation, is one change of the set. Used by one thread at a time, but for {@link
+ * #isLocked}.
+ */
+final class SealedFiles {
+  /** Epoch and index of the setting that the files follow. */
+  static final String VERSION = "lock.version";
+
+  private static final List<String> KEYS = List.of(NodeDirectory.KEY, NodeHome.RAFT_KEY);
+  private static final MembershipFile NO_KEYS =
+      new MembershipFile(MembershipFile.FORMAT, true, Map.of());
+
+  private final FileSet files;
+  private final LogsAside aside;
+  private final UnlockedCredentials agent;
+  private Optional<String> unlockKey = Optional.empty();
+  private MembershipFile keys = NO_KEYS;
+  private volatile boolean locked;
+
+  /** One of the ways to change the set. */
+  interface Commit {
+    void of(Map<String, Optional<byte[]>> changed) throws IOException;
+  }
+
+  SealedFiles(FileSet files, LogsAside aside, UnlockedCredentials agent) {
+    this.files = files;
+    this.aside = aside;
+    this.agent = agent;
+  }
+
+  /** Forgets all that is in memory: if the set is sealed, it is locked now. */
+  void forget() {
+    locked = isSealed();
+    hold(Optional.empty(), NO_KEYS);
+  }
+
+  /** Deletes open copies of what is sealed; a process may have been killed before it did. */
+  void tidy() throws IOException {
+    if (isSealed()) {
+      aside.deleteKeys();
+    }
+  }
+
+  boolean isSealed() {
+    return files.get(NodeDirectory.SEALED).isPresent();
+  }
+
+  boolean isLocked() {
+    return locked;
+  }
+
+  /** Whether that is the key; nothing is written. */
+  boolean unlock(byte[] key) {
+    Optional<MembershipFile> opened =
+        files.get(NodeDirectory.SEALED).flatMap(text -> KeySeal.open(text, key));
+    if (opened.isPresent()) {
+      hold(Optional.of(UnlockKeys.text(key)), opened.get());
+      locked = false;
+    }
+    return opened.isPresent();
+  }
+
+  LockSetting setting() {
+    requireUnlocked();
+    ByteBuffer version =
+        ByteBuffer.wrap(Arrays.copyOf(files.get(VERSION).orElse(new byte[0]), 2 * Long.BYTES));
+    return new LockSetting(unlockKey, version.getLong(), version.getLong());
+  }
+
+  Optional<byte[]> get(String name) {
+    requireUnlocked();
+    return keys.file(name).or(() -> files.get(name));
+  }
+
+  private void requireUnlocked() {
+    if (locked) {
+      throw new IllegalStateException(LocalSwarm.IS_LOCKED);
+    }
+  }
+
+  /**
+   * Replaces files and takes the setting, all at once.
+   *
+   * @param changed an empty value deletes; while it is sealed, the name of a log that was set aside
+   *     stands for its key
+   */
+  void change(Map<String, Optional<byte[]>> changed, LockSetting next, Commit commit)
+      throws IOException {
+    Map<String, Optional<byte[]>> open = new TreeMap<>(changed);
+    KEYS.forEach(name -> open.putIfAbsent(name, get(name)));
+    open.put(VERSION, version(next));
+    MembershipFile sealed = next.key().isPresent() ? takeKeys(open) : NO_KEYS;
+    open.put(
+        NodeDirectory.SEALED,
+        next.key().map(key -> KeySeal.seal(sealed, UnlockKeys.parse(key).orElseThrow())));
+    commit.of(open);
+    hold(next.key(), sealed);
+    tidy();
+  }
+
+  private static Optional<byte[]> version(LockSetting setting) {
+    return setting.isAfter(LockSetting.NONE)
+        ? Optional.of(
+            ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(setting.epoch())
+                .putLong(setting.index())
+                .array())
+        : Optional.empty();
+  }
+
+  /** All keys; {@code open} deletes them afterwards. */
+  private MembershipFile takeKeys(Map<String, Optional<byte[]>> open) throws IOException {
+    Map<String, Optional<byte[]>> taken = new TreeMap<>();
+    for (String name : KEYS) {
+      taken.put(name, open.getOrDefault(name, Optional.empty()));
+    }
+    for (String log : aside.names()) {
+      taken.put(log, open.getOrDefault(log, keys.file(log)).or(() -> aside.key(log)));
+    }
+    open.replaceAll(
+        (name, bytes) ->
+            taken.containsKey(name) || LogsAside.isName(name) ? Optional.empty() : bytes);
+    return NO_KEYS.with(taken, true);
+  }
+
+  /** Before autolock is switched off: each log that was set aside gets its key back. */
+  void releaseKeysAside() throws IOException {
+    for (String log : aside.names()) {
+      Optional<byte[]> key = keys.file(log);
+      if (key.isPresent()) {
+        aside.putKey(log, key.get());
+      }
+    }
+  }
+
+  private void hold(Optional<String> key, MembershipFile opened) {
+    unlockKey = key;
+    keys = opened;
+    agent.set(
+        opened
+            .file(NodeDirectory.KEY)
+            .map(
+                own ->
+                    new NodeCredentials(
+                        text(NodeDirectory.CERTIFICATE),
+                        new String(own, UTF_8),
+                        text(NodeDirectory.ROOT))));
+  }
+
+  private String text(String name) {
+    return new String(files.get(name).orElse(new byte[0]), UTF_8);
+  }
+}

@@ -1,0 +1,150 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.node.LockedGreeting;
+import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.UnlockKeys;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Rejection.ByEngine;
+import dev.waggle.manager.core.state.Rejection.EngineKind;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * This manager's side of autolock: keeps its keys as the swarm says, and waits for the unlock key
+ * after a start. On the lifecycle's thread, but for {@link #shown}.
+ */
+final class ManagerLock implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(ManagerLock.class.getName());
+
+  private final NodeHome home;
+  private final CurrentManager current;
+  private Optional<ReachabilityCheck> greeter = Optional.empty();
+  private volatile Optional<String> warning = Optional.empty();
+
+  ManagerLock(NodeHome home, CurrentManager current) {
+    this.home = home;
+    this.current = current;
+  }
+
+  /** What the node says of itself, given what it would say without autolock. */
+  LocalSwarm shown(LocalSwarm open) {
+    LocalSwarm local =
+        home.isLocked()
+            ? LocalSwarm.locked(
+                home.identity().map(self -> Addressing.host(self.doors().advertise())).orElse(""))
+            : open;
+    return local.withWarnings(warning.stream().toList());
+  }
+
+  /** Tells the leader, whenever it asks, that this manager is locked; may be repeated. */
+  void greet(NodeIdentity self) {
+    if (greeter.isPresent()) {
+      return;
+    }
+    try {
+      greeter =
+          Optional.of(
+              ReachabilityCheck.saying(
+                  LockedGreeting.of(self.nodeId()),
+                  Addressing.socketAddress(self.doors().listen())));
+      warning = Optional.empty();
+      LOG.log(
+          Level.INFO,
+          "this manager is locked: docker -H unix://" + home.socket() + " swarm unlock");
+    } catch (IOException e) {
+      warn(
+          "This manager cannot tell the others at "
+              + self.doors().listen()
+              + " that it is locked, so they will replace its tasks: "
+              + e.getMessage());
+    }
+  }
+
+  /**
+   * @throws RejectedException in Docker's words if the node is not locked
+   */
+  void requireLocked() {
+    if (!home.isLocked()) {
+      current.stale(); // refuses where there is no manager
+      throw new RejectedException(new ByEngine(EngineKind.CONFLICT, "swarm is not locked"));
+    }
+  }
+
+  /**
+   * @throws RejectedException in Docker's words; nothing has changed then
+   */
+  void unlock(String typed) {
+    requireLocked();
+    byte[] key =
+        UnlockKeys.parse(typed)
+            .orElseThrow(() -> new RejectedException(Rejection.badParameter("invalid key string")));
+    if (!home.unlock(key)) {
+      LOG.log(
+          Level.WARNING,
+          "not unlocked: wrong key. A manager that was away during a rotation needs the key of before");
+      throw new RejectedException(
+          new ByEngine(
+              EngineKind.UNAUTHORIZED, "swarm could not be unlocked: invalid key provided"));
+    }
+  }
+
+  /**
+   * Lets the disk follow the state.
+   *
+   * @return why it does not, which is also a warning of the node until a later call succeeds
+   */
+  Optional<String> follow() {
+    boolean leads = current.thisNodeLeads(); // first: the state read after it is the newest
+    try {
+      current
+          .known()
+          .flatMap(ClusterState::cluster)
+          .map(LockSetting::of)
+          .ifPresent(said -> follow(said, leads));
+    } catch (RuntimeException e) {
+      warn(
+          "This manager's disk has not followed the swarm's autolock setting, so keep the former unlock key, if any. It tries again: "
+              + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+    }
+    return warning;
+  }
+
+  /**
+   * A log that is replayed passes through settings of long ago, whose keys nobody has any more. A
+   * leader's counts in any case: its log may have been put back from a backup.
+   */
+  private void follow(LockSetting said, boolean leads) {
+    LockSetting kept = home.lockSetting();
+    boolean news = leads ? !said.equals(kept) : said.isAfter(kept);
+    if (news && home.keep(said)) {
+      current.group().ifPresent(log -> log.reseal(ManagerStart.cipher(home)).join());
+    }
+    warning = Optional.empty();
+  }
+
+  private void warn(String what) {
+    Optional<String> now = Optional.of("WARNING: " + what);
+    if (!now.equals(warning)) {
+      LOG.log(Level.WARNING, what);
+    }
+    warning = now;
+  }
+
+  /** Frees the cluster port. */
+  @Override
+  public void close() {
+    greeter.ifPresent(ReachabilityCheck::close);
+    greeter = Optional.empty();
+    warning = Optional.empty();
+  }
+}

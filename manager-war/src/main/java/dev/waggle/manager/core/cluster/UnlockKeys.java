@@ -1,0 +1,44 @@
+package dev.waggle.manager.core.cluster;
+
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Unlock keys in Docker's form: a prefix, then 32 bytes in base64 without padding. */
+public final class UnlockKeys {
+  private static final String PREFIX = "SWMKEY-1-";
+  private static final int BYTES = 32;
+
+  private UnlockKeys() {}
+
+  /**
+   * @param ids random ones in base 36; three of them have 380 bits, of which the last 256 are taken
+   */
+  public static String fresh(Supplier<String> ids) {
+    byte[] number =
+        new BigInteger(ids.get() + ids.get() + ids.get(), 36).setBit(8 * BYTES).toByteArray();
+    return text(Arrays.copyOfRange(number, number.length - BYTES, number.length));
+  }
+
+  public static String text(byte[] key) {
+    return PREFIX + Base64.getEncoder().withoutPadding().encodeToString(key);
+  }
+
+  /**
+   * The bytes of a key, however many; empty if the text has not the form. The docker command sends
+   * the end of the line with it.
+   */
+  public static Optional<byte[]> parse(String typed) {
+    String text = typed.strip();
+    if (!text.startsWith(PREFIX) || text.endsWith("=")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Base64.getDecoder().decode(text.substring(PREFIX.length())));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package dev.waggle.manager.adapter.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.UnlockKeys;
+import dev.waggle.node.NodeCredentials;
+import dev.waggle.node.NodeDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the files of a manager with autolock give away, whenever it is killed. */
+class SealedHomeTest {
+  private static final NodeCredentials OWN = new NodeCredentials("cert", "a private key", "root");
+  private static final byte[] FIRST = "1".repeat(32).getBytes(UTF_8);
+  private static final byte[] SECOND = "2".repeat(32).getBytes(UTF_8);
+  private static final LockSetting OFF = new LockSetting(Optional.empty(), 1, 9);
+
+  @TempDir private Path temp;
+  private byte[] ofLog;
+  private byte[] ofAside;
+  private Path aside;
+
+  private static LockSetting on(byte[] key) {
+    return new LockSetting(Optional.of(UnlockKeys.text(key)), 1, 5);
+  }
+
+  private static NodeHome open(Path data, Disk disk) {
+    return NodeHome.open(data, false, disk, Homes.MACHINE);
+  }
+
+  private void manager(Path data, LockSetting setting) throws IOException {
+    try (NodeHome home = open(data, new Disk())) {
+      home.install(Homes.IDENTITY, OWN, setting);
+      ofAside = home.raftKey();
+      Files.writeString(home.raftDirectory().resolve("entries"), "damaged");
+      aside = home.setRaftAside(Instant.EPOCH).orElseThrow();
+      ofLog = home.raftKey();
+    }
+  }
+
+  private long keysInFiles(Path data) throws IOException {
+    StringBuilder all = new StringBuilder();
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        all.append(Files.readString(file, ISO_8859_1));
+      }
+    }
+    return Stream.of(OWN.key().getBytes(UTF_8), ofLog, ofAside)
+        .map(key -> Arrays.copyOf(key, 12))
+        .filter(
+            key ->
+                all.indexOf(new String(key, ISO_8859_1)) >= 0
+                    || all.indexOf(Base64.getEncoder().encodeToString(key)) >= 0)
+        .count();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on", "rotate", "off"})
+  void killed_at_any_step_all_keys_are_sealed_or_all_are_open_and_none_is_lost(String change)
+      throws IOException {
+    boolean killed = true;
+    for (int steps = 0; killed; steps++) {
+      Path data = temp.resolve("d" + steps);
+      manager(data, change.equals("on") ? OFF : on(FIRST));
+      try (NodeHome home = open(data, new CrashingDisk(steps))) {
+        home.unlock(FIRST);
+        home.keep(change.equals("off") ? OFF : on(SECOND));
+        killed = false;
+        assertThat(keysInFiles(data)).isEqualTo(change.equals("off") ? 3 : 0);
+      } catch (CrashingDisk.Crash expected) {
+        // The next process goes on.
+      }
+      try (NodeHome home = open(data, new Disk())) {
+        assertThat(keysInFiles(data)).isEqualTo(home.isLocked() ? 0 : 3);
+        assertThat(!home.isLocked() || home.unlock(SECOND) || (killed && home.unlock(FIRST)))
+            .isTrue();
+        assertThat(home.credentials()).contains(OWN);
+        assertThat(home.raftKey()).startsWith(ofLog);
+        home.keep(OFF);
+        assertThat(aside.resolve("raft.key")).hasBinaryContent(ofAside);
+      }
+    }
+  }
+
+  @Test
+  void the_agent_has_the_credentials_only_while_the_manager_is_unlocked() throws IOException {
+    Path data = temp.resolve("d");
+    manager(data, on(FIRST));
+    NodeDirectory agent = new NodeDirectory(Files.createSymbolicLink(temp.resolve("link"), data));
+    try (NodeHome home = open(data, new Disk())) {
+      String stamp = agent.stamp();
+      assertThat(List.of(SECOND, new byte[0], new byte[5])).noneMatch(home::unlock);
+      assertThat(agent.credentials()).isEmpty();
+      assertThat(agent.hasEnded(Optional.of(Homes.NODE))).isFalse();
+      assertThatThrownBy(home::raftKey).hasMessage(LocalSwarm.IS_LOCKED);
+
+      home.unlock(FIRST);
+      assertThat(agent.stamp()).isNotEqualTo(stamp);
+      assertThat(agent.credentials()).contains(OWN);
+      home.replace(Homes.IDENTITY, Homes.NEXT);
+      assertThat(agent.credentials()).contains(Homes.NEXT);
+      assertThat(data.resolve("node/key.pem")).doesNotExist();
+    }
+    assertThat(agent.credentials()).isEmpty();
+  }
+
+  @Test
+  void a_demoted_manager_needs_no_key_and_opens_no_old_log() throws IOException {
+    manager(temp, on(FIRST));
+    try (NodeHome home = open(temp, new Disk())) {
+      home.unlock(FIRST);
+      home.become(Homes.RENEWED, Homes.NEXT);
+    }
+    try (NodeHome home = open(temp, new Disk())) {
+      assertThat(home.credentials()).contains(Homes.NEXT);
+      assertThat(keysInFiles(temp)).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"membership.json", "keys.sealed", "lock.version"})
+  void a_damaged_file_is_mended_without_the_key(String name) throws IOException {
+    manager(temp, on(FIRST));
+    Files.writeString(temp.resolve("node").resolve(name), "x");
+    try (NodeHome home = open(temp, new Disk())) {
+      assertThat(home.unlock(FIRST)).isTrue();
+      assertThat(home.lockSetting()).isEqualTo(on(FIRST));
+      assertThat(home.raftKey()).isEqualTo(ofLog);
+    }
+  }
+}

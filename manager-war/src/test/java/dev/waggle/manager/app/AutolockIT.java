@@ -1,0 +1,173 @@
+package dev.waggle.manager.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.adapter.node.LockedGreeting;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.TokenRotation;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.EncryptionConfig;
+import dev.waggle.model.spec.Role;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Managers with autolock, their real logs and directories. */
+class AutolockIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @TempDir private Path dir;
+  private final List<LoopbackNode> nodes = new ArrayList<>();
+  private final Swarm swarm = new Swarm(nodes);
+
+  @AfterEach
+  void end() {
+    nodes.forEach(LoopbackNode::close);
+  }
+
+  private LoopbackNode known(LoopbackNode node) {
+    nodes.add(node);
+    return node;
+  }
+
+  private LoopbackNode started(String name) {
+    return known(new LoopbackNode(dir, name).start());
+  }
+
+  private LoopbackNode locked(LoopbackNode before) {
+    LoopbackNode node = known(before.restarted());
+    assertThat(node.local()).isEqualTo(LocalSwarm.locked("127.0.0.1"));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> LockedGreeting.hear(node.id(), node.clusterAddress()).isPresent());
+    return node;
+  }
+
+  private String key() {
+    return swarm.leader().state().cluster().orElseThrow().bookkeeping().unlockKey().orElse("");
+  }
+
+  private String rotated(boolean on) {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(RejectedException.class)
+        .untilAsserted(
+            () -> {
+              LoopbackNode leader = swarm.leader();
+              Cluster now = leader.state().cluster().orElseThrow();
+              ClusterSpec spec =
+                  now.spec()
+                      .withEncryptionConfig(new EncryptionConfig(Optional.of(on), Extra.NONE));
+              leader
+                  .current()
+                  .submit(
+                      ClusterCommands.update(
+                          now.version().index(), spec, new TokenRotation(false, false, true)));
+              leader.lifecycle().awaitSealed();
+            });
+    return key();
+  }
+
+  @Test
+  void one_manager_is_locked_unlocked_made_anew_and_leaves() {
+    LoopbackNode first = started("m1");
+    swarm.ready(first.init(false));
+    String former = rotated(true);
+    String key = rotated(true);
+    assertThat(first.home().raftKey()).as("one more, never open").hasSize(64);
+    assertThatThrownBy(() -> first.lifecycle().unlock(key)).hasMessage("swarm is not locked");
+
+    LoopbackNode node = locked(first);
+    assertThatThrownBy(node::state).hasMessage(LocalSwarm.IS_LOCKED);
+    assertThatThrownBy(() -> node.init(true)).hasMessage(LocalSwarm.IS_LOCKED);
+    assertThatThrownBy(() -> node.init(false)).hasMessageContaining("already part of a swarm");
+    assertThatThrownBy(() -> node.lifecycle().leave(false)).hasMessageContaining("and locked");
+    assertThatThrownBy(() -> node.lifecycle().unlock("x")).hasMessage("invalid key string");
+    assertThatThrownBy(() -> node.lifecycle().unlock(former))
+        .hasMessageEndingWith("invalid key provided");
+    node.lifecycle().unlock(key + "\n");
+    swarm.leader();
+    node.init(true);
+    assertThat(key()).isEqualTo(key);
+
+    LoopbackNode last = locked(node);
+    last.lifecycle().leave(true);
+    assertThat(last.local()).isEqualTo(LocalSwarm.INACTIVE);
+    last.init(false);
+    assertThat(last.directory().resolve("node/key.pem")).exists();
+    last.init(true, true);
+    assertThat(last.home().lockSetting().key()).contains(key());
+  }
+
+  @Test
+  void an_init_that_is_killed_leaves_no_lock_whose_key_nobody_has() throws InterruptedException {
+    LoopbackNode node = started("m1");
+    node.dieAfter(1);
+    CompletableFuture.runAsync(() -> node.init(false, true));
+    assertThat(node.dead().await(2, TimeUnit.MINUTES)).isTrue();
+
+    LoopbackNode next = known(node.restarted());
+
+    await().atMost(PATIENCE).until(next::local, LocalSwarm.INACTIVE::equals);
+  }
+
+  @Test
+  void managers_that_join_are_promoted_are_away_and_are_demoted_follow_the_key() {
+    LoopbackNode founder = started("m1");
+    founder.init(false, true);
+    String former = rotated(true);
+    LoopbackNode joined = started("m2");
+    LoopbackNode promoted = started("m3");
+    promoted.join(founder, Role.WORKER);
+    assertThat(promoted.home().lockSetting()).isEqualTo(LockSetting.NONE);
+    Set<Optional<String>> asManagers = ConcurrentHashMap.newKeySet();
+    for (LoopbackNode node : List.of(joined, promoted)) {
+      node.watch(
+          step ->
+              node.identity()
+                  .flatMap(NodeIdentity::seat)
+                  .ifPresent(seat -> asManagers.add(node.home().lockSetting().key())));
+    }
+    joined.join(founder, Role.MANAGER);
+    swarm.ready(promoted.id());
+    swarm.order(Role.MANAGER, promoted);
+    swarm.awaitManager(promoted);
+    assertThat(asManagers).as("at every step").containsExactly(Optional.of(former));
+
+    LoopbackNode away = locked(promoted);
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                String.valueOf(swarm.leader().current().shown().get(away.id())).contains("locked"));
+    String key = rotated(true);
+    assertThatThrownBy(() -> away.lifecycle().unlock(key))
+        .hasMessageEndingWith("invalid key provided");
+    away.lifecycle().unlock(former);
+    await().atMost(PATIENCE).until(() -> away.home().lockSetting().key(), Optional.of(key)::equals);
+
+    swarm.order(Role.WORKER, away);
+    swarm.awaitWorker(away);
+    assertThat(away.home().lockSetting()).isEqualTo(LockSetting.NONE);
+    rotated(false);
+    await().atMost(PATIENCE).until(() -> Files.exists(joined.directory().resolve("node/key.pem")));
+  }
+}

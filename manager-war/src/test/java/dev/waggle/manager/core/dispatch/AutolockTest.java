@@ -1,0 +1,96 @@
+package dev.waggle.manager.core.dispatch;
+
+import static dev.waggle.manager.core.dispatch.World.node;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.manager.core.cluster.Autolock;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.cluster.TokenRotation;
+import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.EncryptionConfig;
+import dev.waggle.model.spec.Role;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Here, because the rules go by what nodes say when they open a session. */
+class AutolockTest {
+  private final World world = new World().withManagers("m2").withWorkers("w1");
+
+  @BeforeEach
+  void the_managers_are_of_this_version() {
+    present("m1");
+    present("m2");
+    older("w1");
+  }
+
+  private void present(String name) {
+    world.open(World.hello(node(name), "p1").withTrust(Optional.of("mark")));
+  }
+
+  private void older(String name) {
+    world.open(World.hello(node(name), "p1").withTrust(Optional.empty()));
+  }
+
+  private Optional<String> update(boolean on, boolean rotate) {
+    ClusterSpec spec =
+        ClusterSpec.DEFAULT.withEncryptionConfig(new EncryptionConfig(Optional.of(on), Extra.NONE));
+    long version = world.state.cluster().orElseThrow().version().index();
+    world
+        .run(ClusterCommands.update(version, spec, new TokenRotation(false, false, rotate)))
+        .orThrow();
+    Cluster after = world.state.cluster().orElseThrow();
+    assertThat(after.spec().autoLockManagers()).isEqualTo(on);
+    return after.bookkeeping().unlockKey();
+  }
+
+  private void promote(String name) {
+    Node node = world.stored(name);
+    world
+        .run(
+            NodeCommands.update(
+                node.id().value(),
+                node.version().index(),
+                node.spec().withRole(Role.MANAGER),
+                () -> LogMembers.NONE))
+        .orThrow();
+  }
+
+  @Test
+  void the_key_stays_until_it_is_rotated_or_switched_off() {
+    assertThat(update(false, true)).isEmpty();
+    String first = update(true, false).orElseThrow();
+    assertThat(first).matches("SWMKEY-1-[A-Za-z0-9+/]{43}");
+    assertThat(update(true, false)).contains(first);
+    assertThat(update(true, true).orElseThrow()).isNotEqualTo(first);
+    assertThat(update(false, false)).isEmpty();
+  }
+
+  @Test
+  void it_is_refused_beside_an_older_manager() {
+    older("m2");
+    assertThatThrownBy(() -> update(true, false))
+        .hasMessageContaining(": " + node("m2") + "; upgrade");
+  }
+
+  @Test
+  void an_older_node_becomes_no_manager() {
+    update(true, false);
+    JoinRequest old =
+        new JoinRequest(
+            "t", "r", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    assertThat(Autolock.refusal(world.state, old, Role.MANAGER)).isPresent();
+    assertThat(Autolock.refusal(world.state, old, Role.WORKER)).isEmpty();
+    assertThatThrownBy(() -> promote("w1")).hasMessageContaining(node("w1") + "; upgrade");
+    present("w1");
+    promote("w1");
+  }
+}
