@@ -37,6 +37,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <eclipselink.version>4.0.7</eclipselink.version>
     <h2.version>2.4.240</h2.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <jspecify.version>1.0.0</jspecify.version>
     <record-builder.version>52</record-builder.version>
 
@@ -216,6 +217,17 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -67,6 +67,10 @@
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+    </dependency>
     <!-- The server brings it; the tests are outside of a server. -->
     <dependency>
       <groupId>org.eclipse.persistence</groupId>

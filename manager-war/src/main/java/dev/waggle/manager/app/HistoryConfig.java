@@ -1,6 +1,7 @@
 package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.history.HistorySettings;
+import dev.waggle.manager.adapter.history.PostgresAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -8,7 +9,8 @@ import org.eclipse.microprofile.config.Config;
 
 /**
  * How much history a node keeps: {@code waggle.history.rows} (100,000) and {@code
- * waggle.history.days} (30), whichever is less.
+ * waggle.history.days} (30), whichever is less. With {@code waggle.history.url}, {@code .user} and
+ * {@code .password} it is copied into PostgreSQL.
  */
 final class HistoryConfig {
   private static final long MOST_ROWS = 100_000_000;
@@ -25,12 +27,18 @@ final class HistoryConfig {
         number(config, "waggle.history.rows", HistorySettings.DEFAULT_ROWS, MOST_ROWS),
         Duration.ofDays(
             number(config, "waggle.history.days", HistorySettings.DEFAULT_AGE.toDays(), MOST_DAYS)),
-        HistorySettings.QUEUED_ROWS);
+        HistorySettings.QUEUED_ROWS,
+        text(config, "waggle.history.url")
+            .map(
+                url ->
+                    new PostgresAddress(
+                        url.strip(),
+                        text(config, "waggle.history.user"),
+                        text(config, "waggle.history.password"))));
   }
 
   private static long number(Config config, String key, long otherwise, long most) {
-    Optional<String> text =
-        config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
+    Optional<String> text = text(config, key);
     if (text.isEmpty()) {
       return otherwise;
     }
@@ -39,5 +47,9 @@ final class HistoryConfig {
       throw new IllegalArgumentException(key + " is 1 to " + most + ", not " + text.get());
     }
     return number;
+  }
+
+  private static Optional<String> text(Config config, String key) {
+    return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
   }
 }

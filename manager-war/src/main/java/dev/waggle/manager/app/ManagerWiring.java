@@ -64,6 +64,7 @@ public class ManagerWiring {
 
   private static void observe(HistoryProjector history, MetricRegistry metrics) {
     metrics.gauge("waggle_history_writing", () -> history.isWriting() ? 1 : 0);
+    metrics.gauge("waggle_history_copying", () -> history.isCopying() ? 1 : 0);
     metrics.gauge("waggle_history_waiting", history::waiting);
     metrics.gauge("waggle_history_failures", history::failures);
   }

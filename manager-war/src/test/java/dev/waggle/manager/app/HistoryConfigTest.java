@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.history.HistorySettings;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
@@ -45,5 +46,27 @@ class HistoryConfigTest {
         .hasMessage("waggle.history.rows is 1 to 100000000, not 0");
     assertThatThrownBy(() -> read(Map.of("waggle.history.days", "many")))
         .hasMessage("waggle.history.days is 1 to 36500, not many");
+  }
+
+  @Test
+  void the_password_of_the_shared_database_is_never_repeated() {
+    assertThat(
+            read(Map.of(
+                    "waggle.history.url",
+                    "jdbc:postgresql://db/h?password=hush",
+                    "waggle.history.password",
+                    "hush"))
+                .toString())
+        .contains("jdbc:postgresql://db/h")
+        .doesNotContain("hush");
+    for (String wrong :
+        List.of(
+            "postgres://me:hush@db/h",
+            "jdbc:postgresql://me:hush@db/h",
+            "jdbc:postgresql://db:0/h?password=hush")) {
+      assertThatThrownBy(() -> read(Map.of("waggle.history.url", wrong)))
+          .hasMessageStartingWith("waggle.history.url is not like")
+          .hasMessageNotContaining("hush");
+    }
   }
 }

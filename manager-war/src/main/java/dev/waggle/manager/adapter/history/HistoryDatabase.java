@@ -7,26 +7,21 @@ import dev.waggle.manager.core.history.HistoryRow;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Persistence;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.h2.jdbcx.JdbcDataSource;
 
 /**
  * The open database. Rows are written by one thread; any may read. Whatever fails is a {@link
  * RuntimeException} of the persistence provider, and then the database should be closed.
  */
 final class HistoryDatabase implements AutoCloseable {
-  private static final Logger LOG = System.getLogger(HistoryDatabase.class.getName());
+
   private static final List<String> TABLES =
       List.of(
           """
@@ -64,39 +59,36 @@ final class HistoryDatabase implements AutoCloseable {
             select swarm_id, epoch_nonce, min(entry_index) - 1 as through_index
             from history group by swarm_id, epoch_nonce""");
 
+  /** A gap counts up to its last entry, which only its message keeps. */
   private static final String NOTE_DELETED =
       """
-      insert into history_deleted select swarm_id, epoch_nonce, max(entry_index)
-        from history where at_micros < ? group by swarm_id, epoch_nonce""";
+      insert into history_deleted select swarm_id, epoch_nonce, max(case when object_type <> 'history' then entry_index
+          else cast(regexp_replace(regexp_replace(message, '^entries [0-9]+ to ', ''), ' .*', '')
+            as bigint) end)
+      from history where at_micros < ? group by swarm_id, epoch_nonce""";
+
   private static final String KEEP_HIGHEST_NOTE =
       """
       delete from history_deleted d where through_index < (select max(through_index)
         from history_deleted e where e.swarm_id = d.swarm_id and e.epoch_nonce = d.epoch_nonce)""";
 
-  private final JdbcDataSource source;
+  private final HistoryStore store;
   private final EntityManagerFactory factory;
 
-  private HistoryDatabase(JdbcDataSource source, EntityManagerFactory factory) {
-    this.source = source;
+  private HistoryDatabase(HistoryStore store, EntityManagerFactory factory) {
+    this.store = store;
     this.factory = factory;
   }
 
-  /**
-   * Opens the database, and makes it where there is none.
-   *
-   * @param url of H2; no other process and no other instance has it open
-   */
-  static HistoryDatabase open(String url) {
-    // Not by URL: the driver that the server brings would answer to it, too.
-    JdbcDataSource source = new JdbcDataSource();
-    source.setUrl(url);
-    ClassLoader own = HistoryDatabase.class.getClassLoader();
-    EntityManagerFactory factory =
-        Persistence.createEntityManagerFactory(
-            "waggle-history",
-            Map.of("jakarta.persistence.nonJtaDataSource", source, "eclipselink.classloader", own));
-    HistoryDatabase opened = new HistoryDatabase(source, factory);
+  /** Opens the database, and makes the tables where there are none. */
+  static HistoryDatabase open(HistoryStore store) {
+    Map<String, Object> properties = new HashMap<>(store.connection());
+    properties.put("eclipselink.classloader", HistoryDatabase.class.getClassLoader());
+    HistoryDatabase opened =
+        new HistoryDatabase(
+            store, Persistence.createEntityManagerFactory("waggle-history", properties));
     try {
+      opened.change(store::requireFit);
       opened.change(em -> TABLES.forEach(table -> em.createNativeQuery(table).executeUpdate()));
       opened.requireColumns();
       return opened;
@@ -114,11 +106,25 @@ final class HistoryDatabase implements AutoCloseable {
 
   /** The last entry that is written down; 0 if none is. */
   long through(HistoryLine line) {
+    return ask(em -> ProgressEntity.through(em, line));
+  }
+
+  /** All logs of which something is written down. */
+  List<HistoryLine> lines() {
     return ask(
         em ->
-            Optional.ofNullable(em.find(ProgressEntity.class, ProgressEntity.idOf(line)))
-                .map(ProgressEntity::through)
-                .orElse(0L));
+            em.createQuery("select p from Progress p order by p.written", ProgressEntity.class)
+                .getResultStream()
+                .map(ProgressEntity::line)
+                .toList());
+  }
+
+  /** Makes {@link HistorySelect#gaps} quick, at a cost for each row that is written. */
+  void indexGaps() {
+    change(
+        em ->
+            em.createNativeQuery("create index if not exists history_type on history (object_type)")
+                .executeUpdate());
   }
 
   /** Writes the rows and how far they go, all or nothing. */
@@ -139,10 +145,14 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   HistoryPage page(HistoryQuery query) {
-    Optional<String> swarm = query.swarm().or(this::newestSwarm);
+    Optional<String> swarm = swarmOf(query);
     return swarm.isEmpty()
         ? new HistoryPage(List.of(), Optional.empty())
         : ask(em -> HistorySelect.page(em, swarm.get(), query));
+  }
+
+  Optional<String> swarmOf(HistoryQuery query) {
+    return query.swarm().or(this::newestSwarm);
   }
 
   /** The swarm that was written of last. */
@@ -217,13 +227,23 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   void change(Consumer<EntityManager> work) {
-    ask(
+    changeAndTell(
+        em -> {
+          work.accept(em);
+          return em;
+        });
+  }
+
+  /** One transaction, beside which nobody else writes. */
+  <T> T changeAndTell(Function<EntityManager, T> work) {
+    return ask(
         em -> {
           em.getTransaction().begin();
           try {
-            work.accept(em);
+            store.lock(em);
+            T result = work.apply(em);
             em.getTransaction().commit();
-            return em;
+            return result;
           } finally {
             if (em.getTransaction().isActive()) {
               em.getTransaction().rollback();
@@ -245,11 +265,6 @@ final class HistoryDatabase implements AutoCloseable {
   @Override
   public void close() {
     factory.close();
-    try (Connection last = source.getConnection();
-        Statement statement = last.createStatement()) {
-      statement.execute("shutdown");
-    } catch (SQLException | RuntimeException e) {
-      LOG.log(Level.DEBUG, "the history had closed itself", e);
-    }
+    store.release();
   }
 }

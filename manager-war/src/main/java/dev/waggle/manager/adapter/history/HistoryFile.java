@@ -69,14 +69,15 @@ final class HistoryFile {
    */
   HistoryDatabase open() {
     makeDirectory();
-    String url = "jdbc:h2:" + scheme + directory.resolve(NAME) + OPTIONS;
+    HistoryStore store =
+        new HistoryStore.Embedded("jdbc:h2:" + scheme + directory.resolve(NAME) + OPTIONS);
     try {
-      return HistoryDatabase.open(url);
+      return HistoryDatabase.open(store);
     } catch (RuntimeException e) {
       if (!isUnusable(e) || !setAside(e)) {
         throw e;
       }
-      return HistoryDatabase.open(url);
+      return HistoryDatabase.open(store);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.waggle.manager.adapter.history;
 
 import dev.waggle.manager.core.history.HistoryTail;
-import dev.waggle.node.Threads;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -15,16 +14,15 @@ public final class HistoryFollowing implements HistoryTail {
   private final HistoryProjector projector;
   private final Executor thread =
       new ThreadPoolExecutor(
-          0, 1, 5, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), HistoryFollowing::newThread);
+          0,
+          1,
+          5,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          work -> HistoryProjector.newThread("waggle-history-tail", work));
 
   public HistoryFollowing(HistoryProjector projector) {
     this.projector = projector;
-  }
-
-  private static Thread newThread(Runnable work) {
-    Thread made = Threads.daemon("waggle-history-tail", work);
-    made.setContextClassLoader(HistoryFollowing.class.getClassLoader());
-    return made;
   }
 
   @Override

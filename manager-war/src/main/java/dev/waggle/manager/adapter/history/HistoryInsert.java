@@ -89,7 +89,8 @@ final class HistoryInsert {
   }
 
   private void text(String value) throws SQLException {
-    statement.setString(++column, value);
+    // PostgreSQL has no NUL in a text, and one such row would hold up all behind it.
+    statement.setString(++column, value.replace('\0', '\uFFFD'));
   }
 
   private void text(Optional<String> value) throws SQLException {

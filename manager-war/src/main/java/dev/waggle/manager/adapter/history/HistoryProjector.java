@@ -27,7 +27,6 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   /** A transaction costs more than a row; who reads does not wait for it. */
   private static final long GATHERED_MILLIS = 2_000;
 
-  private static final Duration PRUNED_EVERY = Duration.ofMinutes(10);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
   private static final long OPEN_MILLIS = 5_000;
 
@@ -40,11 +39,10 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   /** A batch that fails so often is left out: it may be what is wrong. */
   private static final int ATTEMPTS = 10;
 
-  private final HistorySettings settings;
   private final HistoryFile file;
   private final InstantSource clock;
-  private final LongSupplier nanoTime;
-  private final HistoryAge age;
+  private final Pruning pruning;
+  private final Optional<SharedHistory> shared;
   private final Duration firstPause;
   private final ArrivalQueue queue;
   private final OpenHistory history = new OpenHistory();
@@ -55,8 +53,6 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   // Of the thread alone:
   private List<Arrival> pending = List.of();
   private int attempts;
-  private long rowsSincePruning;
-  private long prunedNanos;
 
   public HistoryProjector(HistorySettings settings) {
     this(settings, "file:", InstantSource.system(), System::nanoTime, Duration.ofSeconds(1));
@@ -65,7 +61,8 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   /**
    * @param scheme of H2's file system
    * @param nanoTime a monotonic clock
-   * @param firstPause after a failure; each further one is twice as long, up to a minute
+   * @param firstPause after a failure; each further one is twice as long, up to a minute. Rows are
+   *     copied after five such pauses
    */
   HistoryProjector(
       HistorySettings settings,
@@ -73,16 +70,26 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
       InstantSource clock,
       LongSupplier nanoTime,
       Duration firstPause) {
-    this.settings = settings;
-    this.age = new HistoryAge(settings.maxAge());
-    this.nanoTime = nanoTime;
-    this.prunedNanos = nanoTime.getAsLong() - PRUNED_EVERY.toNanos();
+    this.pruning = new Pruning(settings, clock, nanoTime);
+    this.shared =
+        settings
+            .shared()
+            .map(
+                address ->
+                    new SharedHistory(
+                        address, history::database, new Pruning(settings, clock, nanoTime), clock));
     this.file = new HistoryFile(settings.directory(), scheme, clock);
     this.clock = clock;
     this.firstPause = firstPause;
     this.queue = new ArrivalQueue(settings.queuedRows());
-    this.thread = Threads.daemon("waggle-history", this::run);
-    thread.setContextClassLoader(HistoryProjector.class.getClassLoader());
+    this.thread = newThread("waggle-history", this::run);
+  }
+
+  /** A thread on which the persistence provider finds this application's classes. */
+  static Thread newThread(String name, Runnable work) {
+    Thread made = Threads.daemon(name, work);
+    made.setContextClassLoader(HistoryProjector.class.getClassLoader());
+    return made;
   }
 
   /** Where the log of that swarm tells what it applies. */
@@ -101,6 +108,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     if (!started && !queue.isClosed()) {
       started = true;
       thread.start();
+      shared.ifPresent(copy -> copy.start(firstPause.multipliedBy(5)));
     }
   }
 
@@ -114,7 +122,13 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     if (isUnused()) {
       return Verdict.accepted(new HistoryPage(List.of(), Optional.empty()));
     }
-    return read(open -> Verdict.accepted(open.page(query)), HistoryProjector::unreadable);
+    return read(open -> Verdict.accepted(page(open, query)), HistoryProjector::unreadable);
+  }
+
+  private HistoryPage page(HistoryDatabase own, HistoryQuery query) {
+    return shared
+        .flatMap(all -> own.swarmOf(query).flatMap(swarm -> all.page(swarm, query)))
+        .orElseGet(() -> own.page(query));
   }
 
   /** Reads when all that was applied is written; blocks some seconds at most. */
@@ -154,6 +168,11 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     return history.isFine();
   }
 
+  /** Whether there is a shared database, and it has taken all that was last offered. */
+  public boolean isCopying() {
+    return shared.filter(SharedHistory::isUpToDate).isPresent();
+  }
+
   /** Failures to open, read or write, since the start. */
   public long failures() {
     return history.failures();
@@ -180,6 +199,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
+      shared.ifPresent(SharedHistory::close);
       history.close();
     }
   }
@@ -187,9 +207,9 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   private boolean step() throws InterruptedException {
     try {
       HistoryDatabase open = open();
-      prune(open);
+      pruning.ifDue(open);
       if (pending.isEmpty()) {
-        pending = queue.take(BATCH_ROWS, PRUNED_EVERY.toMillis(), GATHERED_MILLIS);
+        pending = queue.take(BATCH_ROWS, Pruning.EVERY.toMillis(), GATHERED_MILLIS);
       }
       history.requireUnsuspected();
       write(open);
@@ -207,12 +227,15 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     }
     HistoryDatabase opened = file.open();
     history.opened(opened);
+    if (shared.isPresent()) {
+      opened.indexGaps();
+    }
     return opened;
   }
 
   private void write(HistoryDatabase open) {
     if (!pending.isEmpty()) {
-      rowsSincePruning += new Projection(open).write(pending, clock.instant());
+      pruning.written(new Projection(open).write(pending, clock.instant()));
       if (!history.isFine()) {
         open.sync();
         history.worked();
@@ -225,17 +248,6 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     pending = List.of();
     attempts = 0;
     queue.settled();
-  }
-
-  private void prune(HistoryDatabase open) {
-    long now = nanoTime.getAsLong();
-    if (rowsSincePruning > settings.maxRows() / 10 || now - prunedNanos >= PRUNED_EVERY.toNanos()) {
-      open.oldest()
-          .map(oldest -> age.horizon(oldest, clock.instant(), now))
-          .ifPresent(horizon -> open.prune(settings.maxRows(), horizon));
-      prunedNanos = now;
-      rowsSincePruning = 0;
-    }
   }
 
   private void failed(Throwable why) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.history;
 
+import dev.waggle.manager.core.history.EntryRange;
 import dev.waggle.manager.core.history.HistoryCursor;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
@@ -14,6 +15,10 @@ import java.util.Optional;
 
 /** A query of clients as a query of the database. What they said is always a parameter. */
 final class HistorySelect {
+  /** The whole primary key, so that the database need not sort. */
+  private static final String OLDEST_FIRST =
+      "h.key.swarm, h.key.epoch, h.key.nonce, h.key.index, h.key.position";
+
   private final StringBuilder where = new StringBuilder("h.key.swarm = :swarm");
   private final Map<String, Object> parameters = new LinkedHashMap<>();
 
@@ -44,9 +49,7 @@ final class HistorySelect {
     select.parameters.put("gap", HistoryRow.GAP_TYPE);
     select.about(query);
     select.where.append(')');
-    // The whole primary key, so that the database need not sort.
-    return select.rows(
-        em, "h.key.swarm, h.key.epoch, h.key.nonce, h.key.index, h.key.position", query.limit());
+    return select.rows(em, OLDEST_FIRST, query.limit());
   }
 
   /** The last gap that begins before a place. */
@@ -55,6 +58,28 @@ final class HistorySelect {
     select.and("h.type = :type", "type", Optional.of(HistoryRow.GAP_TYPE));
     select.before(place);
     return select.page(em, 1).rows().stream().findFirst();
+  }
+
+  /** The first rows of these entries, oldest first. */
+  static List<HistoryRow> within(
+      EntityManager em, HistoryLine line, EntryRange entries, int limit) {
+    HistorySelect select = of(line);
+    select.and("h.key.index >= :first", "first", Optional.of(entries.first()));
+    select.and("h.key.index <= :last", "last", Optional.of(entries.last()));
+    return select.rows(em, OLDEST_FIRST, limit);
+  }
+
+  /**
+   * All gaps, oldest first. Asked by type alone, or the database would go through the whole log.
+   */
+  static List<HistoryRow> gaps(EntityManager em, HistoryLine line) {
+    return em.createQuery(
+            "select h from History h where h.type = :gap order by h.key.index", HistoryEntity.class)
+        .setParameter("gap", HistoryRow.GAP_TYPE)
+        .getResultStream()
+        .map(HistoryEntity::row)
+        .filter(gap -> line.equals(new HistoryLine(gap.key().swarm(), gap.key().epoch())))
+        .toList();
   }
 
   private static HistorySelect of(HistoryLine line) {

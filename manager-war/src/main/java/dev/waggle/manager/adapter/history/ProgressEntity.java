@@ -1,8 +1,11 @@
 package dev.waggle.manager.adapter.history;
 
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.model.id.ClusterId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
@@ -39,8 +42,15 @@ public class ProgressEntity {
     return line.swarm().value() + "." + line.epoch();
   }
 
-  long through() {
-    return through;
+  /** The last entry that is written down; 0 if none is. */
+  static long through(EntityManager em, HistoryLine line) {
+    ProgressEntity found = em.find(ProgressEntity.class, idOf(line));
+    return found == null ? 0 : found.through;
+  }
+
+  HistoryLine line() {
+    String[] epoch = line.substring(swarm.length() + 1).split("-", 2);
+    return new HistoryLine(new ClusterId(swarm), new Epoch(Long.parseLong(epoch[0]), epoch[1]));
   }
 
   String swarm() {

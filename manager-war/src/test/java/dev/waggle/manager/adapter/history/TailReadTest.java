@@ -35,7 +35,9 @@ class TailReadTest {
 
   @BeforeEach
   void open() {
-    database = HistoryDatabase.open("jdbc:h2:file:" + directory.resolve("history"));
+    database =
+        HistoryDatabase.open(
+            new HistoryStore.Embedded("jdbc:h2:file:" + directory.resolve("history")));
   }
 
   @AfterEach
@@ -118,5 +120,16 @@ class TailReadTest {
     open();
     assertThat(since(1)).isInstanceOf(HistoryTail.Gone.class);
     assertThat(all(since(2))).containsExactly("c");
+  }
+
+  @Test
+  void a_deleted_gap_is_gone_up_to_its_last_entry() {
+    log.nothing();
+    log.nothing();
+    entry("a");
+    database.prune(1, Instant.EPOCH);
+
+    assertThat(since(1)).isInstanceOf(HistoryTail.Gone.class);
+    assertThat(all(since(2))).containsExactly("a");
   }
 }

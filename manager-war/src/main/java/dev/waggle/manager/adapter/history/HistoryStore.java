@@ -1,0 +1,84 @@
+package dev.waggle.manager.adapter.history;
+
+import jakarta.persistence.EntityManager;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import org.h2.jdbcx.JdbcDataSource;
+
+/** What differs between the node's own database and the one that managers share. */
+sealed interface HistoryStore {
+  String SOURCE = "jakarta.persistence.nonJtaDataSource";
+
+  /** Properties of the persistence unit that say how to connect. */
+  Map<String, Object> connection();
+
+  /** Throws if this database cannot hold a history. */
+  default void requireFit(EntityManager em) {}
+
+  /** Keeps other writers out until the transaction ends. */
+  default void lock(EntityManager em) {}
+
+  /** Runs after the last connection is closed; never throws. */
+  default void release() {}
+
+  /** H2, in a file that no other process has open. */
+  final class Embedded implements HistoryStore {
+    private static final Logger LOG = System.getLogger(Embedded.class.getName());
+
+    // Not by URL: the driver that the server brings would answer to it, too.
+    private final JdbcDataSource source = new JdbcDataSource();
+
+    Embedded(String url) {
+      source.setUrl(url);
+    }
+
+    @Override
+    public Map<String, Object> connection() {
+      return Map.of(SOURCE, source);
+    }
+
+    @Override
+    public void release() {
+      try (Connection last = source.getConnection();
+          Statement statement = last.createStatement()) {
+        statement.execute("shutdown");
+      } catch (SQLException | RuntimeException e) {
+        LOG.log(Level.DEBUG, "the history had closed itself", e);
+      }
+    }
+  }
+
+  /** PostgreSQL, with a writer on each manager. */
+  record Postgres(PostgresAddress address) implements HistoryStore {
+    /** The server ends the transaction of a manager that freezes while the others wait. */
+    private static final String LOCK =
+        """
+        select 1 from set_config('idle_in_transaction_session_timeout', '30s', true),
+          pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()))""";
+
+    @Override
+    public Map<String, Object> connection() {
+      return Map.of(
+          SOURCE, address.source(), "eclipselink.connection-pool.force-internal-pool", "true");
+    }
+
+    @Override
+    public void requireFit(EntityManager em) {
+      Object encoding =
+          em.createNativeQuery("select current_setting('server_encoding')").getSingleResult();
+      if (!"UTF8".equals(encoding)) {
+        throw new IllegalStateException(
+            "its encoding is " + encoding + ": create the database with ENCODING 'UTF8'");
+      }
+    }
+
+    @Override
+    public void lock(EntityManager em) {
+      em.createNativeQuery(LOCK).getResultList();
+    }
+  }
+}

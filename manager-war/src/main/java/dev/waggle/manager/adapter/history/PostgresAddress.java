@@ -1,0 +1,47 @@
+package dev.waggle.manager.adapter.history;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/**
+ * The PostgreSQL database that all managers copy their history into.
+ *
+ * @param url of JDBC; it may hold a password, so no message repeats it
+ */
+public record PostgresAddress(String url, Optional<String> user, Optional<String> password) {
+  /** Checked before the driver sees it, which writes a URL that it cannot read into the log. */
+  private static final Pattern URL =
+      Pattern.compile("jdbc:postgresql://[^/@?\\s]+/[^/?\\s]+(\\?\\S*)?");
+
+  private static final int SILENCE_SECONDS = 60;
+
+  /**
+   * @throws IllegalArgumentException if the URL is not one of PostgreSQL
+   */
+  public PostgresAddress {
+    if (!URL.matcher(url).matches() || org.postgresql.Driver.parseURL(url, null) == null) {
+      throw new IllegalArgumentException(
+          "waggle.history.url is not like jdbc:postgresql://HOST:5432/DATABASE"
+              + " (user and password go into waggle.history.user and waggle.history.password)");
+    }
+  }
+
+  DataSource source() {
+    PGSimpleDataSource source = new PGSimpleDataSource();
+    source.setUrl(url);
+    user.ifPresent(source::setUser);
+    password.ifPresent(source::setPassword);
+    source.setApplicationName("waggle");
+    if (source.getSocketTimeout() == 0) {
+      source.setSocketTimeout(SILENCE_SECONDS);
+    }
+    return source;
+  }
+
+  @Override
+  public String toString() {
+    return url.split("\\?", 2)[0];
+  }
+}

@@ -1,0 +1,162 @@
+package dev.waggle.manager.adapter.history;
+
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.history.HistoryPage;
+import dev.waggle.manager.core.history.HistoryQuery;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * The database that all managers copy their history into. One thread does all the talking to it, so
+ * whoever reads waits for a limited time, and nobody else waits at all. The thread is never
+ * interrupted, since that would close the file of the node's own database. Thread-safe.
+ */
+final class SharedHistory implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(SharedHistory.class.getName());
+  private static final long READ_MILLIS = 3_000;
+  private static final long CLOSE_MILLIS = 2_000;
+
+  private final PostgresAddress address;
+  private final Supplier<Optional<HistoryDatabase>> own;
+  private final Pruning pruning;
+  private final InstantSource clock;
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1,
+          work -> HistoryProjector.newThread("waggle-history-copy", work),
+          new ThreadPoolExecutor.DiscardPolicy());
+  private volatile boolean upToDate;
+
+  // Of the thread alone:
+  private Optional<HistoryDatabase> database = Optional.empty();
+  private boolean troubleTold;
+
+  /**
+   * @param own the node's own database, while it is open
+   */
+  SharedHistory(
+      PostgresAddress address,
+      Supplier<Optional<HistoryDatabase>> own,
+      Pruning pruning,
+      InstantSource clock) {
+    this.address = address;
+    this.own = own;
+    this.pruning = pruning;
+    this.clock = clock;
+    thread.setRemoveOnCancelPolicy(true);
+  }
+
+  void start(Duration every) {
+    thread.scheduleWithFixedDelay(this::copy, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Whether the last attempt has copied all that there was. */
+  boolean isUpToDate() {
+    return upToDate;
+  }
+
+  /**
+   * The page with all that the node's own database holds now; empty if it is not to be had soon.
+   */
+  Optional<HistoryPage> page(String swarm, HistoryQuery query) {
+    if (!upToDate) {
+      return Optional.empty();
+    }
+    Future<Optional<HistoryPage>> answer =
+        thread.submit(
+            () -> {
+              copy();
+              return database
+                  .filter(open -> upToDate)
+                  .map(open -> open.ask(em -> HistorySelect.page(em, swarm, query)));
+            });
+    try {
+      return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (TimeoutException e) {
+      upToDate = false; // the next reader need not wait, too
+    } catch (ExecutionException e) {
+      LOG.log(Level.DEBUG, "cannot read " + address, e);
+    }
+    answer.cancel(false);
+    return Optional.empty();
+  }
+
+  private void copy() {
+    try {
+      Optional<HistoryDatabase> from = own.get();
+      from.ifPresent(this::copyAll);
+      upToDate = from.isPresent();
+    } catch (RuntimeException | Error e) {
+      upToDate = false;
+      LOG.log(
+          troubleTold ? Level.DEBUG : Level.WARNING,
+          "the history is not copied to "
+              + address
+              + ": "
+              + HistoryTrouble.line(e)
+              + "; this node keeps it and tries again");
+      troubleTold = true;
+      disconnect();
+    }
+  }
+
+  private void copyAll(HistoryDatabase from) {
+    if (database.isEmpty()) {
+      database = Optional.of(HistoryDatabase.open(new HistoryStore.Postgres(address)));
+      database.get().indexGaps();
+    }
+    HistoryDatabase to = database.get();
+    for (HistoryLine line : from.lines()) {
+      HistoryCopy copy = new HistoryCopy(from, to, line);
+      do {
+        pruning.ifDue(to);
+      } while (copy.step(clock.instant()));
+    }
+    if (troubleTold) {
+      troubleTold = false;
+      LOG.log(Level.INFO, "the history is copied to " + address + " again");
+    }
+  }
+
+  private void disconnect() {
+    try {
+      database.ifPresent(HistoryDatabase::close);
+    } catch (RuntimeException e) {
+      LOG.log(Level.DEBUG, "the connection was broken", e);
+    }
+    database = Optional.empty();
+  }
+
+  /**
+   * Copies what is left, and waits two seconds for that at most. The rest follows after the next
+   * start.
+   */
+  @Override
+  public void close() {
+    thread.execute(
+        () -> {
+          if (upToDate) {
+            copy();
+          }
+          disconnect();
+        });
+    thread.shutdown();
+    try {
+      thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package dev.waggle.manager.adapter.history;
+
+import static dev.waggle.manager.core.Clusters.service;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.history.EntryLog;
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.testing.PrivatePostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Projectors of several managers with one real PostgreSQL. */
+class SharedHistoryIT {
+  private static final HistoryLine LINE =
+      new HistoryLine(new ClusterId("swarm00000000000000000000"), new Epoch(1, "abc"));
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final AtomicInteger DATABASES = new AtomicInteger();
+
+  @TempDir private static Path server;
+  private static PrivatePostgres postgres;
+
+  @TempDir private Path directory;
+  private final String database = "history" + DATABASES.incrementAndGet();
+  private final EntryLog log = new EntryLog();
+  private final List<HistoryProjector> managers = new ArrayList<>();
+  private final AtomicLong nanos = new AtomicLong();
+
+  @BeforeAll
+  static void start() throws IOException {
+    postgres = PrivatePostgres.start(server);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (postgres != null) {
+      postgres.close();
+    }
+  }
+
+  @BeforeEach
+  void create() throws IOException {
+    postgres.sql("postgres", "create database " + database);
+  }
+
+  @AfterEach
+  void end() {
+    managers.forEach(HistoryProjector::close);
+  }
+
+  private static PostgresAddress address(String database) {
+    return new PostgresAddress(
+        postgres.url(database),
+        Optional.of(PrivatePostgres.USER),
+        Optional.of(PrivatePostgres.PASSWORD));
+  }
+
+  private HistoryFeed manager(long rows) {
+    HistorySettings settings =
+        new HistorySettings(
+            directory.resolve("m" + managers.size()),
+            rows,
+            HistorySettings.DEFAULT_AGE,
+            10_000,
+            Optional.of(address(database)));
+    HistoryProjector projector =
+        new HistoryProjector(
+            settings,
+            "file:",
+            () -> EntryLog.START.plusSeconds(3_600),
+            nanos::get,
+            Duration.ofMillis(50));
+    managers.add(projector);
+    return projector.feed(LINE);
+  }
+
+  private Applied entry(String... names) {
+    return log.put(
+        Stream.of(names).map(name -> service(name).build()).toArray(StoredObject[]::new));
+  }
+
+  /** What the API of a manager answers, newest first. */
+  private List<String> answer(int manager) {
+    Optional<String> any = Optional.empty();
+    HistoryQuery all =
+        new HistoryQuery(
+            any,
+            Optional.empty(),
+            Optional.empty(),
+            any,
+            any,
+            any,
+            any,
+            any,
+            Optional.empty(),
+            100);
+    return managers.get(manager).page(all).orThrow().rows().stream()
+        .map(row -> row.facts().name().orElse(row.action()))
+        .toList();
+  }
+
+  private static void eventually(org.awaitility.core.ThrowingRunnable check) {
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(300))
+        .ignoreExceptions()
+        .untilAsserted(check);
+  }
+
+  private void awaitShared(String... rows) {
+    eventually(
+        () ->
+            assertThat(
+                    postgres.sql(
+                        database,
+                        "select coalesce(object_name, split_part(message, ' are', 1)) from history order by entry_index, object_name"))
+                .containsExactly(rows));
+  }
+
+  @Test
+  void three_managers_write_each_row_once_also_of_entries_that_a_batch_would_cut()
+      throws IOException {
+    List<HistoryFeed> feeds = List.of(manager(10_000), manager(10_000), manager(10_000));
+    String[] names = IntStream.range(0, 2_100).mapToObj("s%04d"::formatted).toArray(String[]::new);
+    for (int from = 0; from < names.length; from += 700) {
+      Applied entry = entry(Arrays.copyOfRange(names, from, from + 700));
+      feeds.forEach(feed -> feed.applied(entry));
+    }
+
+    awaitShared(names);
+    eventually(() -> assertThat(managers).allMatch(HistoryProjector::isCopying));
+    assertThat(
+            postgres.sql(
+                database,
+                "select pid from pg_stat_activity where application_name = 'waggle' and datname = current_database()"))
+        .hasSize(3);
+  }
+
+  @Test
+  void what_happens_while_the_database_is_stopped_is_readable_and_follows() throws IOException {
+    HistoryFeed feed = manager(100);
+    feed.applied(entry("a"));
+    awaitShared("a");
+
+    postgres.close();
+    try {
+      feed.applied(entry("b"));
+      eventually(() -> assertThat(answer(0)).containsExactly("b", "a"));
+      assertThat(managers.get(0).isCopying()).isFalse();
+    } finally {
+      postgres.launch();
+    }
+
+    awaitShared("a", "b");
+    postgres.sql(database, "drop table history, history_progress, history_deleted");
+    awaitShared("a", "b");
+  }
+
+  @Test
+  void a_gap_of_one_manager_is_filled_by_those_that_have_the_rows() {
+    Applied a = entry("a");
+    Applied b = entry("b");
+    Applied c = entry("c");
+    HistoryFeed newcomer = manager(100);
+    newcomer.restored(log.state());
+    newcomer.applied(entry("d"));
+    awaitShared("entries 1 to 3", "d");
+
+    manager(100).applied(b);
+    awaitShared("entries 1 to 1", "b", "entries 3 to 3", "d");
+
+    List.of(a, b, c).forEach(manager(100)::applied);
+    awaitShared("a", "b", "c", "d");
+    eventually(() -> assertThat(answer(0)).containsExactly("d", "c", "b", "a"));
+  }
+
+  @Test
+  void what_a_manager_had_to_delete_meanwhile_is_a_gap() throws IOException {
+    HistoryFeed feed = manager(2);
+    feed.applied(entry("a"));
+    awaitShared("a");
+
+    postgres.close();
+    try {
+      Stream.of("b", "c", "d", "e").map(this::entry).forEach(feed::applied);
+      eventually(() -> assertThat(answer(0)).containsExactly("e", "d"));
+    } finally {
+      postgres.launch();
+    }
+
+    awaitShared("a", "entries 2 to 3", "d", "e");
+    nanos.addAndGet(Pruning.EVERY.toNanos());
+    awaitShared("entries 2 to 3", "e");
+  }
+
+  @Test
+  void a_text_that_postgresql_refuses_holds_nothing_up() {
+    HistoryFeed feed = manager(100);
+    feed.applied(log.putBy("a\0b", service("a").build()));
+    awaitShared("a");
+  }
+
+  @Test
+  void a_database_that_cannot_hold_every_name_is_refused() throws IOException {
+    postgres.sql("postgres", "create database latin encoding 'LATIN1' template template0");
+    assertThatThrownBy(() -> HistoryDatabase.open(new HistoryStore.Postgres(address("latin"))))
+        .hasMessageContaining("ENCODING 'UTF8'");
+  }
+}
