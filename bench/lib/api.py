@@ -63,6 +63,18 @@ class Api:
     def post(self, target, body=None, timeout=None):
         return self.call("POST", target, body, timeout)
 
+    def stream(self, target):
+        """The answer as soon as its head is here. The caller reads and closes it."""
+        connection = _UnixConnection(self.path, self.timeout)
+        try:
+            connection.request("GET", target)
+            answer = connection.getresponse()
+        except (OSError, http.client.HTTPException) as e:
+            raise Refused(0, "GET %s: %s" % (target, e or type(e).__name__)) from e
+        if answer.status >= 300:
+            raise Refused(answer.status, answer.read().decode(errors="replace").strip())
+        return answer
+
     def answers(self, target="/_ping", timeout=2.0):
         try:
             self.call("GET", target, timeout=timeout)

@@ -1,0 +1,148 @@
+"""What readers cost: followers of logs, large lists, the docker command on a follower.
+
+One swarm of each side serves all rounds, since filling it takes longer than measuring.
+"""
+
+import json
+import subprocess
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from api import service
+from machines import CannotRun, eventually, processor_seconds, resident_megabytes, say
+from report import Results
+from swarms import PEERS
+
+SERVICES = 2000
+REPLICAS = 5
+READERS = 16
+TALKERS = 50
+FOLLOWERS = 100
+WINDOW = 8.0
+WORD = b"<tick>"
+
+
+def _of_managers(swarm, measure):
+    return sum(measure(swarm.manager_pid(host)) for host in swarm.managers)
+
+
+def _follow(api, lines, client, enough):
+    with api.stream("/services/talker/logs?follow=1&stdout=1&stderr=1&tail=0") as answer:
+        rest = b""
+        while not enough.is_set() and (piece := answer.read1()):
+            text = rest + piece
+            lines[client] += text.count(WORD)
+            rest = text[1 - len(WORD):]
+
+
+def _logs(swarm, results, rounds, clients):
+    lines = [0] * clients
+    enough = threading.Event()
+    title = "logs of %d tasks, followed by %d: " % (TALKERS, clients)
+    with ThreadPoolExecutor(clients) as pool:
+        try:
+            api = swarm.api(swarm.leader(), 120)
+            following = [pool.submit(_follow, api, lines, n, enough) for n in range(clients)]
+            eventually("every client gets lines", lambda: min(lines) >= 3 * TALKERS)
+            for _ in range(rounds):
+                used, seen = _of_managers(swarm, processor_seconds), sum(lines)
+                time.sleep(WINDOW)
+                used, seen = _of_managers(swarm, processor_seconds) - used, sum(lines) - seen
+                results.add(title + "lines a second for each", swarm.label, seen / clients / WINDOW, "")
+                results.add(title + "of one processor", swarm.label, 100 * used / WINDOW, "%")
+                results.add(title + "memory", swarm.label, _of_managers(swarm, resident_megabytes), "MB")
+        finally:
+            enough.set()
+        for client in following:
+            client.result()
+
+
+def _talk(swarm, results, rounds):
+    spec = service("talker", TALKERS)
+    spec["TaskTemplate"]["ContainerSpec"].update(
+        Args=["sh", "-c", "while sleep 1; do echo '%s'; done" % WORD.decode()], StopSignal="SIGKILL")
+    talker = swarm.api(1).post("/services/create", spec)["ID"]
+    eventually("the tasks run", lambda: len(swarm.running(1, talker, 30)) == TALKERS, 300, 1)
+    for clients in (1, FOLLOWERS):
+        _logs(swarm, results, rounds, clients)
+    swarm.api(1).call("DELETE", "/services/" + talker)
+    eventually("the tasks are gone", lambda: not swarm.api(1).get("/tasks"), every=1)
+
+
+def _fill(swarm, api):
+    """The tasks fit no node: 10,000 containers would measure the machine."""
+    def create(number):
+        spec = service("s%d" % number, REPLICAS)
+        spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.labels.nowhere==true"]}
+        api.post("/services/create", spec)
+
+    def at_rest():
+        used = _of_managers(swarm, processor_seconds)
+        time.sleep(3)
+        return _of_managers(swarm, processor_seconds) - used < 1
+
+    with ThreadPoolExecutor(READERS) as pool:
+        list(pool.map(create, range(SERVICES)))
+    eventually("all tasks are there", lambda: at_rest() and len(api.get("/tasks")) == SERVICES * REPLICAS, 600)
+
+
+def _list(api, target):
+    """Milliseconds to the body's first byte and to its last, and the body."""
+    began = time.monotonic()
+    with api.stream(target) as answer:
+        body = answer.read(1)
+        first = time.monotonic()
+        body += answer.read()
+    return 1000 * (first - began), 1000 * (time.monotonic() - began), body
+
+
+def _growth(api, pid):
+    """Megabytes that a process takes more while many read all tasks."""
+    before = most = resident_megabytes(pid)
+    with ThreadPoolExecutor(READERS) as pool:
+        readers = [pool.submit(_list, api, "/tasks") for _ in range(READERS)]
+        while not all(reader.done() for reader in readers):
+            time.sleep(0.2)
+            most = max(most, resident_megabytes(pid))
+    for reader in readers:
+        reader.result()
+    return most - before
+
+
+def _command(socket, kind):
+    began = time.monotonic()
+    done = subprocess.run(["docker", "-H", "unix://" + socket, kind, "ls"], text=True, capture_output=True)
+    if done.returncode != 0:
+        raise CannotRun("docker %s ls: %s" % (kind, done.stderr.strip()))
+    return 1000 * (time.monotonic() - began)
+
+
+def _lists(swarm, results, rounds):
+    _fill(swarm, swarm.api(swarm.leader(), 120))
+    leader = swarm.leader()
+    api = swarm.api(leader, 120)
+    for _ in range(rounds):
+        for target, count in (("/services", SERVICES), ("/tasks", SERVICES * REPLICAS)):
+            first, last, body = _list(api, target)
+            if len(json.loads(body)) != count:
+                raise CannotRun("%s does not list %d" % (target, count))
+            results.add(f"`GET {target}`, {count:,}: first byte", swarm.label, first, "ms")
+            results.add(f"`GET {target}`, {count:,}: last byte", swarm.label, last, "ms")
+        for kind in ("service", "node"):
+            results.add("`docker %s ls` on a follower" % kind, swarm.label,
+                        _command(swarm.socket(swarm.others(leader)[0]), kind), "ms")
+    # Once: a second round would find the memory of the first.
+    results.add("%d read all tasks at once: the leader grows by" % READERS, swarm.label,
+                _growth(api, swarm.manager_pid(leader)), "MB")
+
+
+def run(rounds, sides):
+    results = Results("three managers")
+    for side in sides:
+        with PEERS[side]() as swarm:
+            say("reads, logs: " + side)
+            _talk(swarm, results, rounds)
+            say("reads, lists: " + side)
+            _lists(swarm, results, rounds)
+    return results
