@@ -38,6 +38,7 @@
     <eclipselink.version>4.0.7</eclipselink.version>
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <checker-qual.version>3.43.0</checker-qual.version>
     <jspecify.version>1.0.0</jspecify.version>
     <record-builder.version>52</record-builder.version>
 

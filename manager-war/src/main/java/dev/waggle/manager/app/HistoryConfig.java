@@ -2,15 +2,19 @@ package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.history.HistorySettings;
 import dev.waggle.manager.adapter.history.PostgresAddress;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 
 /**
  * How much history a node keeps: {@code waggle.history.rows} (100,000) and {@code
  * waggle.history.days} (30), whichever is less. With {@code waggle.history.url}, {@code .user} and
- * {@code .password} it is copied into PostgreSQL.
+ * {@code .password} or {@code .password.file} it is copied into PostgreSQL.
  */
 final class HistoryConfig {
   private static final long MOST_ROWS = 100_000_000;
@@ -32,9 +36,7 @@ final class HistoryConfig {
             .map(
                 url ->
                     new PostgresAddress(
-                        url.strip(),
-                        text(config, "waggle.history.user"),
-                        text(config, "waggle.history.password"))));
+                        url.strip(), text(config, "waggle.history.user"), password(config))));
   }
 
   private static long number(Config config, String key, long otherwise, long most) {
@@ -51,5 +53,22 @@ final class HistoryConfig {
 
   private static Optional<String> text(Config config, String key) {
     return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
+  }
+
+  private static Optional<String> password(Config config) {
+    Optional<String> file = text(config, "waggle.history.password.file");
+    if (file.isEmpty()) {
+      // From the sources themselves: Config would take a "${" in it for an expression.
+      return StreamSupport.stream(config.getConfigSources().spliterator(), false)
+          .map(source -> source.getValue("waggle.history.password"))
+          .filter(Objects::nonNull)
+          .findFirst();
+    }
+    try {
+      return Files.readString(Path.of(file.get())).replaceFirst("^\uFEFF", "").lines().findFirst();
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "waggle.history.password.file: cannot read " + file.get() + " as UTF-8 text", e);
+    }
   }
 }

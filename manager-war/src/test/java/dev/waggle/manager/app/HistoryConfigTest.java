@@ -4,23 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.history.HistorySettings;
+import dev.waggle.manager.adapter.history.PostgresAddress;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class HistoryConfigTest {
   private static HistorySettings read(Map<String, String> settings) {
+    ConfigSource source =
+        (ConfigSource)
+            Proxy.newProxyInstance(
+                Config.class.getClassLoader(),
+                new Class<?>[] {ConfigSource.class},
+                (proxy, method, arguments) -> settings.get(arguments[0]));
     Config config =
         (Config)
             Proxy.newProxyInstance(
                 Config.class.getClassLoader(),
                 new Class<?>[] {Config.class},
-                (proxy, method, arguments) -> Optional.ofNullable(settings.get(arguments[0])));
+                (proxy, method, arguments) ->
+                    arguments == null
+                        ? List.of(source)
+                        : Optional.ofNullable(settings.get(arguments[0])));
     return HistoryConfig.from(config, Path.of("/data"));
   }
 
@@ -68,5 +82,21 @@ class HistoryConfigTest {
           .hasMessageStartingWith("waggle.history.url is not like")
           .hasMessageNotContaining("hush");
     }
+  }
+
+  @Test
+  void the_password_may_stand_in_a_file_as_an_editor_saves_it(@TempDir Path directory)
+      throws IOException {
+    Path file = directory.resolve("password");
+    Map<String, String> settings =
+        Map.of(
+            "waggle.history.url",
+            "jdbc:postgresql://db/h",
+            "waggle.history.password.file",
+            file.toString());
+    assertThatThrownBy(() -> read(settings)).hasMessageContaining("cannot read " + file);
+
+    Files.writeString(file, "\uFEFFsch\u00f6n \r\n");
+    assertThat(read(settings).shared().flatMap(PostgresAddress::password)).contains("sch\u00f6n ");
   }
 }
