@@ -33,7 +33,7 @@ public final class Headers {
   /** The request's id: each of its writes is carried out once, however often it is sent. */
   public static final String REQUEST = "X-Waggle-Request";
 
-  /** The highest version of Docker's API that the engine of the client's host speaks. */
+  /** The highest version of Docker's API that the client's node offers. */
   public static final String API_VERSION = "X-Waggle-Api-Version";
 
   // From any client.
@@ -48,6 +48,9 @@ public final class Headers {
 
   /** This manager has decided nothing: the next leader may be asked. */
   public static final String UNDECIDED = "X-Waggle-Undecided";
+
+  /** A network that a service names and the swarm does not have. The client's host may have it. */
+  public static final String MISSING_NETWORK = "X-Waggle-Missing-Network";
 
   /** The index of the state that a stale read shows. */
   public static final String INDEX = "X-Waggle-Index";

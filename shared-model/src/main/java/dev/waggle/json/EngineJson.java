@@ -16,6 +16,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * dev.waggle.model.meta.AnswerForm} as it is answered; the log's form has everything. Thread-safe.
  */
 public final class EngineJson {
-  private static final int MAX_NESTING = 200;
+  static final int MAX_NESTING = 200;
+  private static final String NOT_UTF_8 = "a string is not UTF-8";
   private static final int MAX_NUMBER_DIGITS = 100;
   private static final int MAX_STRING = 16 * 1024 * 1024;
   private static final StreamReadConstraints LIMITS =
@@ -171,6 +175,29 @@ public final class EngineJson {
     }
   }
 
+  /**
+   * {@link #fromJson(byte[], Class)} of what a client has sent. The parser alone would take UTF-16,
+   * and sequences of bytes that UTF-8 forbids.
+   */
+  public <T> T fromClient(byte[] json, Class<T> type) {
+    if (!isUtf8(json)) {
+      throw new MalformedJsonException("invalid JSON: " + GoSyntax.complaint(json, NOT_UTF_8));
+    }
+    return fromJson(json, type);
+  }
+
+  private static boolean isUtf8(byte[] json) {
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    ByteBuffer bytes = ByteBuffer.wrap(json);
+    CharBuffer part = CharBuffer.allocate(1024);
+    while (bytes.hasRemaining()) {
+      if (decoder.decode(bytes, part.clear(), true).isError()) {
+        return false;
+      }
+    }
+    return json.length < 2 || json[0] != 0 && json[1] != 0;
+  }
+
   /** {@link #fromJson(byte[], Class)} of text. */
   public <T> T fromJson(String json, Class<T> type) {
     return fromJson(json.getBytes(StandardCharsets.UTF_8), type);
@@ -190,9 +217,11 @@ public final class EngineJson {
     try (JsonParser in = JSON.createParser(json)) {
       return decode(in, form);
     } catch (StreamConstraintsException e) {
-      throw new MalformedJsonException("invalid JSON: " + e.getOriginalMessage());
+      throw new MalformedJsonException(
+          "invalid JSON: "
+              + GoSyntax.complaint(json, e.getOriginalMessage().replaceFirst(", from `.*`", "")));
     } catch (IOException e) {
-      throw new MalformedJsonException("invalid JSON: " + GoSyntax.complaint(json));
+      throw new MalformedJsonException("invalid JSON: " + GoSyntax.complaint(json, NOT_UTF_8));
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The query parameter {@code filters}: a JSON object of lists (docker-py, curl) or of maps whose
@@ -23,7 +24,7 @@ public final class FilterJson {
     }
     Map<String, List<String>> filters = new LinkedHashMap<>();
     for (Map.Entry<?, ?> filter : raw.entrySet()) {
-      Object values = filter.getValue() instanceof Map<?, ?> map ? map.keySet() : filter.getValue();
+      Object values = values(filter.getValue());
       if (!(values instanceof Collection<?> words)
           || !words.stream().allMatch(String.class::isInstance)) {
         return Optional.empty();
@@ -31,5 +32,14 @@ public final class FilterJson {
       filters.put((String) filter.getKey(), words.stream().map(String.class::cast).toList());
     }
     return Optional.of(filters);
+  }
+
+  /** Null is no value, as in Go. The keys of a map count if it maps them to booleans. */
+  private static Object values(@Nullable Object sent) {
+    if (sent instanceof Map<?, ?> map
+        && map.values().stream().allMatch(on -> on == null || on instanceof Boolean)) {
+      return map.keySet();
+    }
+    return sent == null ? List.of() : sent;
   }
 }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  * and what was expected there. Runs only after another parser has refused the bytes.
  */
 final class GoSyntax {
-  private static final int MAX_DEPTH = 1_000;
+  private static final int MAX_DEPTH = EngineJson.MAX_NESTING;
 
   private final String text;
   private int at;
@@ -17,13 +17,14 @@ final class GoSyntax {
     this.text = text;
   }
 
-  /** The complaint, or a general one if the bytes are correct after all. */
-  static String complaint(byte[] json) {
-    GoSyntax scan = new GoSyntax(new String(json, StandardCharsets.UTF_8));
+  /** The complaint, or {@code otherwise} if the syntax is correct after all. */
+  static String complaint(byte[] json, String otherwise) {
+    // Go names the byte that does not fit, not the character that begins with it.
+    GoSyntax scan = new GoSyntax(new String(json, StandardCharsets.ISO_8859_1));
     try {
       scan.value();
       scan.space();
-      return scan.at < scan.text.length() ? "unexpected content after JSON" : "not acceptable";
+      return scan.at < scan.text.length() ? "unexpected content after JSON" : otherwise;
     } catch (Complaint e) {
       return e.words;
     }
@@ -32,8 +33,8 @@ final class GoSyntax {
   private void value() throws Complaint {
     space();
     char c = peek();
-    if (++depth > MAX_DEPTH) {
-      throw new Complaint("exceeded max depth");
+    if (++depth > MAX_DEPTH && (c == '{' || c == '[')) {
+      throw wrong("exceeded max depth");
     }
     if (c == '{') {
       object();

@@ -100,6 +100,9 @@ class BadInputIT {
           POST | /services/bad-input-1/update?version=1 | {"Name":"bad-input-1","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":3}}} | 500 | rpc error: code = Unknown desc = update out of sequence
           POST | /services/bad-input-1/update?version=x | {} | 400 | invalid service version 'x': strconv.ParseUint: parsing "x": invalid syntax
           POST | /services/nosuch/update?version=1 | {"Name":"n","TaskTemplate":{"ContainerSpec":{"Image":"i"}}} | 404 | service nosuch not found
+          POST | /services/create | {"TaskTemplate":{"Runtime":"plugin","PluginSpec":{}}} | 501 | rpc error: code = Unimplemented desc = plugin services are not supported: run docker plugin install on each node
+          POST | /services/create | {"TaskTemplate":{"ContainerSpec":{"Image":"i"}},"Networks":[{"Target":"nosuch"}]} | 500 | network nosuch not found
+          POST | /v1.52/services/create | {"TaskTemplate":{"ContainerSpec":{"Image":"i"},"Resources":{"SwapBytes":1}}} | 400 | rpc error: code = InvalidArgument desc = memory swap provided, but no memory-limit was set
           GET | /services/nosuch || 404 | service nosuch not found
           GET | /services/nosuch/logs?stdout=1 || 404 | service nosuch not found
           GET | /services/bad-input-1/logs?stdout=1&tail=-3 || 500 | negative tail values not supported

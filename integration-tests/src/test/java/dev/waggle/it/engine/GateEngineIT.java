@@ -20,6 +20,9 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -235,6 +238,18 @@ class GateEngineIT {
     assertThat(docker.run("version", "-f", "{{.Client.APIVersion}}").text())
         .startsWith("1.")
         .isEqualTo(docker.run("version", "-f", "{{.Client.DefaultAPIVersion}}").text());
+  }
+
+  @Test
+  void a_new_clients_prune_spares_named_volumes() throws IOException {
+    assertThat(docker.run("volume", "create", "kept").exitCode()).isZero();
+    String anonymous = docker.run("volume", "create").text().strip();
+    try (SocketChannel channel =
+        SocketChannel.open(UnixDomainSocketAddress.of(dir.resolve("waggle.sock")))) {
+      channel.write(StandardCharsets.US_ASCII.encode("POST /v1.42/volumes/prune HTTP/1.0\r\n\r\n"));
+      assertThat(Channels.newInputStream(channel).readAllBytes()).asString().contains(anonymous);
+    }
+    assertThat(docker.run("volume", "ls", "-q").text()).isEqualTo("kept\n");
   }
 
   /** A node that leads itself. */

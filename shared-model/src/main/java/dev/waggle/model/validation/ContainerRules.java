@@ -54,19 +54,12 @@ final class ContainerRules {
     try {
       container = SpecTemplates.expanded(sent, ANYBODY);
     } catch (TemplateException e) {
-      return Optional.of(fault(e));
+      return Optional.of(invalid(e.text()));
     }
     return first(
         () -> image(container.imageOrEmpty()),
         () -> mounts(container.mountsOrEmpty()),
         () -> container.healthcheck().flatMap(ContainerRules::health));
-  }
-
-  /** Docker would take what is not supported here. */
-  static Violation fault(TemplateException e) {
-    return e.isUnsupported()
-        ? new Violation(Violation.Kind.UNIMPLEMENTED, e.text())
-        : invalid(e.text());
   }
 
   private static Optional<Violation> secrets(List<SecretReference> references) {

@@ -48,9 +48,15 @@ final class ServiceConversion {
     if (runtime.isEmpty() || runtime.equals("container")) {
       return when(task.containerSpec().isEmpty(), () -> bad("mismatched Runtime and *Spec fields"));
     }
-    boolean mismatched = runtime.equals("plugin") && task.pluginSpec().isEmpty();
+    if (!runtime.equals("plugin")) {
+      return Optional.of(bad("unsupported runtime"));
+    }
     return Optional.of(
-        bad(mismatched ? "mismatched Runtime and *Spec fields" : "unsupported runtime"));
+        task.pluginSpec().isEmpty()
+            ? bad("mismatched Runtime and *Spec fields")
+            : new Violation(
+                Violation.Kind.UNIMPLEMENTED,
+                "plugin services are not supported: run docker plugin install on each node"));
   }
 
   private static Optional<Violation> container(ContainerSpec container) {

@@ -89,7 +89,7 @@ public final class SpecValidator {
       Template.ofPayload(new String(data.get().bytes(), StandardCharsets.UTF_8));
       return Optional.empty();
     } catch (TemplateException e) {
-      return when(e.isUnsupported(), () -> ContainerRules.fault(e));
+      return when(e.isUnsupported(), () -> invalid(e.text()));
     }
   }
 

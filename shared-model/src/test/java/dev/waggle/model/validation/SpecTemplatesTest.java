@@ -87,7 +87,7 @@ class SpecTemplatesTest {
     assertThat(fault("\"Env\":[\"X={{range .Service.Labels}}a{{end}}\"]"))
         .hasValueSatisfying(
             violation -> {
-              assertThat(violation.kind()).isEqualTo(Kind.UNIMPLEMENTED);
+              assertThat(violation.kind()).isEqualTo(Kind.INVALID_ARGUMENT);
               assertThat(violation.text()).contains("{{range}} is not supported");
             });
   }
@@ -106,12 +106,12 @@ class SpecTemplatesTest {
             SpecValidator.secret(
                 EngineJson.api().fromJson(templated("{{with .Task}}a{{end}}"), SecretSpec.class)))
         .map(Violation::kind)
-        .contains(Kind.UNIMPLEMENTED);
+        .contains(Kind.INVALID_ARGUMENT);
     assertThat(
             SpecValidator.config(
                 EngineJson.api().fromJson(templated("{{$x := 1}}"), ConfigSpec.class)))
         .map(Violation::kind)
-        .contains(Kind.UNIMPLEMENTED);
+        .contains(Kind.INVALID_ARGUMENT);
     assertThat(
             SpecValidator.config(
                 EngineJson.api()

@@ -26,6 +26,9 @@ final class JsonLines {
   /** What depends on the machine's engine even in how much there is of it. */
   private static final Pattern LEFT_OUT = Pattern.compile(".*/(?:GraphDriver|Plugins)/.*");
 
+  /** What a new client gets from Waggle, and not from an engine with an older API. */
+  private static final Pattern NEWER = Pattern.compile("/\\d+/(?:EnableIPv4|Status/IPAM/.*)");
+
   private static final Pattern MOUNT = Pattern.compile("^(?:/\\d+)?/Mounts/\\d+/");
   private static final Pattern DESTINATION =
       Pattern.compile("((?:/\\d+)?/Mounts/)(\\d+/)Destination = \"(.*)\"");
@@ -81,7 +84,7 @@ final class JsonLines {
 
   private static void add(List<String> lines, JsonStreamContext context, String value) {
     String path = context.pathAsPointer().toString();
-    if (!LEFT_OUT.matcher(path).matches()) {
+    if (!LEFT_OUT.matcher(path).matches() && !NEWER.matcher(path).matches()) {
       lines.add(path + " = " + (NOT_COMPARED.matcher(path).matches() ? "<any>" : value));
     }
   }

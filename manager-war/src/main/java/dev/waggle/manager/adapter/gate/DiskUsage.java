@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.GoBoolean;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Arrays;
@@ -78,7 +79,8 @@ record DiskUsage(EngineRequest request) {
 
   private Map<String, Object> shown(Object usage, List<Kind> kinds) {
     boolean verbose = GoBoolean.loose(request.value("verbose"));
-    boolean lists = request.isBelow(verbose ? SUMS : "1.53");
+    boolean lists =
+        request.isBelow(verbose ? SUMS : "1.53") || ApiVersion.split(request.target()).isEmpty();
     long layers = kinds.contains(Kind.IMAGE) ? Tree.number(usage, "LayersSize") : 0;
     Map<String, Object> shown = new LinkedHashMap<>();
     if (lists) {

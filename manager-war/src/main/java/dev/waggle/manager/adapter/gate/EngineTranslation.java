@@ -25,8 +25,12 @@ record EngineTranslation(EngineRequest request, SideCalls calls, @Nullable Share
     return switch (request.call()) {
       case "POST /volumes/create", "POST /volumes/prune", "POST /build/prune", "GET /system/df" ->
           true;
-      default -> NewerOptions.concernBody(request);
+      default -> updatesVolume(request) || NewerOptions.concernBody(request);
     };
+  }
+
+  private static boolean updatesVolume(EngineRequest request) {
+    return request.call().startsWith("PUT /volumes/") && !request.isBelow("1.42");
   }
 
   /** Gives an answer, or what the engine is to get, still in the client's version. Never fails. */
@@ -35,6 +39,9 @@ record EngineTranslation(EngineRequest request, SideCalls calls, @Nullable Share
   }
 
   private CompletableFuture<Onward> dispatch(byte[] body) {
+    if (updatesVolume(request)) {
+      throw new Onward.Stop(501, CLUSTER_VOLUMES);
+    }
     Map<String, @Nullable Object> fields = Tree.parse(body);
     NewerOptions.checkBody(request, fields);
     return switch (request.call()) {
@@ -44,7 +51,7 @@ record EngineTranslation(EngineRequest request, SideCalls calls, @Nullable Share
       case "POST /volumes/prune" -> new VolumePrune(request, calls).prune();
       case "POST /build/prune" -> buildCache(body);
       case "GET /system/df" ->
-          request.lacks(DiskUsage.TYPES) || request.lacks(DiskUsage.SUMS)
+          request.lacks(DiskUsage.TYPES) || request.lacks(DiskUsage.SUMS) || !calls.hasEngine()
               ? new DiskUsage(request).ask(calls)
               : pass(body);
       default -> pass(body);

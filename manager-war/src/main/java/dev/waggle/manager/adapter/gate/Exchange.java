@@ -518,10 +518,24 @@ final class Exchange implements LeaderSearch.Asker, AnswerRelay.Course, BackHand
       sendLogs(head);
       return null;
     }
+    if (hops == 0
+        && part instanceof HttpResponse head
+        && head.headers().contains(Headers.MISSING_NETWORK)) {
+      refuseService(head.headers().get(Headers.MISSING_NETWORK));
+      return null;
+    }
     if (toEngine && part instanceof HttpResponse head && head.headers().contains("Api-Version")) {
       head.headers().set("Api-Version", ApiVersion.HIGHEST.text());
     }
     return answer.part(part);
+  }
+
+  /** The leader cannot know whether the network is one of this host's. */
+  private void refuseService(String network) {
+    started();
+    back = null;
+    front.keep(null);
+    new NetworkSearch(sources(), "").refuseService(network).thenAccept(this::goOn);
   }
 
   /** From here on the answer does not depend on the server, nor on who leads. */

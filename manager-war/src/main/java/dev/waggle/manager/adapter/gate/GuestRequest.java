@@ -108,7 +108,7 @@ record GuestRequest(NetworkSources sources) {
     }
     if (!network.driver().equals(OverlayLabels.DRIVER)) {
       throw refusal(
-          501,
+          403,
           network.name(),
           "a node has a "
               + network.driver()

@@ -112,6 +112,29 @@ record NetworkSearch(NetworkSources sources, String version) {
             });
   }
 
+  /** The refusal of a service on a network that the swarm does not have. Never fails. */
+  CompletableFuture<Onward> refuseService(String reference) {
+    return onEngine()
+        .thenApply(
+            all ->
+                hostsOwn(all).stream()
+                    .filter(
+                        n ->
+                            n.name().equals(reference)
+                                || reference.length() >= SHORT_ID && n.id().startsWith(reference))
+                    .findFirst()
+                    .map(
+                        own ->
+                            DockerAnswer.error(
+                                403,
+                                "The network "
+                                    + own.name()
+                                    + " cannot be used with services. Only networks scoped to the swarm can be used, such as those created with the overlay driver."))
+                    .orElse(DockerAnswer.error(500, "network " + reference + " not found")))
+        .<Onward>thenApply(Onward.Answered::new)
+        .exceptionally(Onward::failed);
+  }
+
   /** Asks the swarm for one network. */
   CompletableFuture<DockerAnswer> read(String reference, String verbose) {
     // Other characters are in no name or id of the swarm, and a server might read them as a path.

@@ -58,6 +58,7 @@ sealed interface Onward {
     return new Answered(
         cause instanceof RejectedException badFilter
             ? DockerAnswer.error(400, badFilter.rejection().message())
-            : DockerAnswer.error(500, "cannot read the networks of this node: " + cause));
+            : DockerAnswer.error(
+                500, "cannot read the answer of this node's engine or manager: " + cause));
   }
 }

@@ -70,11 +70,17 @@ final class WithoutEngine {
     if (method.equals("GET") && path.equals(List.of("volumes"))) {
       return new DockerAnswer(200, "{\"Volumes\":[],\"Warnings\":null}\n");
     }
+    if (method.equals("GET") && path.equals(List.of("system", "df"))) {
+      return new DockerAnswer(
+          200,
+          "{\"LayersSize\":0,\"Images\":[],\"Containers\":[],\"Volumes\":[],\"BuildCache\":[]}\n");
+    }
     if (path.isEmpty() || !OF_AN_ENGINE.contains(path.get(0))) {
       return notFound("page not found");
     }
+    // Clients know the 500 of a registry that cannot be reached, and go on without a digest.
     return DockerAnswer.error(
-        501,
+        path.get(0).equals("distribution") || path.get(0).equals("auth") ? 500 : 400,
         "this node has no container engine, it runs its tasks as processes: ask a node that runs"
             + " with --runtime docker");
   }

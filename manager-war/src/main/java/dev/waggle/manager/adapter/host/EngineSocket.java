@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.stream.Collectors;
 
 /**
  * Short questions to the engine's unix socket. HTTP/1.0, so that the engine ends the answer by
@@ -32,8 +33,10 @@ final class EngineSocket {
    *
    * @throws IOException when the engine does not answer in time, or not with 200
    */
-  byte[] get(String path) throws IOException {
-    String request = "GET " + path + " HTTP/1.0\r\nHost: docker\r\n\r\n";
+  byte[] get(String path, String... headerLines) throws IOException {
+    String headers =
+        Arrays.stream(headerLines).map(line -> line + "\r\n").collect(Collectors.joining());
+    String request = "GET " + path + " HTTP/1.0\r\nHost: docker\r\n" + headers + "\r\n";
     byte[] answer = exchange(request.getBytes(StandardCharsets.US_ASCII));
     int head = indexOf(answer, END_OF_HEAD);
     String status = new String(answer, 0, Math.min(answer.length, 12), StandardCharsets.US_ASCII);

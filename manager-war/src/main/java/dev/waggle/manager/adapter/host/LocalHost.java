@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The host's own facts, and its engine's where one is configured. An engine that does not answer is
@@ -19,6 +20,11 @@ import java.util.Optional;
  */
 public final class LocalHost implements HostEngine {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Base64 that fits into the socket's buffer. Other credentials are passed over, as in Docker. */
+  private static final Pattern CREDENTIALS = Pattern.compile("[\\w+/=-]{1,65536}");
+
   private static final List<String> TRUE_FLAGS =
       List.of(
           "MemoryLimit",
@@ -32,7 +38,7 @@ public final class LocalHost implements HostEngine {
           "IPv4Forwarding",
           "BridgeNfIptables",
           "BridgeNfIp6tables");
-  private final Optional<EngineSocket> engine;
+  private final Optional<Path> engine;
   private final String hostname;
   private final Path dataDir;
 
@@ -40,29 +46,41 @@ public final class LocalHost implements HostEngine {
    * @param engine path of the engine's unix socket; empty on the process runtime
    */
   public LocalHost(Optional<Path> engine, String hostname, Path dataDir) {
-    this.engine = engine.map(socket -> new EngineSocket(socket, TIMEOUT));
+    this.engine = engine;
     this.hostname = hostname;
     this.dataDir = dataDir;
   }
 
   @Override
   public Map<String, Object> info() {
-    Map<String, Object> info = ask("/info").orElseGet(this::ownFacts);
+    Map<String, Object> info = ask("/info", TIMEOUT).orElseGet(this::ownFacts);
     info.put("Name", hostname);
     return info;
   }
 
   @Override
   public Optional<Map<String, Object>> version() {
-    return ask("/version");
+    return ask("/version", TIMEOUT);
   }
 
-  private Optional<Map<String, Object>> ask(String path) {
+  @Override
+  public Optional<String> digest(String image, Optional<String> registryAuth) {
+    String auth = registryAuth.filter(CREDENTIALS.asMatchPredicate()).orElse("");
+    return ask("/distribution/" + image + "/json", REGISTRY_TIMEOUT, "X-Registry-Auth: " + auth)
+        .flatMap(
+            found ->
+                found.get("Descriptor") instanceof Map<?, ?> descriptor
+                        && descriptor.get("digest") instanceof String digest
+                    ? Optional.of(digest)
+                    : Optional.empty());
+  }
+
+  private Optional<Map<String, Object>> ask(String path, Duration timeout, String... headerLines) {
     if (engine.isEmpty()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(object(engine.get().get(path)));
+      return Optional.of(object(new EngineSocket(engine.get(), timeout).get(path, headerLines)));
     } catch (IOException | MalformedJsonException e) {
       return Optional.empty();
     }

@@ -4,11 +4,14 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.network.NetworkGuests;
 import dev.waggle.manager.core.query.TaskNames;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.api.NetworkPeer;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeNetwork;
 import dev.waggle.model.object.NodeState;
@@ -17,9 +20,11 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.VirtualIp;
 import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.task.TaskState;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** What an inspection tells of an overlay network beyond the list: who is on it, and where. */
@@ -38,6 +43,28 @@ record NetworkDetails(ClusterState state, NetworkId network) {
             services.isEmpty()
                 ? Extra.NONE
                 : new Extra(Map.of("Services", EngineJson.api().toJson(services))));
+  }
+
+  /** Adds {@code Status} of API 1.52 to an overlay network: how full its subnet is. */
+  NetworkInspect withStatus(NetworkInspect shown) {
+    Map<String, String> fields = new TreeMap<>(shown.extra().fields());
+    state
+        .networks()
+        .get(network)
+        .flatMap(Overlay::of)
+        .ifPresent(overlay -> fields.put("Status", EngineJson.api().toJson(status(overlay))));
+    return shown.withExtra(new Extra(fields));
+  }
+
+  private Map<String, Object> status(Overlay overlay) {
+    Subnet subnet = overlay.subnet();
+    Set<Long> used = new HashSet<>(List.of(subnet.first(), subnet.last(), overlay.gateway()));
+    state.holdings().held(Holding.addresses(network)).forEach(used::add);
+    state.holdings().held(Holding.guests(network)).forEach(used::add);
+    long free = overlay.range().size() - used.stream().filter(overlay.range()::contains).count();
+    Map<String, Object> counts =
+        new TreeMap<>(Map.of("IPsInUse", used.size(), "DynamicIPsAvailable", free));
+    return Map.of("IPAM", Map.of("Subnets", Map.of(subnet.toString(), counts)));
   }
 
   private List<NetworkPeer> peers(boolean everywhere) {

@@ -85,8 +85,10 @@ public class NetworksResource {
     boolean withServices = QueryFlag.strict("verbose", verbose);
     ClusterState state = proposals.read();
     Network network = References.network(state, id).orThrow();
-    return new NetworkDetails(state, network.id())
-        .addedTo(NetworkForms.shown(network, ApiVersionFilter.of(request)), withServices);
+    ApiVersion version = ApiVersionFilter.of(request);
+    NetworkDetails details = new NetworkDetails(state, network.id());
+    NetworkInspect shown = details.addedTo(NetworkForms.shown(network, version), withServices);
+    return version.isBelow("1.52") ? shown : details.withStatus(shown);
   }
 
   @POST

@@ -2,20 +2,15 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
-import java.util.Locale;
-import java.util.Set;
+import dev.waggle.model.api.GoBoolean;
 
 /** The two ways in which Docker reads a boolean in a query string. */
 final class QueryFlag {
-  private static final Set<String> FALSE_WORDS = Set.of("", "0", "no", "false", "none");
-  private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
-  private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
-
   private QueryFlag() {}
 
   /** True for everything but empty, {@code 0}, {@code no}, {@code false} and {@code none}. */
   static boolean loose(String value) {
-    return !FALSE_WORDS.contains(value.strip().toLowerCase(Locale.ROOT));
+    return GoBoolean.loose(value);
   }
 
   /**
@@ -41,12 +36,8 @@ final class QueryFlag {
   }
 
   private static boolean parse(String value, String refusal) {
-    if (value.isEmpty() || FALSE.contains(value)) {
-      return false;
-    }
-    if (TRUE.contains(value)) {
-      return true;
-    }
-    throw new RejectedException(Rejection.badParameter(refusal));
+    return !value.isEmpty()
+        && GoBoolean.strict(value)
+            .orElseThrow(() -> new RejectedException(Rejection.badParameter(refusal)));
   }
 }

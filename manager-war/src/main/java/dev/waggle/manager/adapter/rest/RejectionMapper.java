@@ -9,12 +9,23 @@ import dev.waggle.manager.core.state.Rejection.ByStore;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The only class that knows which HTTP status a refusal has. */
 public final class RejectionMapper implements ExceptionMapper<RejectedException> {
+  private static final Pattern MISSING_NETWORK =
+      Pattern.compile("network ([\\w.-]{1,255}) not found");
+
   @Override
   public Response toResponse(RejectedException e) {
     Response answer = error(status(e.rejection()), e.rejection().message());
+    Matcher network = MISSING_NETWORK.matcher(e.rejection().message());
+    if (answer.getStatus() == 500 && network.matches()) {
+      return Response.fromResponse(answer)
+          .header(Headers.MISSING_NETWORK, network.group(1))
+          .build();
+    }
     return Undecided.contains(e.rejection())
         ? Response.fromResponse(answer).header(Headers.UNDECIDED, "true").build()
         : answer;

@@ -19,7 +19,7 @@ final class RequestBody {
    */
   static <T> T decode(byte[] body, Class<T> type) {
     try {
-      return EngineJson.api().fromJson(body.length == 0 ? EMPTY_OBJECT : body, type);
+      return EngineJson.api().fromClient(body.length == 0 ? EMPTY_OBJECT : body, type);
     } catch (MalformedJsonException e) {
       throw new RejectedException(Rejection.badParameter(String.valueOf(e.getMessage())));
     }

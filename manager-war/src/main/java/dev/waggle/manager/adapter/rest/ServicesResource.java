@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.query.MadeAnew;
@@ -34,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /services}. */
@@ -41,9 +43,11 @@ import org.jspecify.annotations.Nullable;
 @Path("/services")
 public class ServicesResource {
   private final Proposals proposals;
+  private final HostEngine engine;
 
   @Inject
-  public ServicesResource(Proposals proposals) {
+  public ServicesResource(Proposals proposals, HostEngine engine) {
+    this.engine = engine;
     this.proposals = proposals;
   }
 
@@ -91,12 +95,12 @@ public class ServicesResource {
       @Context ContainerRequestContext request,
       @HeaderParam("X-Registry-Auth") @Nullable String registryAuth,
       byte[] body) {
-    ServiceSpec spec = spec(request, body);
-    ServiceId id =
-        proposals.submit(ServiceCommands.create(spec, Optional.ofNullable(registryAuth)));
+    Optional<String> auth = Optional.ofNullable(registryAuth);
+    PinnedSpec pinned = pinned(request, spec(request, body), state -> auth);
+    ServiceId id = proposals.submit(ServiceCommands.create(pinned.spec(), auth));
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("ID", id.value());
-    answer.put("Warnings", null);
+    answer.put("Warnings", pinned.warnings());
     return Response.status(201).entity(answer).build();
   }
 
@@ -113,15 +117,34 @@ public class ServicesResource {
     ServiceSpec spec = spec(request, body);
     long index = VersionParameter.parse("service", version);
     AuthFrom authFrom = authFrom(registryAuthFrom);
-    ServiceUpdate wanted =
-        new ServiceUpdate(index, spec, Optional.ofNullable(registryAuth), authFrom);
+    Optional<String> auth = Optional.ofNullable(registryAuth);
+    PinnedSpec pinned =
+        isRollback(rollback)
+            ? new PinnedSpec(spec, null)
+            : pinned(request, spec, state -> auth.or(() -> storedAuth(state, id, authFrom)));
+    ServiceUpdate wanted = new ServiceUpdate(index, pinned.spec(), auth, authFrom);
     proposals.submit(
         isRollback(rollback)
             ? ServiceCommands.rollback(id, wanted)
             : ServiceCommands.update(id, wanted));
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-    answer.put("Warnings", null);
+    answer.put("Warnings", pinned.warnings());
     return answer;
+  }
+
+  /** The state is read first, so a node that cannot serve asks no registry. */
+  private PinnedSpec pinned(
+      ContainerRequestContext request,
+      ServiceSpec spec,
+      Function<ClusterState, Optional<String>> auth) {
+    return ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)
+        ? PinnedSpec.of(spec, image -> engine.digest(image, auth.apply(proposals.read())))
+        : new PinnedSpec(spec, null);
+  }
+
+  private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
+    Service.Bookkeeping kept = References.service(state, id).orThrow().bookkeeping();
+    return from == AuthFrom.SPEC ? kept.registryAuth() : kept.previousRegistryAuth();
   }
 
   private static boolean isRollback(String rollback) {

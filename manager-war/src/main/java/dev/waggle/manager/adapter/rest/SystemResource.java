@@ -111,8 +111,11 @@ public class SystemResource {
 
   @GET
   @Path("info")
-  public Map<String, Object> info() {
+  public Map<String, Object> info(@Context ContainerRequestContext request) {
     Map<String, Object> info = engine.info();
+    if (ApiVersionFilter.isNamed(request)) {
+      InfoForm.fit(info, ApiVersionFilter.of(request));
+    }
     info.put("ServerVersion", EngineVersion.TEXT);
     info.put("ExperimentalBuild", false);
     Map<String, @Nullable Object> section = swarm.describe();

@@ -10,4 +10,13 @@ public interface HostEngine {
 
   /** The engine's own {@code /version}; empty where no engine answers. */
   Optional<Map<String, Object>> version();
+
+  /**
+   * What the image's registry tells the engine, such as {@code sha256:…}; empty if one of them does
+   * not answer or refuses.
+   *
+   * @param image a well-formed reference
+   * @param registryAuth credentials as clients send them
+   */
+  Optional<String> digest(String image, Optional<String> registryAuth);
 }

@@ -4,8 +4,6 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.Rejection.ByEngine;
-import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.object.Cluster;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,8 +22,7 @@ public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalan
   /**
    * Makes the change; answers the settings that hold now.
    *
-   * @throws RejectedException 400 when nothing is named or a value is out of its range, 501 for
-   *     what is not there yet
+   * @throws RejectedException 400 when nothing is named or a value is out of its range
    */
   public Command<Cluster.Settings> command() {
     faults().ifPresent(SettingsChange::refuse);
@@ -60,9 +57,7 @@ public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalan
         .filter(wanted -> wanted)
         .map(
             wanted ->
-                new ByEngine(
-                    EngineKind.NOT_IMPLEMENTED,
-                    "rebalancing is not implemented in this version of Waggle"));
+                Rejection.badParameter("rebalancing is not implemented in this version of Waggle"));
   }
 
   private static void refuse(Rejection rejection) {

@@ -46,6 +46,13 @@ final class NetworkSpecs {
         !NETWORK_MODES.contains(name),
         EngineKind.FORBIDDEN,
         name + " is a pre-defined network and cannot be created");
+    for (IpamConfig pool : pools(spec.ipamOptions())) {
+      String subnet = pool.subnet().orElse("");
+      require(
+          subnet.isEmpty() || subnet.contains(":") || Subnet.parse(subnet).isPresent(),
+          EngineKind.SYSTEM,
+          "Invalid subnet " + subnet + " : invalid CIDR address: " + subnet);
+    }
     SpecFaults.refuse(SpecValidator.network(spec));
     checkOptions(spec);
     // Each engine makes a network of these drivers by itself, and has its own rules for it.

@@ -87,6 +87,11 @@ public final class Holdings {
     return counts.get(space).filter(held -> held.containsKey(number)).isPresent();
   }
 
+  /** The numbers that are held in the space, in their order. */
+  public Stream<Long> held(String space) {
+    return counts.get(space).stream().flatMap(held -> held.keySet().stream());
+  }
+
   /** Whether it has more than one holder. */
   public boolean isShared(String space, long number) {
     return counts.get(space).filter(held -> held.getOrDefault(number, 0) > 1).isPresent();

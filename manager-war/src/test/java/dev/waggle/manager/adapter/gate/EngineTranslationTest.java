@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.dispatch.Headers;
 import dev.waggle.model.api.ApiVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
@@ -122,6 +123,7 @@ class EngineTranslationTest {
                 "{'HostConfig':{'Mounts':[{},{'VolumeOptions':{'Subpath':'s'}}]}}"))
         .contains("HostConfig.Mounts.VolumeOptions.Subpath requires");
     assertThat(ask("POST /v1.42/volumes/create", "{'ClusterVolumeSpec':{}}")).startsWith("501");
+    assertThat(ask("PUT /v1.42/volumes/v?version=1", "{}")).startsWith("501");
     for (String filters :
         List.of("{", "%zz", "{'all':['maybe']}", "{'until':['1h']}", "{'a':['b']}")) {
       assertThat(ask("POST /v1.42/volumes/prune?filters=" + filters, "")).startsWith("400");
@@ -191,5 +193,21 @@ class EngineTranslationTest {
     assertThat(ask("POST /v1.44/containers/create", TWO_NETWORKS))
         .isEqualTo("400 {'message':'gone'}");
     assertThat(heard).endsWith("DELETE /containers/c?force=1&v=1");
+  }
+
+  @Test
+  void a_service_on_a_network_of_the_host_is_forbidden() throws IOException {
+    node.server.on(
+        "/services/create",
+        exchange -> {
+          exchange.getResponseHeaders().set(Headers.MISSING_NETWORK, "br");
+          FakeServer.answer(exchange, 500, "{}");
+        });
+    answers.put("GET /networks", "200[]");
+    assertThat(ask("POST /services/create", "{}"))
+        .isEqualTo("500 {'message':'network br not found'}");
+    answers.put("GET /networks", "200[{'Name':'br','Id':'1'}]");
+    assertThat(ask("POST /services/create", "{}"))
+        .startsWith("403 {'message':'The network br cannot be used with services.");
   }
 }

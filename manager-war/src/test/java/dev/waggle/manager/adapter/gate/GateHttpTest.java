@@ -453,7 +453,7 @@ class GateHttpTest {
       assertThat(unknown.status()).isEqualTo(404);
       assertThat(unknown.text()).isEqualTo("{\"message\":\"page not found\"}\n");
       Answer create = wire.post("/containers/create", "{}");
-      assertThat(create.status()).isEqualTo(501);
+      assertThat(create.status()).isEqualTo(400);
       assertThat(create.text()).startsWith("{\"message\":\"this node has no container engine");
     }
   }

@@ -96,6 +96,14 @@ class NetworksResourceTest {
         .contains("\"VIP\":\"10.9.0.2\"", "\"EndpointIP\":\"10.9.0.3\"", "\"Ports\":[]");
     assertThat(inspected("ingress", true))
         .contains("192.0.2.1", "192.0.2.2", "Target: 80, Publish: 8080");
+    Network a = swarm.network("a");
+    assertThat(
+            new NetworkDetails(swarm.state(), a.id())
+                .withStatus(NetworkForms.shown(a, ApiVersion.HIGHEST))
+                .extra()
+                .fields()
+                .get("Status"))
+        .contains("\"10.9.0.0/24\":{\"DynamicIPsAvailable\":251,\"IPsInUse\":5}");
   }
 
   private String inspected(String name, boolean verbose) {

@@ -19,11 +19,14 @@ class ParametersTest {
   void no_filter_is_no_filter() {
     assertThat(FilterParameter.parse("")).isEmpty();
     assertThat(FilterParameter.parse("{}")).isEmpty();
+    assertThat(FilterParameter.parse("{\"name\":null}")).containsEntry("name", List.of());
   }
 
   @Test
   void a_filter_of_another_shape_is_refused() {
-    for (String bad : List.of("{\"name\":\"raw\"}", "nonsense", "[]", "{\"name\":[1]}")) {
+    for (String bad :
+        List.of(
+            "{\"name\":\"raw\"}", "nonsense", "{\"name\":{\"a\":\"b\"}}", "[]", "{\"name\":[1]}")) {
       assertThatThrownBy(() -> FilterParameter.parse(bad))
           .as(bad)
           .isInstanceOf(RejectedException.class)

@@ -73,7 +73,7 @@ class NetworkCommandsTest {
   @CsvSource({
     "10.0.0.0/16,,, Pool overlaps with other one on this address space: network ingress",
     "10.0.0.128/25,,, Pool overlaps",
-    "10.1.2.3/40,,, invalid subnet",
+    "10.1.2.3/40,,, Invalid subnet 10.1.2.3/40 : invalid CIDR address: 10.1.2.3/40",
     "10.9.0.0/30,,, needs a /29 or larger",
     "10.9.0.0/24, 10.9.0.8/31,, range 10.9.0.8/31 is too small",
     "10.9.0.0/24, 10.9.0.0/16,, does not contain range",

@@ -1,0 +1,49 @@
+package dev.waggle.manager.adapter.rest;
+
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A spec whose image has its digest, so that all nodes run the same one. Below API 1.30 the server
+ * looks it up, later the client.
+ *
+ * @param warnings for the client; null for none, as in Docker's answers
+ */
+record PinnedSpec(ServiceSpec spec, @Nullable List<String> warnings) {
+  static final String BY_CLIENT_SINCE = "1.30";
+
+  private static final String UNPINNED =
+      """
+      image %1$s could not be accessed on a registry to record
+      its digest. Each node will access %1$s independently,
+      possibly leading to different nodes running different
+      versions of the image.
+      """;
+
+  /**
+   * @param digests asked with name and tag; not for a spec that is faulty or has a digest
+   */
+  static PinnedSpec of(ServiceSpec sent, Function<String, Optional<String>> digests) {
+    TaskSpec task = sent.taskTemplateOrEmpty();
+    String image = task.containerSpec().map(ContainerSpec::imageOrEmpty).orElse("");
+    if (image.contains("@")
+        || image.startsWith("sha256:")
+        || SpecValidator.service(sent).isPresent()) {
+      return new PinnedSpec(sent, null);
+    }
+    String tagged = image.lastIndexOf(':') > image.lastIndexOf('/') ? image : image + ":latest";
+    Optional<String> pinned = digests.apply(tagged).map(digest -> tagged + "@" + digest);
+    if (pinned.isEmpty()) {
+      return new PinnedSpec(sent, List.of(UNPINNED.formatted(image)));
+    }
+    TaskSpec changed =
+        task.withContainerSpec(task.containerSpec().map(container -> container.withImage(pinned)));
+    return new PinnedSpec(sent.withTaskTemplate(Optional.of(changed)), null);
+  }
+}

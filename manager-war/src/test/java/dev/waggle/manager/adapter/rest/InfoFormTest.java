@@ -1,0 +1,22 @@
+package dev.waggle.manager.adapter.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.model.api.ApiVersion;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class InfoFormTest {
+  @Test
+  void old_fields_come_and_go_with_the_version() {
+    Map<String, Object> newest = Map.of("RuncCommit", Map.of("ID", "a"));
+    Map<String, Object> info = new HashMap<>(newest);
+    InfoForm.fit(info, new ApiVersion("1.48"));
+    assertThat(info).containsEntry("RuncCommit", Map.of("ID", "a", "Expected", "a"));
+    InfoForm.fit(info, new ApiVersion("1.49"));
+    assertThat(info).containsAllEntriesOf(newest).containsEntry("BridgeNfIptables", true);
+    InfoForm.fit(info, new ApiVersion("1.50"));
+    assertThat(info).isEqualTo(newest);
+  }
+}
