@@ -140,12 +140,12 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
     if (part instanceof HttpRequest request) {
       takeHead(request);
     } else if (current != null) {
-      current.part((HttpContent) part);
+      current.body().part((HttpContent) part);
     } else if (withoutBody != null && part instanceof LastHttpContent last) {
       HttpRequest request = withoutBody;
       withoutBody = null;
       current = new Exchange(this, shared, request, callerNow(request));
-      current.part(last);
+      current.body().part(last);
       current.start();
     } else {
       ReferenceCountUtil.release(part);
@@ -188,12 +188,12 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    if (!closing && current != null && !current.requestEnded()) {
-      current.flushBody();
+    if (!closing && current != null && !current.body().hasEnded()) {
+      current.body().flushAndRead();
       return;
     }
     if (!closing && current != null) {
-      current.flush();
+      current.body().flush();
     }
     if (!decoder.holdsNext()) {
       context.read();
@@ -212,7 +212,7 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
     Exchange done = current;
     current = null;
     if (close) {
-      if (done != null && done.requestEnded()) {
+      if (done != null && done.body().hasEnded()) {
         takeNoMore();
         ctx().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
       } else {

@@ -1,0 +1,310 @@
+package dev.waggle.manager.adapter.gate;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.model.api.ApiVersion;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.util.ReferenceCountUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings a request to its {@link Target} and takes the answer. Touched by the client connection's
+ * event loop only.
+ *
+ * <p>(searching the leader) → dialing → sent → answering; back from sent to dialing or searching as
+ * {@link Tries} allows.
+ */
+final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
+  private static final DockerAnswer UNKNOWN = DockerAnswer.error(500, Undecided.DEADLINE.message());
+
+  private final Exchange exchange;
+  private final FrontHandler front;
+  private final Shared shared;
+  private final HttpRequest request;
+  private final Caller caller;
+  private final EngineDialect dialect;
+  private final int hops;
+  private final IncomingBody body;
+  private final OutgoingBody outgoing;
+  private final AnswerRelay answer;
+  private Tries tries = Tries.once();
+  private @Nullable LeaderSearch search;
+  private @Nullable BackHandler back;
+  private String connectionId = "";
+  private int dials;
+
+  Delivery(Exchange exchange, Exchange.Asked asked, IncomingBody body, AnswerRelay answer) {
+    this.exchange = exchange;
+    this.front = asked.front();
+    this.shared = asked.shared();
+    this.request = asked.request();
+    this.caller = asked.caller();
+    this.dialect = asked.dialect();
+    this.hops = GateHeaders.hops(request, caller);
+    this.body = body;
+    this.outgoing = body.outgoing();
+    this.answer = answer;
+  }
+
+  /** The connection that carries the request now. */
+  @Nullable BackHandler back() {
+    return back;
+  }
+
+  /** By which this node's server knows the request; empty if that has not got it. */
+  String connectionId() {
+    return connectionId;
+  }
+
+  boolean isAtEngine() {
+    return back != null
+        && (back.target() instanceof Target.Engine || back.target() instanceof Target.Container);
+  }
+
+  void repeatIfRead() {
+    if (isRead() && body.admission().isEmpty()) {
+      tries = Tries.ofRead();
+      outgoing.keep();
+    }
+  }
+
+  /** Not even a read is sent again. */
+  void askOnce(Target target) {
+    tries = Tries.once();
+    ask(target);
+  }
+
+  void searchLeader(boolean repeatable) {
+    boolean forwardedHere = hops > 0;
+    if (isRead() && outgoing.isKept()) {
+      tries = Tries.ofReadAtLeader();
+    } else if (repeatable && !forwardedHere && !isRead()) {
+      tries = Tries.ofKnownWrite();
+      outgoing.keep();
+    }
+    search = new LeaderSearch(shared, front.loop(), this, forwardedHere);
+    search.begin();
+  }
+
+  @Override
+  public void ask(Target target) {
+    BackHandler kept = front.back();
+    if (kept != null && kept.target().equals(target) && kept.isOpen()) {
+      connected(kept);
+      return;
+    }
+    BackHandler idle = front.isLocal() ? shared.idle().take(target) : null;
+    if (idle != null) {
+      front.keep(idle);
+      connected(idle);
+      return;
+    }
+    dial(target);
+  }
+
+  private void dial(Target target) {
+    front.keep(null);
+    int dial = ++dials;
+    (target instanceof Target.Container container
+            ? new ContainerDial(shared, container, front.channel()).dial()
+            : shared.dialer().dial(target, front.loop()))
+        .addListener(
+            dialed -> {
+              BackHandler fresh = dialed.isSuccess() ? (BackHandler) dialed.getNow() : null;
+              if (exchange.isFinished() || dial != dials) {
+                if (fresh != null) {
+                  fresh.close();
+                }
+              } else if (fresh != null) {
+                front.keep(fresh);
+                connected(fresh);
+              } else {
+                dialFailed(target, dialed.cause());
+              }
+            });
+  }
+
+  private void dialFailed(Target target, Throwable cause) {
+    if (target instanceof Target.Leader && search != null) {
+      search.dialFailed(cause);
+    } else if (cause instanceof Onward.Stop stop) {
+      exchange.finishWith(stop.answer());
+    } else if (target instanceof Target.Engine) {
+      exchange.refuse(502, "cannot reach the engine: " + cause.getMessage());
+    } else {
+      exchange.finishWith(
+          DockerAnswer.undecided(503, "this node's server does not answer: " + cause.getMessage()));
+    }
+  }
+
+  private void connected(BackHandler to) {
+    back = to;
+    if (search != null) {
+      search.sent();
+    }
+    to.begin(this, head(to));
+    body.sendTo(to);
+  }
+
+  private HttpRequest head(BackHandler to) {
+    OutgoingHead head = new OutgoingHead(request, caller, ApiVersion.HIGHEST);
+    if (to.target() instanceof Target.Engine) {
+      return head.toEngine().setUri(dialect.target(request.uri()));
+    }
+    if (to.target() instanceof Target.Container) {
+      return head.toEngine();
+    }
+    HttpRequest outgoing;
+    if (to.target() instanceof Target.Leader) {
+      outgoing = head.toLeader(to.ownNodeId(), hops, tries.forwarded());
+      if (request.uri().contains("/logs?")) {
+        outgoing.headers().set(Headers.LOGS, "here");
+      }
+    } else {
+      shared.departures().answered(connectionId);
+      connectionId = shared.departures().open();
+      outgoing = head.toServer(shared.secret(), connectionId, tries.forwarded());
+      if (caller.isOperator()) {
+        shared
+            .engineVersions()
+            .builder()
+            .ifPresent(word -> outgoing.headers().set(Headers.BUILDER, word));
+      }
+    }
+    if (!front.peer().isEmpty() && !outgoing.headers().contains(Headers.PEER)) {
+      outgoing.headers().set(Headers.PEER, front.peer());
+    }
+    return outgoing;
+  }
+
+  @Override
+  public @Nullable ChannelFuture answer(HttpObject part) {
+    if (search != null
+        && GateHeaders.isUndecided(part)
+        && askNextLeader(search, GateHeaders.missedBody(part))) {
+      ReferenceCountUtil.release(part);
+      return null;
+    }
+    if (!isAtEngine()
+        && part instanceof HttpResponse head
+        && LogAnswer.isOrdered(head, request, caller)) {
+      drop();
+      exchange.sendLogs(head);
+      return null;
+    }
+    if (hops == 0
+        && part instanceof HttpResponse head
+        && head.headers().contains(Headers.MISSING_NETWORK)) {
+      endSearch();
+      drop();
+      exchange.routing().refuseService(head.headers().get(Headers.MISSING_NETWORK));
+      return null;
+    }
+    if (isAtEngine()
+        && part instanceof HttpResponse head
+        && head.headers().contains("Api-Version")) {
+      head.headers().set("Api-Version", ApiVersion.HIGHEST.text());
+    }
+    return answer.part(part);
+  }
+
+  /** Asks the next leader, or answers with what is known if the time is over. */
+  private boolean askNextLeader(LeaderSearch among, boolean missedBody) {
+    if (!outgoing.isKept()) {
+      return false;
+    }
+    if (among.undecided()) {
+      takeBack();
+      return true;
+    }
+    if (tries.isUncertain() || missedBody) {
+      exchange.finishWith(UNKNOWN);
+      return true;
+    }
+    return false;
+  }
+
+  /** The back connection broke. */
+  @Override
+  public void failed(Throwable cause) {
+    if (exchange.isFinished()) {
+      return;
+    }
+    Target target = back == null ? null : back.target();
+    if (answer.isStarted()) {
+      front.close();
+    } else if (target != null && tries.brokeOff()) {
+      takeBack();
+      if (search != null) {
+        search.brokeOff();
+      } else {
+        dial(target);
+      }
+    } else {
+      drop();
+      exchange.finishWith(broken(target, cause));
+    }
+  }
+
+  /** The request is to be sent again, on another connection. */
+  private void takeBack() {
+    drop();
+    body.rewind();
+  }
+
+  private boolean isRead() {
+    return HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method());
+  }
+
+  private DockerAnswer broken(@Nullable Target target, Throwable cause) {
+    if (tries.isUncertain()) {
+      return UNKNOWN;
+    }
+    if (target instanceof Target.Leader leader) {
+      return DockerAnswer.error(
+          500,
+          "rpc error: code = Unknown desc = the connection to the leader "
+              + leader.nodeId()
+              + " broke before it answered"
+              + (isRead() ? "" : ": the request may or may not have been carried out"));
+    }
+    if (target instanceof Target.Container container) {
+      return (cause instanceof Onward.Stop stop
+              ? stop
+              : container.failure(502, "broke off before it answered"))
+          .answer();
+    }
+    String who = target instanceof Target.Engine ? "the engine" : "this node's server";
+    return DockerAnswer.error(502, who + " broke off before it answered: " + cause.getMessage());
+  }
+
+  @Override
+  public void noLeader(int status, String message) {
+    exchange.finishWith(tries.isUncertain() ? UNKNOWN : DockerAnswer.undecided(status, message));
+  }
+
+  @Override
+  public void deposed() {
+    BackHandler to = back;
+    if (to != null && !answer.isStarted()) {
+      to.close();
+      failed(new IllegalStateException("another manager leads"));
+    }
+  }
+
+  private void drop() {
+    back = null;
+    body.detach();
+    front.keep(null);
+  }
+
+  void endSearch() {
+    if (search != null) {
+      search.end();
+    }
+  }
+}
