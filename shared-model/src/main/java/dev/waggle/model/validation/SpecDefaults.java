@@ -36,7 +36,8 @@ public final class SpecDefaults {
         .withRollbackConfig(update(stored.rollbackConfig().orElse(UPDATE)));
   }
 
-  private static TaskSpec task(TaskSpec stored) {
+  /** The same for a task template alone. */
+  public static TaskSpec task(TaskSpec stored) {
     TaskSpec filled =
         stored
             .withResources(stored.resources().orElse(NO_RESOURCES))

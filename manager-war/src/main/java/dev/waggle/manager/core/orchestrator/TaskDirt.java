@@ -23,7 +23,7 @@ public final class TaskDirt {
 
   /**
    * Whether the task was made from another spec than the service has now. It is not if only the
-   * number of replicas, labels or the way of updating differ, or a placement that suits the node
+   * number of replicas, labels, the way of updating or the spelling ({@link SpecEquivalence}) differ, or a placement that suits the node
    * that the task is on.
    */
   public static boolean isDirty(ClusterState state, Service service, Task task) {
@@ -61,13 +61,8 @@ public final class TaskDirt {
   }
 
   private static boolean sameButForPlacement(RetainedSpec made, RetainedSpec wanted) {
-    return made.endpoint().equals(wanted.endpoint())
-        && sameButForPlacement(made.taskTemplate(), wanted.taskTemplate());
-  }
-
-  private static boolean sameButForPlacement(TaskSpec made, TaskSpec wanted) {
-    Placement placement = wanted.placementOrDefault();
-    return made.withPlacement(placement).equals(wanted.withPlacement(placement));
+    return SpecEquivalence.same(made.endpoint(), wanted.endpoint())
+        && SpecEquivalence.sameButForPlacement(made.taskTemplate(), wanted.taskTemplate());
   }
 
   private static boolean differs(ClusterState state, Service service, Task task) {
@@ -76,7 +71,7 @@ public final class TaskDirt {
       return true;
     }
     RetainedSpec wanted = TaskFactory.retainedSpec(service);
-    return !made.get().endpoint().equals(wanted.endpoint())
+    return !SpecEquivalence.same(made.get().endpoint(), wanted.endpoint())
         || !sameCredentials(task, made.get(), wanted)
         || !sameTemplate(state, task, made.get().taskTemplate(), wanted.taskTemplate());
   }
@@ -90,8 +85,9 @@ public final class TaskDirt {
 
   private static boolean sameTemplate(
       ClusterState state, Task task, TaskSpec made, TaskSpec wanted) {
-    return made.equals(wanted)
-        || sameButForPlacement(made, wanted) && suits(state, task, wanted.placementOrDefault());
+    Placement placement = wanted.placementOrDefault();
+    return SpecEquivalence.sameButForPlacement(made, wanted)
+        && (made.placementOrDefault().equals(placement) || suits(state, task, placement));
   }
 
   private static boolean suits(ClusterState state, Task task, Placement placement) {

@@ -12,6 +12,11 @@ import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.validation.SpecDefaults;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.spec.EndpointSpec;
+import java.util.Optional;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +60,62 @@ class TaskDirtTest {
     assertThat(replaces(same().reserve(1, 1), running())).isTrue();
     assertThat(replaces(same().restart("none"), running())).isTrue();
     assertThat(replaces(same().task(t -> t.withForceUpdate(1L)), running())).isTrue();
+  }
+
+  private static boolean replaces(String container, String rewritten) {
+    ClusterState state = clusterWith(withContainer(container), node("n1"), running());
+    Service service = withContainer(rewritten).specVersion(5).build();
+    return TaskDirt.isDirty(state, service, find(state, "t1"));
+  }
+
+  private static ServiceFixture withContainer(String fields) {
+    String json = "{" + fields.replace('\'', '"') + "}";
+    return same().task(t -> t.withContainerSpec(EngineJson.api().fromJson(json, ContainerSpec.class)));
+  }
+
+  private static boolean swapReplaces(String field, String one, String other) {
+    String list = "'%s':[%s,%s]";
+    return replaces(list.formatted(field, one, other), list.formatted(field, other, one));
+  }
+
+  @Test
+  void an_order_that_means_nothing_replaces_nothing() {
+    assertThat(swapReplaces("Mounts", "{'Target':'/a'}", "{'Target':'/b'}")).isFalse();
+    assertThat(swapReplaces("Env", "'A=1'", "'B'")).isFalse();
+    assertThat(swapReplaces("Secrets", "{'File':{'Name':'a'}}", "{'File':{'Name':'b'}}")).isFalse();
+    assertThat(swapReplaces("Configs", "{'File':{'Name':'a'}}", "{'File':{'Name':'b'}}")).isFalse();
+  }
+
+  private static Optional<EndpointSpec> ports(String one, String other) {
+    String json = "{\"Ports\":[{\"Protocol\":\"%s\"},{\"Protocol\":\"%s\"}]}".formatted(one, other);
+    return Optional.of(EngineJson.api().fromJson(json, EndpointSpec.class));
+  }
+
+  @Test
+  void the_order_of_ports_means_nothing() {
+    assertThat(SpecEquivalence.same(ports("tcp", "udp"), ports("udp", "tcp"))).isTrue();
+    assertThat(SpecEquivalence.same(ports("tcp", "udp"), ports("sctp", "tcp"))).isFalse();
+  }
+
+  @Test
+  void an_order_that_means_something_replaces() {
+    assertThat(swapReplaces("Env", "'A=1'", "'A=2'")).isTrue();
+    assertThat(swapReplaces("Env", "'A=1'", "'A'")).isTrue();
+    assertThat(swapReplaces("Args", "'a'", "'b'")).isTrue();
+    assertThat(swapReplaces("Hosts", "'10.0.0.1 db'", "'10.0.0.2 db'")).isTrue();
+  }
+
+  @Test
+  void defaults_that_are_spelled_out_replace_nothing() {
+    assertThat(replaces(same().task(SpecDefaults::task), running())).isFalse();
+    assertThat(replaces("", "'Privileges':{'NoNewPrivileges':false}")).isFalse();
+  }
+
+  @Test
+  void other_values_than_the_defaults_replace() {
+    assertThat(replaces("", "'StopGracePeriod':1")).isTrue();
+    assertThat(replaces("", "'Privileges':{'NoNewPrivileges':true}")).isTrue();
+    assertThat(replaces("", "'Unknown':1")).isTrue();
   }
 
   @Test
