@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +27,13 @@ public final class FilterJson {
     for (Map.Entry<?, ?> filter : raw.entrySet()) {
       Object values = values(filter.getValue());
       if (!(values instanceof Collection<?> words)
-          || !words.stream().allMatch(String.class::isInstance)) {
+          || !words.stream().allMatch(word -> word == null || word instanceof String)) {
         return Optional.empty();
       }
-      filters.put((String) filter.getKey(), words.stream().map(String.class::cast).toList());
+      // Go reads null as the empty word; docker-java sends it for a node that has no name.
+      filters.put(
+          (String) filter.getKey(),
+          words.stream().map(word -> Objects.toString(word, "")).toList());
     }
     return Optional.of(filters);
   }

@@ -23,8 +23,8 @@ public final class TaskDirt {
 
   /**
    * Whether the task was made from another spec than the service has now. It is not if only the
-   * number of replicas, labels, the way of updating or the spelling ({@link SpecEquivalence}) differ, or a placement that suits the node
-   * that the task is on.
+   * number of replicas, labels, the way of updating or the spelling ({@link SpecEquivalence})
+   * differ, or a placement that suits the node that the task is on.
    */
   public static boolean isDirty(ClusterState state, Service service, Task task) {
     return task.bookkeeping().specVersion() != service.bookkeeping().specVersion()

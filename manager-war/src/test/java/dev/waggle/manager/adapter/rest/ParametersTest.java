@@ -23,6 +23,11 @@ class ParametersTest {
   }
 
   @Test
+  void null_in_a_filter_is_the_empty_word() {
+    assertThat(FilterParameter.parse("{\"name\":[null]}")).containsEntry("name", List.of(""));
+  }
+
+  @Test
   void a_filter_of_another_shape_is_refused() {
     for (String bad :
         List.of(

@@ -7,17 +7,17 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.task.TaskState;
 import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.validation.SpecDefaults;
-import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.EndpointSpec;
-import java.util.Optional;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.validation.SpecDefaults;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TaskDirtTest {
@@ -70,7 +70,8 @@ class TaskDirtTest {
 
   private static ServiceFixture withContainer(String fields) {
     String json = "{" + fields.replace('\'', '"') + "}";
-    return same().task(t -> t.withContainerSpec(EngineJson.api().fromJson(json, ContainerSpec.class)));
+    return same()
+        .task(t -> t.withContainerSpec(EngineJson.api().fromJson(json, ContainerSpec.class)));
   }
 
   private static boolean swapReplaces(String field, String one, String other) {
