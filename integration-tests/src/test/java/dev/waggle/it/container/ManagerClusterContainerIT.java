@@ -237,6 +237,8 @@ class ManagerClusterContainerIT {
           .hasSize(3)
           .containsOnly(after.path("TLSInfo"));
       assertThat(running(door, id)).isEqualTo(tasks);
+      History.of(trio.nodes().get(0))
+          .await("type=swarm", rows -> rows.toString().contains("root rotation ended"));
     } finally {
       writers.forEach(ServiceWriter::close);
       door.send("DELETE", "/services/stays", "");

@@ -79,7 +79,7 @@ final class ManagerNode implements AutoCloseable {
                 new EventSources(membership.events(), new HistoryFollowing(this.history)),
                 membership::serverTls,
                 membership::clientTls,
-                membership::worth,
+                membership.certificates(),
                 clients,
                 membership::swarmId),
             secret);

@@ -1,15 +1,30 @@
 package dev.waggle.manager.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftGroup;
+import dev.waggle.manager.adapter.security.Roots;
+import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.RootCommands;
+import dev.waggle.manager.core.cluster.TokenRotation;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeCredentials;
+import dev.waggle.node.ToldRole;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +32,9 @@ import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -88,6 +105,97 @@ class RenewalIT {
     Swarm.tell(other, Role.MANAGER);
     Swarm.tell(other, Role.WORKER);
     changedFrom(second);
+  }
+
+  @Test
+  void a_rotation_outlasts_restarts_and_then_the_old_root_opens_nothing() throws Exception {
+    Cluster before = swarm();
+    long version = before.version().index();
+    ClusterSpec spec =
+        before.spec().withCaConfig(CaConfig.DEFAULT.withForceRotate(Optional.of(1L)));
+    NodeCredentials old = other.home().credentials().orElseThrow();
+    leader
+        .current()
+        .submit(
+            RootCommands.rotating(
+                ClusterCommands.update(version, spec, TokenRotation.NONE),
+                before,
+                version,
+                spec,
+                new Roots(InstantSource.system())));
+    fetch(leader);
+    leader = leader.restarted();
+    SSLContext former = other.clientTls();
+    PeerHttp standing = new PeerHttp(() -> Optional.of(former));
+    step();
+    assertThat(ping(standing)).isEqualTo(200);
+
+    fetch(leader);
+    assertThatThrownBy(() -> ping(standing)).isInstanceOf(IOException.class);
+    other = other.restarted();
+    step();
+    step();
+
+    assertThat(swarm().rootRotationInProgress()).isFalse();
+    assertThat(other.home().credentials().orElseThrow().root()).isNotEqualTo(old.root());
+    assertThat(ping(new PeerHttp(() -> Optional.of(other.clientTls())))).isEqualTo(200);
+  }
+
+  private int ping(PeerHttp by) throws IOException, InterruptedException {
+    return by.ask(leader.clusterAddress(), "/_ping", PATIENCE, HttpRequest.newBuilder())
+        .orElseThrow()
+        .statusCode();
+  }
+
+  private CurrentManager leading() {
+    return (other.current().thisNodeLeads() ? other : leader).current();
+  }
+
+  private Cluster swarm() {
+    return await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() -> leading().read().cluster(), Optional::isPresent)
+        .orElseThrow();
+  }
+
+  /** Tells the node, as its agent would, to fetch the present credentials; answers their mark. */
+  private Optional<String> fetch(LoopbackNode node) throws IOException {
+    Optional<String> trust = Optional.of(swarm().bookkeeping().trust());
+    Files.write(
+        ToldRole.file(node.directory()),
+        EngineJson.log().toJsonBytes(new ToldRole(ToldRole.FORMAT, Role.MANAGER, trust)));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> node.home().credentials().map(NodeCredentials::trust).equals(trust));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> shown(node).equals(certificate(node.home().credentials().orElseThrow())));
+    return trust;
+  }
+
+  /** Both fetch, and their agents report it. */
+  private void step() throws IOException {
+    Cluster before = swarm();
+    fetch(other);
+    Optional<String> trust = fetch(leader);
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              for (LoopbackNode node : List.of(leader, other)) {
+                Hello hello =
+                    new Hello(
+                        1,
+                        node.id(),
+                        "p",
+                        Optional.empty(),
+                        Optional.empty(),
+                        NodeDescription.EMPTY);
+                leading().open(hello.withTrust(trust), "127.0.0.1", verdict -> {});
+              }
+              return !swarm().equals(before);
+            });
   }
 
   private NodeCredentials changedFrom(NodeCredentials before) {

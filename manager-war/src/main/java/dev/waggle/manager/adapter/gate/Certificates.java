@@ -1,6 +1,8 @@
 package dev.waggle.manager.adapter.gate;
 
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a certificate is worth that the handshake has let in: also one that has ended says who
@@ -19,4 +21,12 @@ public interface Certificates {
   }
 
   Worth of(X509Certificate shown);
+
+  /**
+   * Whether the root of a chain that a handshake has let in is still trusted; asked for each
+   * request of that connection, on its thread. Where roots never change it is.
+   */
+  default BooleanSupplier stillTrusted(List<X509Certificate> chain) {
+    return () -> true;
+  }
 }

@@ -93,7 +93,10 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   @Override
   public void ask(Target target) {
     BackHandler kept = front.back();
-    if (kept != null && kept.target().equals(target) && kept.isOpen()) {
+    if (kept != null
+        && kept.target().equals(target)
+        && kept.isOpen()
+        && !shared.dialer().isOutdated(kept)) {
       connected(kept);
       return;
     }

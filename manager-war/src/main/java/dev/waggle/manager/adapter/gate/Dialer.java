@@ -13,6 +13,7 @@ import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -32,6 +33,8 @@ final class Dialer {
   private static final int NEAR_CONNECT_MILLIS = 5_000;
   private static final int LEADER_CONNECT_MILLIS = 1_500;
   private static final int LEADER_HANDSHAKE_MILLIS = 2_000;
+  private static final AttributeKey<@Nullable SSLContext> DIALED_WITH =
+      AttributeKey.valueOf("dialed with");
 
   private final Supplier<Optional<SSLContext>> clientTls;
 
@@ -48,6 +51,12 @@ final class Dialer {
       dialNear(target, loop, ready);
     }
     return ready;
+  }
+
+  /** Whether it shows a certificate that this node has replaced, whose root may be about to go. */
+  boolean isOutdated(BackHandler back) {
+    SSLContext used = back.channel().attr(DIALED_WITH).get();
+    return used != null && !clientTls.get().equals(Optional.of(used));
   }
 
   private static void dialNear(Target target, EventLoop loop, Promise<BackHandler> ready) {
@@ -95,6 +104,7 @@ final class Dialer {
             .option(EpollChannelOption.TCP_KEEPCNT, 3)
             .option(EpollChannelOption.TCP_USER_TIMEOUT, 10_000)
             .connect(leader.addr());
+    connecting.channel().attr(DIALED_WITH).set(tls.get());
     connecting.addListener(
         connected -> {
           if (!connected.isSuccess()) {

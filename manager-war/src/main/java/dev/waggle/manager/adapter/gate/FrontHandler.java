@@ -154,7 +154,10 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
 
   private void takeHead(HttpRequest request) {
     headTimeout.headComplete();
-    if (request.decoderResult().isFailure()) {
+    if (RootGuard.bars(channel(), caller)) {
+      takeNoMore();
+      close();
+    } else if (request.decoderResult().isFailure()) {
       HttpResponse answer = malformed(request.decoderResult().cause()).response(ApiVersion.HIGHEST);
       HttpUtil.setKeepAlive(answer, false);
       write(answer);

@@ -44,6 +44,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         context.close();
         return;
       }
+      RootGuard.watch(context.channel(), session, certificates);
       greeted.accept(client.or(() -> Dialer.caller(ssl.engine(), certificates)));
       if (!context.isRemoved()) {
         context.pipeline().remove(this);

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.state.ClusterState;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ public class SwarmSection {
     if (managers == 2) {
       warn(section, ManagerNodes.TWO_MANAGERS_WARNING);
     }
-    RootRotator.warning(state).ifPresent(warning -> warn(section, warning));
+    RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
   }
 
   private static void warn(Map<String, @Nullable Object> section, String warning) {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.cert.CertificateException;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
@@ -64,6 +65,16 @@ public final class RootCertificate {
         Optional.of(pem),
         Optional.of(base64(certificate().getSubjectX500Principal().getEncoded())),
         Optional.of(base64(certificate().getPublicKey().getEncoded())));
+  }
+
+  /** Whether a chain of at least one certificate leads to this root, whatever the date is. */
+  public boolean isRootOf(List<X509Certificate> chain) {
+    try {
+      ChainCheck.requireTrusted(this, chain, chain.get(0).getNotAfter().toInstant());
+      return true;
+    } catch (CertificateException e) {
+      return false;
+    }
   }
 
   Set<TrustAnchor> anchors() {

@@ -18,7 +18,6 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.Threads;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -204,8 +203,8 @@ public final class NodeMembership implements AutoCloseable {
   }
 
   /** What a certificate opens at the cluster door. */
-  public Certificates.Worth worth(X509Certificate shown) {
-    return runtime.worth(shown);
+  public Certificates certificates() {
+    return new ShownCertificates(runtime);
   }
 
   /** Closes what is open; the membership stays on the disk. */

@@ -292,6 +292,8 @@ final class NodeRuntime implements AutoCloseable {
     home.replace(next, credentials);
     identity = identity.isPresent() ? home.identity() : identity;
     tls.ifPresent(held -> held.replace(NodeCertificate.of(credentials)));
+    // Another context, so that no connection with the former certificate is used again.
+    clientTls = tls.map(held -> held.context(PeerRule.MANAGER));
   }
 
   void replaced(NodeIdentity now) {

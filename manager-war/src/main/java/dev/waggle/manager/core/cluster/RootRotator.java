@@ -8,6 +8,8 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.RootRotation;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
  */
 public final class RootRotator implements Decider {
   private static final int MOST_NAMES = 10;
+  private static final Duration LONG_STEP = Duration.ofSeconds(30);
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
@@ -40,22 +43,25 @@ public final class RootRotator implements Decider {
     }
   }
 
-  /** For people: the nodes that are away and hold up a rotation; empty if there are none. */
-  public static Optional<String> warning(ClusterState state) {
+  /** For people: the nodes that hold up a rotation, being away or slow; empty if there are none. */
+  public static Optional<String> warning(ClusterState state, Instant now) {
     return state
         .cluster()
         .filter(Cluster::rootRotationInProgress)
-        .map(
-            cluster ->
-                awaited(cluster, state)
-                    .filter(node -> node.status().state() != NodeState.READY)
-                    .toList())
+        .map(cluster -> late(cluster, state, now))
         .filter(nodes -> !nodes.isEmpty())
         .map(
             nodes ->
                 "WARNING: The rotation of the root CA waits for "
                     + names(nodes)
-                    + ". Start these nodes, or remove them with \"docker node rm\".");
+                    + ". Start or unlock these nodes, or remove them with \"docker node rm\".");
+  }
+
+  private static List<Node> late(Cluster cluster, ClusterState state, Instant now) {
+    boolean overdue = now.isAfter(cluster.updatedAt().plus(LONG_STEP));
+    return awaited(cluster, state)
+        .filter(node -> overdue || node.status().state() != NodeState.READY)
+        .toList();
   }
 
   static String names(List<Node> nodes) {

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -142,7 +143,7 @@ class RootsTest {
     swarm.desk.done(ClusterCommands.admit(RotatingSwarm.joining(away)));
     swarm.desk.done(swarm.update(swarm.forced()));
     follow();
-    assertThat(RootRotator.warning(swarm.desk.state()).orElseThrow())
+    assertThat(RootRotator.warning(swarm.desk.state(), swarm.cluster().updatedAt()).orElseThrow())
         .contains("waits for " + away.value() + ".");
 
     swarm.desk.done(
@@ -152,6 +153,16 @@ class RootsTest {
         });
     follow();
     assertThat(swarm.cluster().rootRotationInProgress()).isFalse();
+  }
+
+  @Test
+  void a_node_that_seems_ready_is_named_when_a_step_takes_long() {
+    report(Optional.of(swarm.cluster().bookkeeping().trust()));
+    swarm.desk.done(swarm.update(swarm.forced()));
+    Instant begun = swarm.cluster().updatedAt();
+
+    assertThat(RootRotator.warning(swarm.desk.state(), begun)).isEmpty();
+    assertThat(RootRotator.warning(swarm.desk.state(), begun.plusSeconds(31))).isPresent();
   }
 
   @Test

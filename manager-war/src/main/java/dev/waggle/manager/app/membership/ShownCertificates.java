@@ -1,0 +1,37 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.manager.adapter.gate.Certificates;
+import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.adapter.security.RootCertificate;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** What the certificates of other nodes open at the cluster door. */
+record ShownCertificates(NodeRuntime runtime) implements Certificates {
+  @Override
+  public Worth of(X509Certificate shown) {
+    return runtime.worth(shown);
+  }
+
+  @Override
+  public BooleanSupplier stillTrusted(List<X509Certificate> chain) {
+    return new BooleanSupplier() {
+      /** None at first: a handshake that resumes a session looks at no root. */
+      private Optional<RootCertificate> checked = Optional.empty();
+
+      private boolean trusted;
+
+      @Override
+      public boolean getAsBoolean() {
+        Optional<RootCertificate> now = runtime.shown().map(NodeCertificate::root);
+        if (!now.equals(checked)) {
+          checked = now;
+          trusted = now.filter(root -> root.isRootOf(chain)).isPresent();
+        }
+        return trusted;
+      }
+    };
+  }
+}
