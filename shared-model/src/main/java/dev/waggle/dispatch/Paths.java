@@ -42,6 +42,7 @@ public final class Paths {
   public static final String HISTORY = V1 + "/history";
   public static final String SETTINGS = V1 + "/settings";
   public static final String CLIENTS = V1 + "/clients";
+  public static final String OPENAPI = V1 + "/openapi";
   public static final String EXPLAIN = V1 + "/tasks/{id}/explain";
 
   private Paths() {}

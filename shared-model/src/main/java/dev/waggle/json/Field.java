@@ -5,6 +5,7 @@ import dev.waggle.model.meta.Extra;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,14 @@ final class Field {
 
   String name() {
     return name;
+  }
+
+  Type type() {
+    return declared.getGenericType();
+  }
+
+  boolean isNullWhenAbsent() {
+    return nullWhenAbsent;
   }
 
   boolean isExtra() {

@@ -58,6 +58,11 @@ final class RecordForm implements Form {
     }
   }
 
+  /** The fields that are written under their own names. */
+  List<Field> named() {
+    return written.stream().filter(field -> !isFlat(field)).toList();
+  }
+
   /** Extra fields are one component in the log and stand among the others elsewhere. */
   private boolean isFlat(Field field) {
     return !log && field.isExtra();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.waggle.model.spec.ServiceMode;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,10 @@ final class UnionForm implements Form {
         }
       }
     }
+  }
+
+  List<Class<?>> kinds() {
+    return List.copyOf(byName.values());
   }
 
   @Override

@@ -45,7 +45,7 @@ class RemoteAccessIT {
             List.of(
                 "bash",
                 "-ec",
-                "unset DOCKER_HOST DOCKER_CONTEXT; cd \"$0\"\n" + lines,
+                "unset REQUESTS_CA_BUNDLE CURL_CA_BUNDLE DOCKER_HOST DOCKER_CONTEXT; cd \"$0\"\n" + lines,
                 dir.toString()),
             Map.of(
                 "PATH",
@@ -101,6 +101,12 @@ class RemoteAccessIT {
                     + "/usr/bin/python3 -c 'import docker; print(docker.from_env().nodes.list()[0].attrs)'")
                 .required())
         .contains("'Leader': True");
+  }
+
+  @Test
+  void the_api_describes_itself() throws IOException {
+    assertThat(node.door().get("/waggle/v1/openapi").json().path("paths").has("/services"))
+        .isTrue();
   }
 
   /** The server is started for each connection and has no port. */

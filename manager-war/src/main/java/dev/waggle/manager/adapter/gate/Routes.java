@@ -66,7 +66,7 @@ final class Routes {
    * @param method may be "*"
    * @param path its segments, beginning with which is enough if {@code below}
    */
-  private record Row(String method, List<String> path, boolean below, Open open, Served served) {
+  record Row(String method, List<String> path, boolean below, Open open, Served served) {
     private static final String BELOW = "**";
 
     /** A path that ends in "/**" means itself and all below. */
@@ -92,7 +92,7 @@ final class Routes {
     }
   }
 
-  private static final List<Row> TABLE =
+  static final List<Row> TABLE =
       List.of(
           new Row("*", "_ping", Open.MANAGERS, Served.HERE),
           new Row("*", "version", Open.MANAGERS, Served.HERE),
@@ -117,6 +117,7 @@ final class Routes {
           new Row("*", Paths.RAFT + "/**", Open.PEERS, Served.HERE),
           new Row("*", Paths.SEAT + "/**", Open.PEERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.V1 + "/local/**", Open.LOCAL, Served.HERE),
+          new Row("GET", Paths.OPENAPI, Open.MANAGERS, Served.HERE),
           new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE),
           new Row("GET", "events", Open.OPERATORS, Served.EVENTS),
           new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HISTORY),

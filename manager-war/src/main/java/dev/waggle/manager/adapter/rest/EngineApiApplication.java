@@ -25,6 +25,7 @@ public class EngineApiApplication extends Application {
         HistoryResource.class,
         SettingsResource.class,
         ClientsResource.class,
+        OpenApiResource.class,
         SwarmDoorResource.class,
         ProbeResource.class,
         ApiVersionFilter.class,

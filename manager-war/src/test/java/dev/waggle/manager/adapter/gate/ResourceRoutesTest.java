@@ -72,7 +72,7 @@ class ResourceRoutesTest {
                     .map(http -> http.value() + " " + path(resource, method)));
   }
 
-  private static String path(Class<?> resource, Method method) {
+  static String path(Class<?> resource, Method method) {
     String below =
         Optional.ofNullable(method.getAnnotation(Path.class)).map(Path::value).orElse("");
     String path = resource.getAnnotation(Path.class).value() + "/" + below;

@@ -1,0 +1,104 @@
+package dev.waggle.manager.adapter.rest.openapi;
+
+import dev.waggle.json.ApiSchemas;
+import dev.waggle.model.api.ApiVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Puts the document together: operations as they are described here, schemas from the model. */
+public final class OpenApi {
+  private static final String ABOUT =
+      """
+      Docker Swarm mode as Waggle serves it, and what Waggle adds. What is not listed here goes to \
+      the Docker Engine of the node's host. Docker's paths may begin with a version, from /v%s to \
+      /v%s; the schemas have the fields of all versions.
+
+      Ask a node's unix socket, or a manager's cluster port with a certificate from \
+      `waggle client add`. Every manager answers for the swarm. With the header \
+      `X-Waggle-Read: stale` it answers a read from its own copy, without the leader.""";
+
+  private final ApiSchemas schemas = new ApiSchemas();
+  private final Map<String, Map<String, Object>> paths = new TreeMap<>();
+  private final List<Object> tags = new ArrayList<>();
+  private String section = "";
+
+  private OpenApi() {}
+
+  /** A new document in OpenAPI 3.0, of maps and lists; the same text each time it is written. */
+  public static Map<String, Object> document() {
+    OpenApi api = new OpenApi();
+    SwarmOperations.addTo(api);
+    HostOperations.addTo(api);
+    WaggleOperations.addTo(api);
+    String newest = ApiVersion.HIGHEST.text();
+    Map<String, Object> error =
+        Operation.response(
+            "The request was refused, or failed. With 503 this node is no manager, or no manager leads.",
+            Operation.JSON,
+            Shapes.object(Map.of("message", Shapes.TEXT)));
+    return sorted(
+        Map.of(
+            "openapi",
+            "3.0.3",
+            "info",
+            Map.of(
+                "title",
+                "Waggle",
+                "version",
+                newest,
+                "description",
+                ABOUT.formatted(ApiVersion.LOWEST.text(), newest)),
+            "tags",
+            api.tags,
+            "paths",
+            api.paths,
+            "components",
+            Map.of("schemas", api.schemas.components(), "responses", Map.of("Error", error))));
+  }
+
+  private static Map<String, Object> sorted(Map<?, ?> members) {
+    Map<String, Object> sorted = new TreeMap<>();
+    members.forEach((name, value) -> sorted.put(name.toString(), sortedWithin(value)));
+    return sorted;
+  }
+
+  private static Object sortedWithin(Object value) {
+    if (value instanceof List<?> list) {
+      return list.stream().map(OpenApi::sortedWithin).toList();
+    }
+    return value instanceof Map<?, ?> members ? sorted(members) : value;
+  }
+
+  /** Begins the section to which the next operations belong. */
+  void section(String name, String about) {
+    section = name;
+    tags.add(Map.of("name", name, "description", about));
+  }
+
+  Operation get(String path, String id, String about) {
+    return on("GET", path, id, about);
+  }
+
+  Operation post(String path, String id, String about) {
+    return on("POST", path, id, about);
+  }
+
+  Operation delete(String path, String id, String about) {
+    return on("DELETE", path, id, about);
+  }
+
+  Operation on(String method, String path, String id, String about) {
+    Operation operation = new Operation(schemas, path);
+    paths
+        .computeIfAbsent(path, first -> new TreeMap<>())
+        .put(method.toLowerCase(Locale.ROOT), operation.described(section, id, about));
+    return operation;
+  }
+
+  Map<String, Object> schema(Class<?> type) {
+    return schemas.of(type);
+  }
+}

@@ -1,0 +1,175 @@
+package dev.waggle.manager.adapter.rest.openapi;
+
+import dev.waggle.json.ApiSchemas;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** One method of one path, while it is being described. */
+final class Operation {
+  static final String JSON = "application/json";
+
+  private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
+  private static final Map<String, String> VARIABLES =
+      Map.of(
+          "id", "The object's id, its name, or a beginning of its id that no other has.",
+          "name", "The client's name.",
+          "exec", "The id that was answered when the command was prepared.",
+          "session", "The id that was answered when the session was opened.");
+
+  private final ApiSchemas schemas;
+  private final Map<String, Object> members = new TreeMap<>();
+  private final List<Object> parameters = new ArrayList<>();
+  private final Map<String, Object> responses =
+      new TreeMap<>(Map.of("default", Map.of("$ref", "#/components/responses/Error")));
+
+  Operation(ApiSchemas schemas, String path) {
+    this.schemas = schemas;
+    VARIABLE
+        .matcher(path)
+        .results()
+        .map(found -> found.group(1))
+        .forEach(
+            name ->
+                parameter(
+                    "path",
+                    name,
+                    true,
+                    Shapes.TEXT,
+                    Objects.requireNonNull(VARIABLES.get(name), name)));
+  }
+
+  /** Its part of the document, which later calls add to. The first sentence is its summary. */
+  Map<String, Object> described(String section, String id, String about) {
+    String[] sentences = about.split("(?<=\\.) ", 2);
+    members.putAll(
+        Map.of(
+            "tags",
+            List.of(section),
+            "operationId",
+            id,
+            "summary",
+            sentences[0],
+            "parameters",
+            parameters,
+            "responses",
+            responses));
+    if (sentences.length > 1) {
+      members.put("description", sentences[1]);
+    }
+    return members;
+  }
+
+  Operation text(String name, String about) {
+    return parameter("query", name, false, Shapes.TEXT, about);
+  }
+
+  Operation flag(String name, String about) {
+    return parameter("query", name, false, Shapes.FLAG, about);
+  }
+
+  Operation number(String name, String about) {
+    return parameter("query", name, false, Shapes.NUMBER, about);
+  }
+
+  Operation header(String name, String about) {
+    return parameter("header", name, false, Shapes.TEXT, about);
+  }
+
+  Operation filters(String keys) {
+    return text("filters", "A JSON object from keys to lists of values. Keys: " + keys + ".");
+  }
+
+  Operation versioned() {
+    return parameter(
+        "query",
+        "version",
+        true,
+        Shapes.NUMBER,
+        "Version.Index as it was read. If the object has changed since, nothing is done.");
+  }
+
+  private Operation parameter(
+      String in, String name, boolean required, Map<String, Object> schema, String about) {
+    parameters.add(
+        Map.of(
+            "in", in, "name", name, "required", required, "schema", schema, "description", about));
+    return this;
+  }
+
+  Operation takes(Class<?> body) {
+    return takes(JSON, schemas.of(body));
+  }
+
+  Operation takes(String mediaType, Map<String, Object> schema) {
+    members.put("requestBody", Map.of("required", true, "content", content(mediaType, schema)));
+    return this;
+  }
+
+  void answers(Class<?> body) {
+    answers(200, schemas.of(body));
+  }
+
+  void answers(int status, Map<String, Object> schema) {
+    responses.put(
+        Integer.toString(status), response(status == 201 ? "Created." : "Done.", JSON, schema));
+  }
+
+  void lists(Class<?> element) {
+    answers(200, Map.of("type", "array", "items", schemas.of(element)));
+  }
+
+  void answersNothing(int status) {
+    mayAnswer(status, "Done.");
+  }
+
+  /** A status with a meaning of its own. */
+  Operation mayAnswer(int status, String meaning) {
+    responses.put(Integer.toString(status), Map.of("description", meaning));
+    return this;
+  }
+
+  /** Status 200 with something else than one JSON value. */
+  void sends(String mediaType, Map<String, Object> schema, String about) {
+    responses.put("200", response(about, mediaType, schema));
+  }
+
+  /** Status 200 with what a container prints. */
+  void sendsOutput() {
+    Map<String, Object> bytes = Map.of("schema", Shapes.BYTES);
+    responses.put(
+        "200",
+        Map.of(
+            "description",
+            "With a terminal the bytes as they are. Without one frames, each behind 8 bytes: the stream (1 stdout, 2 stderr), three zeros, and the length, high byte first.",
+            "content",
+            Map.of(
+                "application/vnd.docker.raw-stream",
+                bytes,
+                "application/vnd.docker.multiplexed-stream",
+                bytes)));
+  }
+
+  /** The parameters and the answer that all logs share. */
+  void sendsLogs() {
+    flag("stdout", "Standard output. One of the two streams must be asked for.")
+        .flag("stderr", "Standard error.")
+        .flag("follow", "Go on with new lines.")
+        .text("since", "No lines before this time, in seconds since 1970.")
+        .text("tail", "Only so many last lines of each container, or `all`.")
+        .flag("timestamps", "Begin each line with its time.")
+        .flag("details", "Begin each line with its attributes, such as node and task.")
+        .sendsOutput();
+  }
+
+  static Map<String, Object> response(String about, String mediaType, Map<String, Object> schema) {
+    return Map.of("description", about, "content", content(mediaType, schema));
+  }
+
+  private static Map<String, Object> content(String mediaType, Map<String, Object> schema) {
+    return Map.of(mediaType, Map.of("schema", schema));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.waggle.json;
+
+import dev.waggle.model.spec.Payload;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The schemas (OpenAPI 3.0) of what {@link EngineJson#api} reads and writes, told from the codec's
+ * own forms. No field is required: the codec takes an absent one for empty. For one thread.
+ */
+public final class ApiSchemas {
+  private static final Map<Class<?>, Map<String, Object>> SCALARS =
+      Map.of(
+          String.class, Map.of("type", "string"),
+          Boolean.class, Map.of("type", "boolean"),
+          Integer.class, Map.of("type", "integer", "format", "int32"),
+          Double.class, Map.of("type", "number"),
+          Duration.class,
+              Map.of("type", "integer", "format", "int64", "description", "Nanoseconds."),
+          Instant.class, Map.of("type", "string", "format", "date-time"),
+          Payload.class, Map.of("type", "string", "format", "byte"),
+          byte[].class, Map.of("type", "string", "format", "byte"),
+          Map.class, Map.of("type", "object"));
+
+  private final Map<String, Class<?>> owners = new HashMap<>();
+  private final Map<String, Object> named = new TreeMap<>();
+
+  /**
+   * The schema of a type; that of a record is a reference into {@link #components}.
+   *
+   * @throws IllegalArgumentException if the codec has no form for it, or two records share a name
+   */
+  public Map<String, Object> of(Type type) {
+    return of(type, "");
+  }
+
+  /** All that was referred to so far, by name. */
+  public Map<String, Object> components() {
+    return new TreeMap<>(named);
+  }
+
+  private Map<String, Object> of(Type type, String component) {
+    if (type instanceof ParameterizedType generic) {
+      Type[] arguments = generic.getActualTypeArguments();
+      Map<String, Object> inner = of(arguments[arguments.length - 1], component);
+      if (generic.getRawType().equals(Optional.class)) {
+        return inner;
+      }
+      return generic.getRawType().equals(List.class)
+          ? Map.of("type", "array", "items", inner)
+          : Map.of("type", "object", "additionalProperties", inner);
+    }
+    Class<?> boxed = MethodType.methodType((Class<?>) type).wrap().returnType();
+    if (boxed == Long.class || boxed == OptionalLong.class) {
+      return Map.of("type", "integer", "format", FieldNames.numberType(component));
+    }
+    Map<String, Object> scalar = SCALARS.get(boxed);
+    return scalar != null ? scalar : composed(boxed, Forms.API.of(boxed));
+  }
+
+  private Map<String, Object> composed(Class<?> type, Form form) {
+    if (form instanceof ValueForm) {
+      return of(type.getRecordComponents()[0].getGenericType());
+    }
+    if (form instanceof WordForm words) {
+      return Map.of(
+          "type", "string", "enum", Stream.of(type.getEnumConstants()).map(words::wordOf).toList());
+    }
+    Class<?> outer = type.getEnclosingClass();
+    String name = (outer == null ? "" : outer.getSimpleName()) + type.getSimpleName();
+    Class<?> owner = owners.putIfAbsent(name, type);
+    if (owner == null) {
+      named.put(name, form instanceof RecordForm record ? object(record) : union((UnionForm) form));
+    } else if (owner != type) {
+      throw new IllegalArgumentException("one name for " + owner + " and " + type);
+    }
+    return Map.of("$ref", "#/components/schemas/" + name);
+  }
+
+  private Map<String, Object> object(RecordForm record) {
+    Map<String, Object> properties = new LinkedHashMap<>();
+    for (Field field : record.named()) {
+      Map<String, Object> schema = of(field.type(), field.component());
+      properties.put(field.name(), field.isNullWhenAbsent() ? orNull(schema) : schema);
+    }
+    return Map.of("type", "object", "properties", properties);
+  }
+
+  /** A reference can have nothing beside it, so what it names is written out. */
+  private Map<String, Object> orNull(Map<String, Object> schema) {
+    Map<?, ?> whole =
+        schema.get("$ref") instanceof String to
+                && named.get(to.substring(to.lastIndexOf('/') + 1)) instanceof Map<?, ?> target
+            ? target
+            : schema;
+    Map<String, Object> nullable = new TreeMap<>(Map.of("nullable", true));
+    whole.forEach((key, value) -> nullable.put(key.toString(), value));
+    return nullable;
+  }
+
+  private Map<String, Object> union(UnionForm union) {
+    Map<String, Object> kinds = new LinkedHashMap<>();
+    union.kinds().forEach(kind -> kinds.put(kind.getSimpleName(), of(kind)));
+    return Map.of("type", "object", "properties", kinds, "maxProperties", 1);
+  }
+}
