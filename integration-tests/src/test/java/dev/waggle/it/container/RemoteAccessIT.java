@@ -45,7 +45,8 @@ class RemoteAccessIT {
             List.of(
                 "bash",
                 "-ec",
-                "unset REQUESTS_CA_BUNDLE CURL_CA_BUNDLE DOCKER_HOST DOCKER_CONTEXT; cd \"$0\"\n" + lines,
+                "unset REQUESTS_CA_BUNDLE CURL_CA_BUNDLE DOCKER_HOST DOCKER_CONTEXT; cd \"$0\"\n"
+                    + lines,
                 dir.toString()),
             Map.of(
                 "PATH",

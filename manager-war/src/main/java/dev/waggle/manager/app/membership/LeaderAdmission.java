@@ -20,10 +20,10 @@ import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.LeaderContext;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.Admitted;
-import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.FormerManagers;
 import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.cluster.OlderManagers;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.cluster.RootCommands;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -87,7 +87,7 @@ final class LeaderAdmission implements Admission {
           Rejection.failedPrecondition(
               "the root CA is being rotated, which this node's version of Waggle cannot follow: upgrade it, or join when the rotation has ended"));
     }
-    Autolock.refusal(state, request, role)
+    OlderManagers.refusal(state, request, role)
         .ifPresent(
             why -> {
               throw new RejectedException(why);

@@ -2,7 +2,6 @@ package dev.waggle.manager.core.cluster;
 
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -55,7 +54,7 @@ public final class ClientCommands {
                   Optional<Rejection> fault =
                       fault(request)
                           .map(Rejection::badParameter)
-                          .or(() -> olderManagers(draft.state()));
+                          .or(() -> olderManagers(draft.state(), context.leaderNode()));
                   if (fault.isPresent()) {
                     return Verdict.refused(fault.get());
                   }
@@ -109,12 +108,11 @@ public final class ClientCommands {
                     + ": a worker's certificate may have this name; add its domain");
   }
 
-  /** They would drop the clients with their next write of the cluster. */
-  private static Optional<Rejection> olderManagers(ClusterState state) {
-    return NetworkUpgrade.isAwaited(state)
-        ? Optional.of(
-            Rejection.unavailable("clients' certificates need all managers up and upgraded"))
-        : Optional.empty();
+  /** The one that decides this needs to report nothing. */
+  private static Optional<Rejection> olderManagers(ClusterState state, String leader) {
+    return OlderManagers.among(
+        OlderManagers.mayLead(state).filter(node -> !node.id().value().equals(leader)),
+        OlderManagers.CLIENTS);
   }
 
   private static Verdict<List<RemoteClient>> with(Cluster cluster, RemoteClient added) {

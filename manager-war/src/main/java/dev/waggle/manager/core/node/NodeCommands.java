@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.node;
 
-import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.DemotionRule;
 import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.cluster.OlderManagers;
 import dev.waggle.manager.core.cluster.RoleStep;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
@@ -57,7 +57,7 @@ public final class NodeCommands {
     Optional<Rejection> refusal =
         demotes
             ? DemotionRule.refusal(draft.state(), node, log.get())
-            : Autolock.refusal(draft.state(), node, spec.wantedRole());
+            : OlderManagers.refusal(draft.state(), node, spec.wantedRole());
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

@@ -7,12 +7,15 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +42,33 @@ class ClientCommandsTest {
           draft.put(cluster().withBookkeeping(how.apply(cluster().bookkeeping())));
           return Verdict.accepted("");
         });
+  }
+
+  @BeforeEach
+  void upgraded() {
+    managerReports(Optional.of("trust"));
+  }
+
+  private Node managerReports(Optional<String> trust) {
+    Node was = desk.state().nodes().stream().findFirst().orElseThrow();
+    Node now = was.withBookkeeping(was.bookkeeping().withTrust(trust));
+    return desk.done(
+        (draft, context) -> {
+          draft.put(now);
+          return Verdict.accepted(now);
+        });
+  }
+
+  @Test
+  void clients_and_older_managers_never_meet() {
+    desk.done(add("anna", "k"));
+    Node older = managerReports(Optional.empty());
+    assertThat(desk.refused(() -> add("bob", "k")))
+        .contains("have not reported one: " + older.hostname());
+    Node worker = older.withSpec(older.spec().withRole(Role.WORKER));
+    assertThat(OlderManagers.refusal(desk.state(), worker, Role.MANAGER)).isPresent();
+    desk.done(ClientCommands.revoke("anna"));
+    assertThat(OlderManagers.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
   }
 
   @Test

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.cluster.OlderManagers;
 import dev.waggle.manager.core.cluster.TokenRotation;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.model.meta.Extra;
@@ -87,8 +87,8 @@ class AutolockTest {
         new JoinRequest(
             "t", "r", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    assertThat(Autolock.refusal(world.state, old, Role.MANAGER)).isPresent();
-    assertThat(Autolock.refusal(world.state, old, Role.WORKER)).isEmpty();
+    assertThat(OlderManagers.refusal(world.state, old, Role.MANAGER)).isPresent();
+    assertThat(OlderManagers.refusal(world.state, old, Role.WORKER)).isEmpty();
     assertThatThrownBy(() -> promote("w1")).hasMessageContaining(node("w1") + "; upgrade");
     present("w1");
     promote("w1");

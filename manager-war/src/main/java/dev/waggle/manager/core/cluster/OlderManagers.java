@@ -1,0 +1,72 @@
+package dev.waggle.manager.core.cluster;
+
+import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.spec.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps managers of the released version apart from what they would spoil: they would leave the
+ * unlock key open on their disks, and drop the clients with their next write of the cluster.
+ */
+public final class OlderManagers {
+  static final String AUTOLOCK = "autolock";
+  static final String CLIENTS = "access for clients";
+
+  private OlderManagers() {}
+
+  /** Why the node cannot be given that role; empty if it can. */
+  public static Optional<Rejection> refusal(ClusterState state, Node node, Role wanted) {
+    return inUse(state)
+        .filter(any -> wanted == Role.MANAGER && node.spec().wantedRole() != wanted)
+        .flatMap(feature -> among(Stream.of(node), feature));
+  }
+
+  /** Why the machine cannot join in that role; empty if it can. Older versions do not greet. */
+  public static Optional<Rejection> refusal(ClusterState state, JoinRequest request, Role role) {
+    return inUse(state)
+        .filter(any -> role == Role.MANAGER && request.greeting().isEmpty())
+        .map(
+            feature ->
+                Rejection.failedPrecondition(
+                    "this swarm has "
+                        + feature
+                        + ", which the version of this node does not know: upgrade it, or join as a worker"));
+  }
+
+  private static Optional<String> inUse(ClusterState state) {
+    return state
+        .cluster()
+        .map(Cluster::bookkeeping)
+        .filter(
+            kept ->
+                kept.unlockKey().isPresent()
+                    || !kept.clients().stream().allMatch(RemoteClient::revoked))
+        .map(kept -> kept.unlockKey().isPresent() ? AUTOLOCK : CLIENTS);
+  }
+
+  /** The managers, and those that are to become one. */
+  static Stream<Node> mayLead(ClusterState state) {
+    return state.nodes().stream()
+        .filter(node -> node.role() == Role.MANAGER || node.spec().wantedRole() == Role.MANAGER);
+  }
+
+  /** Names the older ones, if any. Both features came with the version that reports its trust. */
+  static Optional<Rejection> among(Stream<Node> nodes, String feature) {
+    List<Node> older = nodes.filter(node -> node.bookkeeping().trust().isEmpty()).toList();
+    return older.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Rejection.failedPrecondition(
+                feature
+                    + " needs managers of a version that has it, and these nodes have not reported one: "
+                    + RootRotator.names(older)
+                    + "; upgrade and start them, or let them be workers"));
+  }
+}
