@@ -2,6 +2,7 @@ package dev.waggle.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -250,12 +251,20 @@ public final class EngineJson {
     }
     try {
       Object value = first == JsonToken.VALUE_NULL ? form.absent() : form.read(in);
-      if (in.nextToken() != null) {
+      if (goesOn(in)) {
         throw new MalformedJsonException("unexpected content after JSON");
       }
       return value == UnionForm.NONE ? form.absent() : value;
     } catch (Mismatch e) {
       throw new MalformedJsonException(e.words());
+    }
+  }
+
+  private static boolean goesOn(JsonParser in) throws IOException {
+    try {
+      return in.nextToken() != null;
+    } catch (JsonParseException e) {
+      return true;
     }
   }
 

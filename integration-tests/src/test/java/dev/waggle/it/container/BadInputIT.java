@@ -103,6 +103,8 @@ class BadInputIT {
           POST | /services/create | {"TaskTemplate":{"Runtime":"plugin","PluginSpec":{}}} | 501 | rpc error: code = Unimplemented desc = plugin services are not supported: run docker plugin install on each node
           POST | /services/create | {"TaskTemplate":{"ContainerSpec":{"Image":"i"}},"Networks":[{"Target":"nosuch"}]} | 500 | network nosuch not found
           POST | /v1.52/services/create | {"TaskTemplate":{"ContainerSpec":{"Image":"i"},"Resources":{"SwapBytes":1}}} | 400 | rpc error: code = InvalidArgument desc = memory swap provided, but no memory-limit was set
+          POST | /services/create | {}x | 400 | unexpected content after JSON
+          GET | /v1.41/services/{a} || 404 | service {a} not found
           GET | /services/nosuch || 404 | service nosuch not found
           GET | /services/nosuch/logs?stdout=1 || 404 | service nosuch not found
           GET | /services/bad-input-1/logs?stdout=1&tail=-3 || 500 | negative tail values not supported
@@ -210,6 +212,18 @@ class BadInputIT {
     assertThat(node.door().raw("no http at all\r\n\r\n").status()).isEqualTo(400);
     assertThat(node.door().raw(post("/services/create", "Content-Length: -1")).status())
         .isEqualTo(400);
+  }
+
+  @Test
+  void the_server_never_answers_with_a_page_of_its_own() throws IOException {
+    String head = " HTTP/1.1\r\nHost: d\r\nConnection: close\r\nAccept: ;;\r\nContent-Type: x\r\n";
+    assertThat(node.door().raw("GET /services" + head + "\r\n").status()).isEqualTo(200);
+    assertThat(
+            node.door().raw("POST /services/create" + head + "Content-Length: 2\r\n\r\n{}").body())
+        .contains("unsupported Content-Type header (x)");
+    Answer options = node.door().send("OPTIONS", "/services", "");
+    assertThat(options.status()).isEqualTo(200);
+    assertThat(options.body()).isEmpty();
   }
 
   private static String post(String path, String header) {

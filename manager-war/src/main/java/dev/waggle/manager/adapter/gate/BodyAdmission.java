@@ -49,8 +49,10 @@ final class BodyAdmission {
    * so that large ones that do not end hold up no heartbeat.
    */
   Optional<DockerAnswer> refuseDeclared() {
-    if (declared <= 0) {
-      return Optional.empty();
+    Optional<DockerAnswer> badType =
+        isEmpty() ? Optional.empty() : ServerSyntax.refuseType(request);
+    if (declared <= 0 || badType.isPresent()) {
+      return badType;
     }
     return stranger || declared <= GateLimits.SMALL_BODY
         ? refuseLength(declared)

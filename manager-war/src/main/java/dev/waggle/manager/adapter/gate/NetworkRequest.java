@@ -12,6 +12,7 @@ import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.net.OverlayLabels;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +145,11 @@ final class NetworkRequest {
     try {
       asked = EngineJson.api().fromJson(body, NetworkCreateRequest.class);
     } catch (MalformedJsonException e) {
-      return completedFuture(sources.hasEngine() ? toEngine : new Onward.ToLeader(target));
+      // An engine that takes the body after all would say of an overlay that it is in no swarm.
+      boolean overlay =
+          new String(body, StandardCharsets.UTF_8).contains('"' + OverlayLabels.DRIVER + '"');
+      return completedFuture(
+          sources.hasEngine() && !overlay ? toEngine : new Onward.ToLeader(target));
     }
     String name = asked.name().orElse("");
     boolean ofSwarm =

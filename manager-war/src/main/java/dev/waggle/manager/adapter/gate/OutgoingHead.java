@@ -37,7 +37,7 @@ record OutgoingHead(HttpRequest request, Caller caller, ApiVersion offered) {
   /** For this node's server: with the secret and with who asks. */
   HttpRequest toServer(
       GateSecret secret, String connectionId, Optional<ForwardedRequest> forwarded) {
-    HttpRequest head = GateHeaders.cleaned(request, caller);
+    HttpRequest head = ServerSyntax.repaired(GateHeaders.cleaned(request, caller));
     HttpHeaders headers = head.headers();
     headers
         .set(HttpHeaderNames.HOST, HOST)

@@ -40,6 +40,10 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
       request.abortWith(refused(asked, refusal.get()));
       return;
     }
+    if (request.getMethod().equals(HttpMethod.OPTIONS)) {
+      request.abortWith(EmptyAnswer.ok());
+      return;
+    }
     split.ifPresent(
         versioned -> {
           URI base = request.getUriInfo().getBaseUri();

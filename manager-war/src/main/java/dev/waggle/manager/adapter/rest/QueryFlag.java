@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.GoBoolean;
+import dev.waggle.model.validation.GoText;
 
 /** The two ways in which Docker reads a boolean in a query string. */
 final class QueryFlag {
@@ -25,9 +26,9 @@ final class QueryFlag {
             + parameter
             + ": "
             + value
-            + ": strconv.ParseBool: parsing \""
-            + value
-            + "\": invalid syntax");
+            + ": strconv.ParseBool: parsing "
+            + GoText.quoted(value)
+            + ": invalid syntax");
   }
 
   /** The same with {@code invalid value for <parameter>: <value>} as the whole message. */

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.validation.GoText;
 import java.util.OptionalLong;
 
 /** The query parameter {@code version} of every update. */
@@ -22,9 +23,9 @@ final class VersionParameter {
                         + what
                         + " version '"
                         + value
-                        + "': strconv.ParseUint: parsing \""
-                        + value
-                        + "\": "
+                        + "': strconv.ParseUint: parsing "
+                        + GoText.quoted(value)
+                        + ": "
                         + (isNumber(value) ? "value out of range" : "invalid syntax")));
   }
 
