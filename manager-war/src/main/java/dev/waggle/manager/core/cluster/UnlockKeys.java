@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.cluster;
 
-import java.math.BigInteger;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,6 +8,7 @@ import java.util.function.Supplier;
 public final class UnlockKeys {
   private static final String PREFIX = "SWMKEY-1-";
   private static final int BYTES = 32;
+  private static final int BASE = 36;
 
   private UnlockKeys() {}
 
@@ -17,9 +16,17 @@ public final class UnlockKeys {
    * @param ids random ones in base 36; three of them have 380 bits, of which the last 256 are taken
    */
   public static String fresh(Supplier<String> ids) {
-    byte[] number =
-        new BigInteger(ids.get() + ids.get() + ids.get(), 36).setBit(8 * BYTES).toByteArray();
-    return text(Arrays.copyOfRange(number, number.length - BYTES, number.length));
+    String digits = ids.get() + ids.get() + ids.get();
+    byte[] key = new byte[BYTES];
+    for (int digit = 0; digit < digits.length(); digit++) {
+      int carry = Character.digit(digits.charAt(digit), BASE);
+      for (int at = BYTES - 1; at >= 0; at--) {
+        carry += BASE * Byte.toUnsignedInt(key[at]);
+        key[at] = (byte) carry;
+        carry >>= Byte.SIZE;
+      }
+    }
+    return text(key);
   }
 
   public static String text(byte[] key) {
