@@ -1,7 +1,6 @@
 package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.dispatch.Headers;
-import dev.waggle.model.api.ApiVersion;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
@@ -73,9 +72,9 @@ final class AnswerRelay {
   }
 
   /** Gives the gate's own answer. */
-  void write(DockerAnswer answer, ApiVersion offered, boolean close) {
+  void write(DockerAnswer answer, boolean close) {
     closesFront |= close;
-    HttpResponse response = answer.response(offered);
+    HttpResponse response = answer.response();
     cleaned(response);
     HttpUtil.setKeepAlive(response, !closesFront);
     front.write(response);

@@ -154,7 +154,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   }
 
   private HttpRequest head(BackHandler to) {
-    OutgoingHead head = new OutgoingHead(request, caller, ApiVersion.HIGHEST);
+    OutgoingHead head = new OutgoingHead(request, caller);
     if (to.target() instanceof Target.Engine) {
       return head.toEngine().setUri(dialect.target(request.uri()));
     }

@@ -43,7 +43,7 @@ record DockerAnswer(int status, String body, boolean undecided) {
     return this;
   }
 
-  FullHttpResponse response(ApiVersion offered) {
+  FullHttpResponse response() {
     ByteBuf bytes = Unpooled.copiedBuffer(body, StandardCharsets.UTF_8);
     FullHttpResponse response =
         new DefaultFullHttpResponse(
@@ -53,7 +53,7 @@ record DockerAnswer(int status, String body, boolean undecided) {
         .headers()
         .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
         .setInt(HttpHeaderNames.CONTENT_LENGTH, bytes.readableBytes())
-        .set("Api-Version", offered.toString())
+        .set("Api-Version", ApiVersion.HIGHEST.text())
         .set("Docker-Experimental", "false")
         .set("Ostype", "linux")
         .set(HttpHeaderNames.SERVER, EngineVersion.SERVER);

@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.model.api.ApiVersion;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -26,11 +25,7 @@ import java.util.function.Consumer;
  * @param refusal takes the answer of a stream that does not begin; breaks off one that has begun
  */
 record EventOutlet(
-    FrontHandler front,
-    HttpRequest request,
-    AnswerRelay answer,
-    ApiVersion offered,
-    Consumer<DockerAnswer> refusal) {
+    FrontHandler front, HttpRequest request, AnswerRelay answer, Consumer<DockerAnswer> refusal) {
   /** What writes to an outlet. */
   interface Source {
     void start();
@@ -57,7 +52,7 @@ record EventOutlet(
   }
 
   void begin(String contentType) {
-    FullHttpResponse usual = new DockerAnswer(200, "").response(offered);
+    FullHttpResponse usual = new DockerAnswer(200, "").response();
     HttpResponse head =
         new DefaultHttpResponse(usual.protocolVersion(), usual.status(), usual.headers());
     usual.release();

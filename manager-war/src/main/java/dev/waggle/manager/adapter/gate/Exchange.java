@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.gate;
 
-import dev.waggle.model.api.ApiVersion;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -120,7 +119,7 @@ final class Exchange implements AnswerRelay.Course {
     if (delivery.back() != null) {
       front.keep(null);
     }
-    answer.write(own, ApiVersion.HIGHEST, !body.hasEnded());
+    answer.write(own, !body.hasEnded());
     ended();
   }
 

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.gate;
 
-import dev.waggle.model.api.ApiVersion;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -158,7 +157,7 @@ final class FrontHandler extends ChannelInboundHandlerAdapter {
       takeNoMore();
       close();
     } else if (request.decoderResult().isFailure()) {
-      HttpResponse answer = malformed(request.decoderResult().cause()).response(ApiVersion.HIGHEST);
+      HttpResponse answer = malformed(request.decoderResult().cause()).response();
       HttpUtil.setKeepAlive(answer, false);
       write(answer);
       linger();

@@ -55,7 +55,7 @@ final class MergedEvents implements EventOutlet.Source, EngineEvents.Reader {
     this.out = out;
     Optional<ApiVersion> version =
         ApiVersion.split(out.request().uri()).map(ApiVersion.Versioned::version);
-    Optional<String> refusal = version.flatMap(asked -> asked.refusal(out.offered()));
+    Optional<String> refusal = version.flatMap(asked -> asked.refusal(ApiVersion.HIGHEST));
     if (refusal.isPresent()) {
       throw new RejectedException(Rejection.badParameter(refusal.get()));
     }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The heads that the gate sends on: a client's request as each of the targets may see it. */
-record OutgoingHead(HttpRequest request, Caller caller, ApiVersion offered) {
+record OutgoingHead(HttpRequest request, Caller caller) {
   private static final String HOST = "localhost";
 
   /** For the engine: as the client sent it, without a word about us. */
@@ -45,7 +45,7 @@ record OutgoingHead(HttpRequest request, Caller caller, ApiVersion offered) {
         .set(Headers.CALLER, caller.text())
         .set(Headers.CONNECTION, connectionId);
     if (caller.isOperator()) {
-      headers.set(Headers.API_VERSION, offered.toString());
+      headers.set(Headers.API_VERSION, ApiVersion.HIGHEST.text());
     }
     forwarded.ifPresent(id -> headers.set(Headers.REQUEST, id.text()));
     return head;
@@ -65,7 +65,7 @@ record OutgoingHead(HttpRequest request, Caller caller, ApiVersion offered) {
         caller instanceof Caller.Local local
             ? "uid " + Integer.toUnsignedString(local.uid()) + " @ " + ownNodeId
             : caller.text());
-    headers.set(Headers.API_VERSION, offered.toString());
+    headers.set(Headers.API_VERSION, ApiVersion.HIGHEST.text());
     forwarded.ifPresent(id -> headers.set(Headers.REQUEST, id.text()));
     return head;
   }

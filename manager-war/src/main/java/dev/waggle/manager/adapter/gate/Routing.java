@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.NodeId;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
@@ -133,7 +132,7 @@ final class Routing {
   }
 
   private SideCalls sources() {
-    return new SideCalls(shared, front.loop(), caller, ApiVersion.HIGHEST);
+    return new SideCalls(shared, front.loop(), caller);
   }
 
   /** The leader cannot know whether the network is one of this host's. */
@@ -189,8 +188,7 @@ final class Routing {
   }
 
   private void streamEvents(Route route) {
-    EventOutlet out =
-        new EventOutlet(front, request, answer, ApiVersion.HIGHEST, exchange::finishWith);
+    EventOutlet out = new EventOutlet(front, request, answer, exchange::finishWith);
     try {
       events =
           route instanceof Route.ToEvents

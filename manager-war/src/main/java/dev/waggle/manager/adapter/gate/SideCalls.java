@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.core.decision.Undecided;
-import dev.waggle.model.api.ApiVersion;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -31,8 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Requests that the gate makes for a client, each on a connection of its own. */
-record SideCalls(Shared shared, EventLoop loop, Caller caller, ApiVersion offered)
-    implements NetworkSources {
+record SideCalls(Shared shared, EventLoop loop, Caller caller) implements NetworkSources {
   private static final Duration LEADER_READ = Duration.ofSeconds(2);
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final Duration ENGINE_WRITE = Duration.ofMinutes(10);
@@ -145,7 +143,7 @@ record SideCalls(Shared shared, EventLoop loop, Caller caller, ApiVersion offere
     if (answer.whole.isDone()) {
       return;
     }
-    OutgoingHead head = new OutgoingHead(request, caller, offered);
+    OutgoingHead head = new OutgoingHead(request, caller);
     if (to.target() instanceof Target.Server) {
       String connection = shared.departures().open();
       answer.whole.thenRun(() -> shared.departures().answered(connection));
