@@ -10,7 +10,6 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,7 +31,7 @@ final class ContainerDial {
   private final NodeCalls calls;
   private final Target.Container target;
   private final Channel client;
-  private final Duration patience;
+  private final Shared shared;
   private final Promise<BackHandler> ready;
   private int waitedMillis;
 
@@ -40,13 +39,18 @@ final class ContainerDial {
     this.calls = shared.calls();
     this.target = target;
     this.client = client;
-    this.patience = shared.limits().head();
+    this.shared = shared;
     this.ready = client.eventLoop().newPromise();
   }
 
   /** Succeeds when the agent has found the container; fails with an {@link Onward.Stop}. */
   Future<BackHandler> dial() {
-    look();
+    if (target.operation() == ContainerOperation.EXEC_INSPECT
+        && target.exec().filter(shared.brokenExecs()::take).isPresent()) {
+      fail("was lost while the command ran: its output may be cut short, and it may still run");
+    } else {
+      look();
+    }
     return ready;
   }
 
@@ -68,7 +72,7 @@ final class ContainerDial {
     waitedMillis += LOOK_MILLIS;
     if (waitedMillis > (calls.wasJustTaken(target.node()) ? QUEUE_MILLIS : OFFER_MILLIS)) {
       fail(
-          "does not reach this manager, or runs an older version: use the docker command on that node");
+          "does not reach this manager: it is stopped, frozen, cut off or of an older version; use the docker command on that node");
     } else {
       client.eventLoop().schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -80,7 +84,7 @@ final class ContainerDial {
 
   private void speak(Channel call) {
     BackHandler back = new BackHandler(target);
-    ContainerStream stream = new ContainerStream(target, client, patience, back, ready);
+    ContainerStream stream = new ContainerStream(shared, target, client, back, ready);
     ContainerOperation operation = target.operation();
     call.pipeline()
         .addLast(

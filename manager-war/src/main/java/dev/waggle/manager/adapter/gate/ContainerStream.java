@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.dispatch.exec.ContainerOperation;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
@@ -13,12 +14,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.epoll.AbstractEpollStreamChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -38,25 +41,27 @@ final class ContainerStream extends ChannelDuplexHandler {
   private final Target.Container target;
   private final Channel client;
   private final Duration patience;
+  private final BrokenExecs brokenExecs;
   private final BackHandler back;
   private final Promise<BackHandler> ready;
   private EngineDialect dialect = EngineDialect.UNKNOWN;
   private boolean awaitsFrame;
+  private boolean over;
   private int silentSeconds;
 
   /**
-   * @param patience in which the agent must say that it is ready
-   * @param ready gets {@code back} then
+   * @param ready gets {@code back} when the agent has found the container
    */
   ContainerStream(
+      Shared shared,
       Target.Container target,
       Channel client,
-      Duration patience,
       BackHandler back,
       Promise<BackHandler> ready) {
     this.target = target;
     this.client = client;
-    this.patience = patience;
+    this.patience = shared.limits().head();
+    this.brokenExecs = shared.brokenExecs();
     this.back = back;
     this.ready = ready;
   }
@@ -211,14 +216,38 @@ final class ContainerStream extends ChannelDuplexHandler {
   /** Beneath TLS, whose own close would wait for input that a process does not take. */
   @Override
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
+    over = true;
     ctx.pipeline().firstContext().close(promise);
   }
 
   @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
+      noteLoss();
+    }
+    ctx.fireUserEventTriggered(event);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    noteLoss();
+    ctx.fireExceptionCaught(cause);
+  }
+
+  @Override
   public void channelInactive(ChannelHandlerContext ctx) {
+    noteLoss();
     ready.tryFailure(
         target.failure(503, "has hung up: try again, and upgrade it if it runs an older version"));
     ctx.fireChannelInactive();
+  }
+
+  /** A call that goes well is closed by the gate. */
+  private void noteLoss() {
+    if (!over && ready.isSuccess() && target.operation() == ContainerOperation.EXEC_START) {
+      target.exec().ifPresent(brokenExecs::add);
+    }
+    over = true;
   }
 
   private void outOfStep(ChannelHandlerContext ctx) {
@@ -228,6 +257,6 @@ final class ContainerStream extends ChannelDuplexHandler {
   private void fail(ChannelHandlerContext ctx, int status, String reason) {
     Onward.Stop failure = target.failure(status, reason);
     ready.tryFailure(failure);
-    ctx.fireExceptionCaught(failure);
+    exceptionCaught(ctx, failure);
   }
 }

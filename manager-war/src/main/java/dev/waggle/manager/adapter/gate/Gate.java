@@ -77,6 +77,7 @@ public final class Gate implements AutoCloseable {
             new Dialer(config.clientTls()),
             new IdleBacks(),
             new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL),
+            new BrokenExecs(),
             new AtomicReference<>());
     serverProbe = new ServerProbe(config.serverPort(), secret);
   }

@@ -21,4 +21,5 @@ record Shared(
     Dialer dialer,
     IdleBacks idle,
     NodeCalls calls,
+    BrokenExecs brokenExecs,
     AtomicReference<@Nullable SharedSocket> containers) {}

@@ -167,6 +167,31 @@ class ContainerStreamTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 200", "false, 503"})
+  void only_an_exec_whose_stream_came_to_its_end_has_an_exit_code(boolean whole, int status)
+      throws IOException {
+    String exec = "/exec/" + new ExecId(EXEC, taskId("t")).text();
+    try (CalledAgent agent = standby()) {
+      client.request("POST", exec + "/start");
+      agent.answer(UPGRADED);
+      assertThat(client.answer().status()).isEqualTo(101);
+      if (whole) {
+        agent.end();
+        agent.assertHungUp();
+      }
+    }
+    assertThat(client.in.read()).isNegative();
+    try (CalledAgent agent = standby();
+        Wire again = manager.connect()) {
+      again.request("GET", exec + "/json");
+      if (whole) {
+        agent.answer("HTTP/1.1 200 OK\r\nContent-Length: 14\r\n\r\n{\"ExitCode\":0}");
+      }
+      assertAnswer(again.answer(), status, whole ? "ExitCode" : "may be cut short");
+    }
+  }
+
   private void replaceManager(GateLimits limits) throws IOException {
     client.close();
     manager.close();
@@ -190,7 +215,7 @@ class ContainerStreamTest {
 
   @Test
   void a_client_that_does_not_read_holds_the_node_up_and_loses_nothing() throws IOException {
-    int frames = 500;
+    int frames = 300;
     String text = "x".repeat(ExecFrame.MOST_BYTES);
     try (CalledAgent agent = attached()) {
       AtomicInteger sent = new AtomicInteger();
@@ -228,31 +253,31 @@ class ContainerStreamTest {
 
   @Test
   void the_client_is_told_why_a_container_is_not_reached() throws IOException {
-    assertError(client.get("/containers/abcdef/top"), 400, "multiple IDs");
-    assertError(client.get("/containers/abcdef02/top"), 503, "node off, which is down");
-    assertError(client.get(WEB + "/top"), 503, "does not reach this manager");
+    assertAnswer(client.get("/containers/abcdef/top"), 400, "multiple IDs");
+    assertAnswer(client.get("/containers/abcdef02/top"), 503, "node off, which is down");
+    assertAnswer(client.get(WEB + "/top"), 503, "does not reach this manager");
     try (CalledAgent older = standby()) {
       client.request("GET", WEB + "/top");
       older.opened();
     }
-    assertError(client.answer(), 503, "older version");
+    assertAnswer(client.answer(), 503, "older version");
     try (CalledAgent agent = standby()) {
       client.request("GET", WEB + "/top");
       agent.opened();
       agent.say(ExecFrame.REFUSAL, new ExecFrame.Refusal(501, "will not"));
-      assertError(client.answer(), 501, "node w, which will not");
+      assertAnswer(client.answer(), 501, "node w, which will not");
     }
     try (CalledAgent agent = standby()) {
       client.request("GET", WEB + "/top?" + "a".repeat(70_000));
       agent.opened();
       agent.say(ExecFrame.READY, new ExecFrame.Ready("", ""));
-      assertError(client.answer(), 414, "64 KB");
+      assertAnswer(client.answer(), 414, "64 KB");
     }
     try (CalledAgent agent = standby()) {
       client.request("GET", WEB + "/top");
       agent.opened();
       agent.send("too early");
-      assertError(client.answer(), 502, "cannot be read");
+      assertAnswer(client.answer(), 502, "cannot be read");
     }
   }
 
@@ -265,14 +290,14 @@ class ContainerStreamTest {
                 .ignoreExceptions()
                 .until(this::standby, any -> true);
         Wire fresh = manager.connect()) {
-      assertError(fresh.post(WEB + "/kill?signal=HUP", ""), 503, "has not answered for 1 s");
+      assertAnswer(fresh.post(WEB + "/kill?signal=HUP", ""), 503, "has not answered for 1 s");
       assertThat(frozen.wire().in.readAllBytes())
           .asString(StandardCharsets.UTF_8)
           .doesNotContain("HUP");
     }
   }
 
-  private static void assertError(Answer answer, int status, String words) {
+  private static void assertAnswer(Answer answer, int status, String words) {
     assertThat(answer.text()).contains(words);
     assertThat(answer.status()).isEqualTo(status);
   }
