@@ -76,6 +76,7 @@ class HistoryConfigTest {
     for (String wrong :
         List.of(
             "postgres://me:hush@db/h",
+            "jdbc:postgresql://db/h;password=hush",
             "jdbc:postgresql://me:hush@db/h",
             "jdbc:postgresql://db:0/h?password=hush")) {
       assertThatThrownBy(() -> read(Map.of("waggle.history.url", wrong)))

@@ -58,6 +58,7 @@ sealed interface HistoryStore {
     private static final String LOCK =
         """
         select 1 from set_config('idle_in_transaction_session_timeout', '30s', true),
+          set_config('lock_timeout', '45s', true),
           pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()))""";
 
     @Override

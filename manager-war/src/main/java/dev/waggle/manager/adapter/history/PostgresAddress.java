@@ -13,7 +13,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 public record PostgresAddress(String url, Optional<String> user, Optional<String> password) {
   /** Checked before the driver sees it, which writes a URL that it cannot read into the log. */
   private static final Pattern URL =
-      Pattern.compile("jdbc:postgresql://[^/@?\\s]+/[^/?\\s]+(\\?\\S*)?");
+      Pattern.compile("jdbc:postgresql://[^/@?=\\s]+/[^/?=\\s]+(\\?\\S*)?");
 
   private static final int SILENCE_SECONDS = 60;
 

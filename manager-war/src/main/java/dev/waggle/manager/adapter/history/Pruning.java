@@ -33,11 +33,12 @@ final class Pruning {
   void ifDue(HistoryDatabase open) {
     long now = nanoTime.getAsLong();
     if (rowsSince > maxRows / 10 || now - lastNanos >= EVERY.toNanos()) {
+      // First, so that pruning which fails does not hold up every write behind it.
+      lastNanos = now;
+      rowsSince = 0;
       open.oldest()
           .map(oldest -> age.horizon(oldest, clock.instant(), now))
           .ifPresent(horizon -> open.prune(maxRows, horizon));
-      lastNanos = now;
-      rowsSince = 0;
     }
   }
 }
