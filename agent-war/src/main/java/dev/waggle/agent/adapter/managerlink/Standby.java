@@ -93,8 +93,9 @@ public final class Standby {
         });
   }
 
-  void dialAs(NodeId node, Handshake handshake) {
+  synchronized void dialAs(NodeId node, Handshake handshake) {
     self = Optional.of(new Self(node, handshake));
+    dialing.values().forEach(Dialing::redial);
   }
 
   /** These may call from now on. Calls of all others end. */
@@ -118,6 +119,7 @@ public final class Standby {
     /** Beneath TLS, whose own close would wait for a write that is stuck. */
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
+    private final Set<Socket> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean ended;
 
     Dialing(ManagerAddress manager) {
@@ -127,6 +129,11 @@ public final class Standby {
     Dialing start() {
       thread.start();
       return this;
+    }
+
+    /** No new call comes on a connection that was made with roots of before. */
+    void redial() {
+      waiting.stream().filter(waiting::remove).forEach(this::close);
     }
 
     void end() {
@@ -140,6 +147,7 @@ public final class Standby {
       while (!ended) {
         Socket plain = new Socket();
         open.add(plain);
+        waiting.add(plain);
         try {
           awaitCall(self.orElseThrow(), plain);
           pause = FIRST_PAUSE_MILLIS;
@@ -169,7 +177,7 @@ public final class Standby {
       offer(call);
       call.setSoTimeout(0);
       Callee callee = callees.get((byte) call.getInputStream().read());
-      if (callee == null) {
+      if (callee == null || !waiting.remove(plain)) {
         throw new IOException("it has hung up, or wants what this version does not know");
       }
       Threads.daemon(
@@ -205,6 +213,7 @@ public final class Standby {
 
     private void close(Socket plain) {
       open.remove(plain);
+      waiting.remove(plain);
       try {
         plain.close();
       } catch (IOException e) {

@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +34,26 @@ class StandbyTest {
         assertThat(older.getInputStream().read()).isNegative();
         assertThat(unknown.getInputStream().read()).isNegative();
         assertThat(call.getInputStream().read()).isEqualTo('!');
+        try (Socket waiting = answered(manager, 101, "")) {
+          standby.dialAs(NODE, plain -> plain);
+          assertThat(hasEnded(waiting)).as("made with the certificate before").isTrue();
+        }
+        call.getOutputStream().write('+');
+        assertThat(call.getInputStream().read()).isEqualTo('+');
         answered(manager, 101, "").close();
         standby.keep(List.of());
         assertThat(call.getInputStream().read()).isNegative();
       }
     } finally {
       standby.keep(List.of());
+    }
+  }
+
+  private static boolean hasEnded(Socket socket) throws IOException {
+    try {
+      return socket.getInputStream().read() < 0;
+    } catch (SocketException closedWithBytesUnread) {
+      return true;
     }
   }
 

@@ -34,6 +34,7 @@ final class ContainerDial {
   private final Shared shared;
   private final Promise<BackHandler> ready;
   private int waitedMillis;
+  private boolean calledAgain;
 
   ContainerDial(Shared shared, Target.Container target, Channel client) {
     this.calls = shared.calls();
@@ -79,12 +80,23 @@ final class ContainerDial {
   }
 
   private void open(NodeCall call) {
-    call.moveTo(client.eventLoop(), this::speak, () -> fail("has broken off: try again"));
+    call.moveTo(client.eventLoop(), this::speak, this::hungUp);
   }
 
   private void speak(Channel call) {
     BackHandler back = new BackHandler(target);
-    ContainerStream stream = new ContainerStream(shared, target, client, back, ready);
+    Promise<BackHandler> answered = client.eventLoop().newPromise();
+    answered.addListener(
+        done -> {
+          if (done.isSuccess()) {
+            ready.trySuccess(back);
+          } else if (done.cause() instanceof Onward.Stop) {
+            ready.tryFailure(done.cause());
+          } else {
+            hungUp();
+          }
+        });
+    ContainerStream stream = new ContainerStream(shared, target, client, back, answered);
     ContainerOperation operation = target.operation();
     call.pipeline()
         .addLast(
@@ -98,11 +110,20 @@ final class ContainerDial {
             });
     if (operation == ContainerOperation.EXEC_CREATE
         || operation == ContainerOperation.EXEC_INSPECT) {
-      call.pipeline()
-          .addLast(new HttpObjectAggregator(MOST_EXEC_BYTES), new ExecId.Writer(target.task()));
+      call.pipeline().addLast(new HttpObjectAggregator(MOST_EXEC_BYTES), new ExecId.Writer(target));
     }
     call.pipeline().addLast(back);
     call.read();
+  }
+
+  /** A node gives up its waiting connection when it gets a new certificate. */
+  private void hungUp() {
+    if (calledAgain) {
+      fail("has hung up: try again, and upgrade it if it runs an older version");
+    } else {
+      calledAgain = true;
+      lookAgain();
+    }
   }
 
   private void fail(String reason) {

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,9 @@ import java.util.concurrent.CompletableFuture;
  * host's engine knows by a name stays this host's.
  */
 record ContainerSearch(ClusterState state, NetworkSources sources) {
+  private static final int SHORT_ID = 12;
+  private static final Duration OWN_ENGINE = Duration.ofSeconds(3);
+
   /**
    * Completes on the request's event loop, at once if no task is named.
    *
@@ -62,14 +66,20 @@ record ContainerSearch(ClusterState state, NetworkSources sources) {
         tasks.size() == 1
             ? toNode(tasks.get(0), operation, Optional.empty())
             : refused(400, "multiple IDs found with provided prefix: " + reference);
-    // 502: a manager whose own engine is away still reaches the others.
-    return sources
-        .engine(HttpMethod.GET, ContainerOperation.INSPECT.path(reference.replace("/", "")))
-        .thenApply(
-            own ->
-                own.status() == 404 || own.status() == 502
-                    ? Optional.of(elsewhere)
-                    : Optional.empty());
+    return isUnknownHere(reference)
+        .thenApply(unknown -> unknown ? Optional.of(elsewhere) : Optional.empty());
+  }
+
+  /** A manager whose own engine is stopped or frozen still reaches the others. */
+  private CompletableFuture<Boolean> isUnknownHere(String reference) {
+    boolean unmistakable = reference.length() >= SHORT_ID;
+    CompletableFuture<Boolean> unknown =
+        sources
+            .engine(HttpMethod.GET, ContainerOperation.INSPECT.path(reference.replace("/", "")))
+            .thenApply(own -> own.status() == 404 || unmistakable && own.status() == 502);
+    return unmistakable
+        ? unknown.applyToEither(sources.pause(OWN_ENGINE).thenApply(over -> true), first -> first)
+        : unknown;
   }
 
   private Onward toNode(Task task, ContainerOperation operation, Optional<String> exec) {

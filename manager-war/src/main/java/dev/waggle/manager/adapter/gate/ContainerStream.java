@@ -98,7 +98,11 @@ final class ContainerStream extends ChannelDuplexHandler {
       client.close();
       ctx.channel().close();
     } else if (awaitsFrame && ++silentSeconds > most) {
-      fail(ctx, 503, "has not answered for " + most + " s: see that the node and its engine run");
+      String advice =
+          ready.isDone()
+              ? "the request may still be carried out"
+              : "see that the node and its engine run";
+      fail(ctx, 503, "has not answered for " + most + " s: " + advice);
     } else if (ctx.channel().isWritable()) {
       ctx.writeAndFlush(Unpooled.wrappedBuffer(ExecFrame.ALIVE.alone()));
     }
@@ -237,8 +241,7 @@ final class ContainerStream extends ChannelDuplexHandler {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     noteLoss();
-    ready.tryFailure(
-        target.failure(503, "has hung up: try again, and upgrade it if it runs an older version"));
+    ready.tryFailure(new IOException("the node has hung up"));
     ctx.fireChannelInactive();
   }
 

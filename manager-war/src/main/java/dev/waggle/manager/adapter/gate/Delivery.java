@@ -186,6 +186,15 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
 
   @Override
   public @Nullable ChannelFuture answer(HttpObject part) {
+    if (back != null
+        && back.target() instanceof Target.Container container
+        && part instanceof HttpResponse head
+        && !container.mayAnswer(request, head.status().code())) {
+      failed(
+          container.failure(
+              502, "answers with status " + head.status().code() + ", as no engine does"));
+      return null;
+    }
     if (search != null
         && GateHeaders.isUndecided(part)
         && askNextLeader(search, GateHeaders.missedBody(part))) {
@@ -200,6 +209,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
       return null;
     }
     if (hops == 0
+        && !isAtEngine()
         && part instanceof HttpResponse head
         && head.headers().contains(Headers.MISSING_NETWORK)) {
       endSearch();

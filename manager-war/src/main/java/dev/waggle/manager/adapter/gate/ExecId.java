@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
  */
 record ExecId(String ofEngine, TaskId task) {
   private static final Pattern FORM = Pattern.compile("([0-9a-f]{64})([0-9a-f]{50})");
-  private static final Pattern FIELD = Pattern.compile("(\"I[Dd]\":\\s*\")([0-9a-f]{64})(?=\")");
 
   /** Empty for the id of an exec on this host. */
   static Optional<ExecId> parse(String text) {
@@ -43,19 +42,37 @@ record ExecId(String ofEngine, TaskId task) {
 
   /** Puts such an id in the place of the engine's, in an answer that has been gathered. */
   static final class Writer extends SimpleChannelInboundHandler<FullHttpResponse> {
-    private final TaskId task;
+    private final Target.Container target;
 
-    Writer(TaskId task) {
-      this.task = task;
+    Writer(Target.Container target) {
+      this.target = target;
+    }
+
+    /** A client starts the exec that this names, so the node must not choose its task. */
+    private String created(String json) {
+      String id =
+          new ExecId(
+                  Tree.text(Tree.parse(json.getBytes(StandardCharsets.UTF_8)), "Id"), target.task())
+              .text();
+      if (parse(id).isEmpty()) {
+        throw target.failure(502, "answers without the id of an exec");
+      }
+      return "{\"Id\":\"" + id + "\"}\n";
+    }
+
+    private String rewritten(String json) {
+      return target
+          .exec()
+          .map(id -> json.replace(id, new ExecId(id, target.task()).text()))
+          .orElseGet(() -> created(json));
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse whole) {
-      String json =
-          FIELD
-              .matcher(whole.content().toString(StandardCharsets.UTF_8))
-              .replaceFirst(field -> "$1" + new ExecId(field.group(2), task).text());
-      ByteBuf body = Unpooled.copiedBuffer(json, StandardCharsets.UTF_8);
+      String json = whole.content().toString(StandardCharsets.UTF_8);
+      ByteBuf body =
+          Unpooled.copiedBuffer(
+              whole.status().code() / 100 == 2 ? rewritten(json) : json, StandardCharsets.UTF_8);
       HttpResponse head =
           new DefaultHttpResponse(whole.protocolVersion(), whole.status(), whole.headers());
       head.setDecoderResult(whole.decoderResult());

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.dispatch.exec.ContainerOperation;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import io.netty.handler.codec.http.HttpRequest;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,6 +26,16 @@ sealed interface Target {
   record Container(
       NodeId node, TaskId task, ContainerOperation operation, Optional<String> exec, String place)
       implements Target {
+    /**
+     * A worker has fewer rights than the client. By a redirect it would borrow them, and by an
+     * upgrade that nobody expects it would get the client's next requests.
+     */
+    boolean mayAnswer(HttpRequest request, int status) {
+      return status == 101
+          ? operation.mayHijack() && request.headers().contains("Upgrade")
+          : status / 100 != 3;
+    }
+
     /** The answer to the client, from words that follow the node's name. */
     Onward.Stop failure(int status, String reason) {
       return new Onward.Stop(status, place + ", which " + reason);

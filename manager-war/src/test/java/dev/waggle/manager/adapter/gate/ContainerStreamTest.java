@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.dispatch.Headers;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.manager.core.Clusters;
@@ -173,7 +174,7 @@ class ContainerStreamTest {
       throws IOException {
     String exec = "/exec/" + new ExecId(EXEC, taskId("t")).text();
     try (CalledAgent agent = standby()) {
-      client.request("POST", exec + "/start");
+      client.request("POST", exec + "/start", "Connection: Upgrade", "Upgrade: tcp");
       agent.answer(UPGRADED);
       assertThat(client.answer().status()).isEqualTo(101);
       if (whole) {
@@ -190,6 +191,34 @@ class ContainerStreamTest {
       }
       assertAnswer(again.answer(), status, whole ? "ExitCode" : "may be cut short");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill, 307, 502",
+    "kill, 101, 502",
+    "attach, 101, 502",
+    "exec, 201, 502",
+    "kill, 409, 409"
+  })
+  void a_node_cannot_lead_the_client_elsewhere(String action, int said, int passed)
+      throws IOException {
+    String body = "{\"Id\":\"" + new ExecId(EXEC, taskId("u")).text() + "\"}";
+    try (CalledAgent agent = standby()) {
+      client.request("POST", WEB + "/" + action);
+      agent.answer(
+          "HTTP/1.1 %d So\r\nLocation: /info\r\n%s: n\r\nContent-Length: %d\r\n\r\n%s"
+              .formatted(said, Headers.MISSING_NETWORK, body.length(), body));
+      assertThat(client.answer().status()).isEqualTo(passed);
+    }
+  }
+
+  @Test
+  void without_word_from_the_own_engine_a_short_prefix_may_be_one_of_its_names()
+      throws IOException {
+    manager.engine.script((head, wire) -> false);
+    assertAnswer(client.get("/containers/abcdef02/top"), 502, "the engine");
+    assertAnswer(client.get("/containers/abcdef02abcd/top"), 503, "is down");
   }
 
   private void replaceManager(GateLimits limits) throws IOException {
@@ -259,6 +288,9 @@ class ContainerStreamTest {
     try (CalledAgent older = standby()) {
       client.request("GET", WEB + "/top");
       older.opened();
+    }
+    try (CalledAgent again = standby()) {
+      again.opened();
     }
     assertAnswer(client.answer(), 503, "older version");
     try (CalledAgent agent = standby()) {
