@@ -57,8 +57,8 @@ sealed interface HistoryStore {
     /** The server ends the transaction of a manager that freezes while the others wait. */
     private static final String LOCK =
         """
-        select 1 from set_config('idle_in_transaction_session_timeout', '30s', true),
-          set_config('lock_timeout', '45s', true),
+        select 1 from set_config('idle_in_transaction_session_timeout', '30s', true) as idle,
+          set_config('lock_timeout', '45s', true) as waiting,
           pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()))""";
 
     @Override
