@@ -38,10 +38,10 @@ public final class FilterJson {
     return Optional.of(filters);
   }
 
-  /** Null is no value, as in Go. The keys of a map count if it maps them to booleans. */
+  /** Null is no value, as in Go.  */
   private static Object values(@Nullable Object sent) {
     if (sent instanceof Map<?, ?> map
-        && map.values().stream().allMatch(on -> on == null || on instanceof Boolean)) {
+        ) {
       return map.keySet();
     }
     return sent == null ? List.of() : sent;

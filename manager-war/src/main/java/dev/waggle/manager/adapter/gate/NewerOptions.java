@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a client can ask for that an older engine would pass over without a word, and then do
- * something else: mount a whole volume, say, or remove all platforms of an image.
+ * something else: mount a whole volume, say, or remove all platforms of an image. Options whose loss does no such harm pass, since programs send them to any engine.
  */
 final class NewerOptions {
   /**
@@ -28,13 +28,11 @@ final class NewerOptions {
   }
 
   private static final String CREATE = "POST /containers/create";
-  private static final String UPDATE = "POST /containers/.+/update";
   private static final String CONNECT = "POST /networks/.+/connect";
   private static final String SYSCTLS = "DriverOpts/com.docker.network.endpoint.sysctls";
 
   private static final List<Option> PARAMETERS =
       List.of(
-          new Option("POST /containers/.+/(stop|restart)", "signal", "1.42"),
           new Option("POST /images/.+/push", "platform", "1.46"),
           new Option("GET /images/(.+/)?(get|history)|POST /images/load", "platform", "1.48"),
           new Option("POST /build/prune", "max-used-space", "1.48"),
@@ -47,20 +45,11 @@ final class NewerOptions {
 
   private static final List<Option> FIELDS =
       List.of(
-          new Option(CREATE, "HostConfig/Annotations", "1.43"),
-          new Option(CREATE, "Healthcheck/StartInterval", "1.44"),
           new Option(CREATE, "HostConfig/Mounts/*/BindOptions/ReadOnlyForceRecursive", "1.44"),
           new Option(CREATE, "HostConfig/Mounts/*/VolumeOptions/Subpath", "1.45"),
           new Option(CREATE, "HostConfig/Mounts/*/TmpfsOptions/Options", "1.46"),
           new Option(CREATE, "NetworkingConfig/EndpointsConfig/*/" + SYSCTLS, "1.46"),
           new Option(CONNECT, "EndpointConfig/" + SYSCTLS, "1.46"),
-          new Option(CREATE, "NetworkingConfig/EndpointsConfig/*/GwPriority", "1.48"),
-          new Option(CONNECT, "EndpointConfig/GwPriority", "1.48"),
-          new Option(UPDATE, "BlkioWeightDevice", "1.55"),
-          new Option(UPDATE, "BlkioDeviceReadBps", "1.55"),
-          new Option(UPDATE, "BlkioDeviceWriteBps", "1.55"),
-          new Option(UPDATE, "BlkioDeviceReadIOps", "1.55"),
-          new Option(UPDATE, "BlkioDeviceWriteIOps", "1.55"),
           new Option(CREATE, "HostConfig/Umask", "1.56"));
 
   /** What clients send for an option that the user did not give. */

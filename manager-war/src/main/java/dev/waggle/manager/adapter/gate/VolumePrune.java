@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -71,9 +72,8 @@ final class VolumePrune {
     if (filters.containsKey("until")) {
       throw new Onward.Stop(400, "invalid filter 'until'");
     }
-    PruneFilter filter =
-        PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
-    return calls
+    Predicate<Map<String, String>> filter = taking(filters).and(labels -> !labels.containsKey("com.docker.compose.volume")).and(sparingEach(filters));
+ return calls
         .engine(HttpMethod.GET, "/system/df", NOTHING)
         .thenCompose(
             usage -> removeEach(Tree.list(Tree.parse(usage.required()).get("Volumes")), filter))
@@ -82,7 +82,17 @@ final class VolumePrune {
                 Onward.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
   }
 
-  private CompletableFuture<?> removeEach(List<?> volumes, PruneFilter filter) {
+  /** Of volumes, unlike networks, any one of these labels spares; a filter without any spares all. */
+ private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
+ return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream().map(label -> taking(Map.of(PruneFilter.SPARED, List.of(label)))).reduce(Predicate::and).orElse(labels -> !filters.containsKey(PruneFilter.SPARED));
+ }
+
+ private static Predicate<Map<String, String>> taking(Map<String, List<String>> filters) {
+ PruneFilter filter = PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
+ return labels -> filter.takes(Instant.EPOCH, labels);
+ }
+
+ private CompletableFuture<?> removeEach(List<?> volumes, Predicate<Map<String, String>> filter) {
     CompletableFuture<?> last = completedFuture(deleted);
     for (Object volume : volumes) {
       Map<String, String> labels = new LinkedHashMap<>();
@@ -92,7 +102,7 @@ final class VolumePrune {
           && Tree.text(volume, "Driver").equals("local")
           && Tree.object(Tree.at(volume, "Options")).isEmpty()
           && Tree.number(volume, "UsageData", "RefCount") == 0
-          && filter.takes(Instant.EPOCH, labels)) {
+          && filter.test(labels)) {
         last = last.thenCompose(before -> remove(volume));
       }
     }

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.OlderApi;
 import dev.waggle.model.validation.SpecDefaults;
@@ -96,7 +97,7 @@ public class ServicesResource {
       @HeaderParam("X-Registry-Auth") @Nullable String registryAuth,
       byte[] body) {
     Optional<String> auth = Optional.ofNullable(registryAuth);
-    PinnedSpec pinned = pinned(request, spec(request, body), state -> auth);
+    PinnedSpec pinned = pinned(request, spec(request, body), state -> "", state -> auth);
     ServiceId id = proposals.submit(ServiceCommands.create(pinned.spec(), auth));
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("ID", id.value());
@@ -121,7 +122,7 @@ public class ServicesResource {
     PinnedSpec pinned =
         isRollback(rollback)
             ? new PinnedSpec(spec, null)
-            : pinned(request, spec, state -> auth.or(() -> storedAuth(state, id, authFrom)));
+            : pinned(request, spec, state -> storedImage(state, id), state -> auth.or(() -> storedAuth(state, id, authFrom)));
     ServiceUpdate wanted = new ServiceUpdate(index, pinned.spec(), auth, authFrom);
     proposals.submit(
         isRollback(rollback)
@@ -136,13 +137,17 @@ public class ServicesResource {
   private PinnedSpec pinned(
       ContainerRequestContext request,
       ServiceSpec spec,
-      Function<ClusterState, Optional<String>> auth) {
-    return ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)
-        ? PinnedSpec.of(spec, image -> engine.digest(image, auth.apply(proposals.read())))
-        : new PinnedSpec(spec, null);
-  }
+      Function<ClusterState, String> stored, Function<ClusterState, Optional<String>> auth) {
+ if (!ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)) { return new PinnedSpec(spec, null); }
+ ClusterState state = proposals.read();
+ return PinnedSpec.of(spec, stored.apply(state), image -> engine.digest(image, auth.apply(state)));
+ }
 
-  private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
+ private static String storedImage(ClusterState state, String id) {
+ return References.service(state, id).orThrow().spec().taskTemplateOrEmpty().containerSpec().map(ContainerSpec::imageOrEmpty).orElse("");
+ }
+
+ private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
     Service.Bookkeeping kept = References.service(state, id).orThrow().bookkeeping();
     return from == AuthFrom.SPEC ? kept.registryAuth() : kept.previousRegistryAuth();
   }

@@ -84,7 +84,7 @@ class EngineTranslationTest {
     ask("POST /v1.48/build/prune?reserved-space=5&max-used-space=0", "");
     ask("POST /v1.42/volumes/prune?filters={'all':{'true':true},'label':['a']}", "");
     ask("POST /v1.41/volumes/prune", "");
-    ask("POST /v1.52/containers/create", "{ 'Healthcheck':{'StartInterval':0}}");
+    ask("POST /v1.52/containers/create", "{ 'Healthcheck':{'StartInterval':5}}");
     assertThat(heard)
         .containsSubsequence(
             "GET /v1.41/containers/json?all=1",
@@ -93,7 +93,7 @@ class EngineTranslationTest {
             "POST /v1.41/build/prune?reserved-space=5&max-used-space=0&keep-storage=5",
             "POST /v1.41/volumes/prune?filters={'label':['a']}",
             "POST /v1.41/volumes/prune",
-            "POST /v1.41/containers/create { 'Healthcheck':{'StartInterval':0}}");
+            "POST /v1.41/containers/create { 'Healthcheck':{'StartInterval':5}}");
   }
 
   @Test
@@ -142,13 +142,13 @@ class EngineTranslationTest {
         "200{'Volumes':["
             + String.join(
                 ",",
-                volume("data", 0, ""),
+                volume("data", 0, ""), volume("d".repeat(64), 0, "'com.docker.compose.volume':'d'"),
                 volume(free, 0, ""),
                 volume("b".repeat(64), 1, ""),
                 volume("c".repeat(64), 0, "'keep':''"))
             + "]}");
     answers.put("DELETE /volumes/" + free, "204");
-    assertThat(ask("POST /v1.42/volumes/prune?filters={'label!':['keep']}", ""))
+    assertThat(ask("POST /v1.42/volumes/prune?filters={'label!':['keep','other']}", ""))
         .contains("'VolumesDeleted':['" + free + "']", "'SpaceReclaimed':7");
     assertThat(heard).containsExactly("GET /system/df", "DELETE /volumes/" + free);
   }
@@ -209,5 +209,18 @@ class EngineTranslationTest {
     answers.put("GET /networks", "200[{'Name':'br','Id':'1'}]");
     assertThat(ask("POST /services/create", "{}"))
         .startsWith("403 {'message':'The network br cannot be used with services.");
+  }
+
+  @Test
+  void beside_an_older_engine_networks_at_the_top_of_a_service_still_count() throws IOException {
+    for (String path : List.of("/v1.56/services/create", "/services/s/update")) {
+      node.server.on(path, exchange -> {
+        exchange.getResponseHeaders().set("Api-Version", ApiVersion.HIGHEST.text());
+        FakeServer.answer(exchange, 200, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      });
+      assertThat(ask("POST " + path, "{'TaskTemplate':{},'Networks':[{'Target':'a'}],'X':1.50}")).isEqualTo("200 {'TaskTemplate':{'Networks':[{'Target':'a'}]},'X':1.50}");
+      String both = "{'TaskTemplate':{'Networks':[{'Target':'b'}]},'Networks':[{'Target':'a'}]}";
+      assertThat(ask("POST " + path, both)).isEqualTo("200 " + both);
+    }
   }
 }

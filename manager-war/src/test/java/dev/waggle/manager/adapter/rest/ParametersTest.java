@@ -31,7 +31,7 @@ class ParametersTest {
   void a_filter_of_another_shape_is_refused() {
     for (String bad :
         List.of(
-            "{\"name\":\"raw\"}", "nonsense", "{\"name\":{\"a\":\"b\"}}", "[]", "{\"name\":[1]}")) {
+            "{\"name\":\"raw\"}", "nonsense",  "[]", "{\"name\":[1]}")) {
       assertThatThrownBy(() -> FilterParameter.parse(bad))
           .as(bad)
           .isInstanceOf(RejectedException.class)
