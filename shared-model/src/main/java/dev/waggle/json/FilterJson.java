@@ -38,10 +38,9 @@ public final class FilterJson {
     return Optional.of(filters);
   }
 
-  /** Null is no value, as in Go.  */
+  /** Null is no value, as in Go. */
   private static Object values(@Nullable Object sent) {
-    if (sent instanceof Map<?, ?> map
-        ) {
+    if (sent instanceof Map<?, ?> map) {
       return map.keySet();
     }
     return sent == null ? List.of() : sent;

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a client can ask for that an older engine would pass over without a word, and then do
- * something else: mount a whole volume, say, or remove all platforms of an image. Options whose loss does no such harm pass, since programs send them to any engine.
+ * something else: mount a whole volume, say, or remove all platforms of an image. Options whose
+ * loss does no such harm pass, since programs send them to any engine.
  */
 final class NewerOptions {
   /**

@@ -175,9 +175,12 @@ final class Routing {
   private void replaceBody(byte[] whole) {
     outgoing.replace(whole);
     if (HttpUtil.isContentLengthSet(request)) {
-      HttpUtil.setContentLength(request, whole.length); } }
+      HttpUtil.setContentLength(request, whole.length);
+    }
+  }
 
-private void sendToEngine(byte[] whole) { replaceBody(whole);
+  private void sendToEngine(byte[] whole) {
+    replaceBody(whole);
     shared
         .config()
         .engine()
@@ -220,8 +223,10 @@ private void sendToEngine(byte[] whole) { replaceBody(whole);
           .thenAccept(this::goOn);
       return;
     }
-    if (hops == 0 && TopNetworks.concern(EngineRequest.of(request, dialect))) { TopNetworks.moved(outgoing.unsent()).ifPresent(this::replaceBody); }
-LeaderView leaders = shared.config().leaders();
+    if (hops == 0 && TopNetworks.concern(EngineRequest.of(request, dialect))) {
+      TopNetworks.moved(outgoing.unsent()).ifPresent(this::replaceBody);
+    }
+    LeaderView leaders = shared.config().leaders();
     if (route instanceof Route.AtLeader at && leaders.isManager() && !leaders.thisNodeLeads()) {
       delivery.searchLeader(at.repeatable());
     } else {

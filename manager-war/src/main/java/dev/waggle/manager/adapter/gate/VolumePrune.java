@@ -72,8 +72,11 @@ final class VolumePrune {
     if (filters.containsKey("until")) {
       throw new Onward.Stop(400, "invalid filter 'until'");
     }
-    Predicate<Map<String, String>> filter = taking(filters).and(labels -> !labels.containsKey("com.docker.compose.volume")).and(sparingEach(filters));
- return calls
+    Predicate<Map<String, String>> filter =
+        taking(filters)
+            .and(labels -> !labels.containsKey("com.docker.compose.volume"))
+            .and(sparingEach(filters));
+    return calls
         .engine(HttpMethod.GET, "/system/df", NOTHING)
         .thenCompose(
             usage -> removeEach(Tree.list(Tree.parse(usage.required()).get("Volumes")), filter))
@@ -82,17 +85,23 @@ final class VolumePrune {
                 Onward.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
   }
 
-  /** Of volumes, unlike networks, any one of these labels spares; a filter without any spares all. */
- private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
- return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream().map(label -> taking(Map.of(PruneFilter.SPARED, List.of(label)))).reduce(Predicate::and).orElse(labels -> !filters.containsKey(PruneFilter.SPARED));
- }
+  /**
+   * Of volumes, unlike networks, any one of these labels spares; a filter without any spares all.
+   */
+  private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
+    return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream()
+        .map(label -> taking(Map.of(PruneFilter.SPARED, List.of(label))))
+        .reduce(Predicate::and)
+        .orElse(labels -> !filters.containsKey(PruneFilter.SPARED));
+  }
 
- private static Predicate<Map<String, String>> taking(Map<String, List<String>> filters) {
- PruneFilter filter = PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
- return labels -> filter.takes(Instant.EPOCH, labels);
- }
+  private static Predicate<Map<String, String>> taking(Map<String, List<String>> filters) {
+    PruneFilter filter =
+        PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
+    return labels -> filter.takes(Instant.EPOCH, labels);
+  }
 
- private CompletableFuture<?> removeEach(List<?> volumes, Predicate<Map<String, String>> filter) {
+  private CompletableFuture<?> removeEach(List<?> volumes, Predicate<Map<String, String>> filter) {
     CompletableFuture<?> last = completedFuture(deleted);
     for (Object volume : volumes) {
       Map<String, String> labels = new LinkedHashMap<>();

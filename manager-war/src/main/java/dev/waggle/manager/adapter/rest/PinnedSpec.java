@@ -27,19 +27,26 @@ record PinnedSpec(ServiceSpec spec, @Nullable List<String> warnings) {
       """;
 
   /**
-   * @param stored the image that the service has; empty for a new one. No task is replaced for an image that the client has left as it is, or for a registry that is away
+   * @param stored the image that the service has; empty for a new one. No task is replaced for an
+   *     image that the client has left as it is, or for a registry that is away
    * @param digests asked with name and tag; not for a spec that is faulty or has a digest
    */
-  static PinnedSpec of(ServiceSpec sent, String stored, Function<String, Optional<String>> digests) {
+  static PinnedSpec of(
+      ServiceSpec sent, String stored, Function<String, Optional<String>> digests) {
     TaskSpec task = sent.taskTemplateOrEmpty();
     String image = task.containerSpec().map(ContainerSpec::imageOrEmpty).orElse("");
-    if (image.equals(stored) || image.contains("@")
+    if (image.equals(stored)
+        || image.contains("@")
         || image.startsWith("sha256:")
         || SpecValidator.service(sent).isPresent()) {
       return new PinnedSpec(sent, null);
     }
     String tagged = image.lastIndexOf(':') > image.lastIndexOf('/') ? image : image + ":latest";
-    Optional<String> pinned = digests.apply(tagged).map(digest -> tagged + "@" + digest).or(() -> Optional.of(stored).filter(known -> known.startsWith(tagged + "@")));
+    Optional<String> pinned =
+        digests
+            .apply(tagged)
+            .map(digest -> tagged + "@" + digest)
+            .or(() -> Optional.of(stored).filter(known -> known.startsWith(tagged + "@")));
     if (pinned.isEmpty()) {
       return new PinnedSpec(sent, List.of(UNPINNED.formatted(image)));
     }

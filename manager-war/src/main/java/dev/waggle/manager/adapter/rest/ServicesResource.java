@@ -122,7 +122,11 @@ public class ServicesResource {
     PinnedSpec pinned =
         isRollback(rollback)
             ? new PinnedSpec(spec, null)
-            : pinned(request, spec, state -> storedImage(state, id), state -> auth.or(() -> storedAuth(state, id, authFrom)));
+            : pinned(
+                request,
+                spec,
+                state -> storedImage(state, id),
+                state -> auth.or(() -> storedAuth(state, id, authFrom)));
     ServiceUpdate wanted = new ServiceUpdate(index, pinned.spec(), auth, authFrom);
     proposals.submit(
         isRollback(rollback)
@@ -137,17 +141,27 @@ public class ServicesResource {
   private PinnedSpec pinned(
       ContainerRequestContext request,
       ServiceSpec spec,
-      Function<ClusterState, String> stored, Function<ClusterState, Optional<String>> auth) {
- if (!ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)) { return new PinnedSpec(spec, null); }
- ClusterState state = proposals.read();
- return PinnedSpec.of(spec, stored.apply(state), image -> engine.digest(image, auth.apply(state)));
- }
+      Function<ClusterState, String> stored,
+      Function<ClusterState, Optional<String>> auth) {
+    if (!ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)) {
+      return new PinnedSpec(spec, null);
+    }
+    ClusterState state = proposals.read();
+    return PinnedSpec.of(
+        spec, stored.apply(state), image -> engine.digest(image, auth.apply(state)));
+  }
 
- private static String storedImage(ClusterState state, String id) {
- return References.service(state, id).orThrow().spec().taskTemplateOrEmpty().containerSpec().map(ContainerSpec::imageOrEmpty).orElse("");
- }
+  private static String storedImage(ClusterState state, String id) {
+    return References.service(state, id)
+        .orThrow()
+        .spec()
+        .taskTemplateOrEmpty()
+        .containerSpec()
+        .map(ContainerSpec::imageOrEmpty)
+        .orElse("");
+  }
 
- private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
+  private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
     Service.Bookkeeping kept = References.service(state, id).orThrow().bookkeeping();
     return from == AuthFrom.SPEC ? kept.registryAuth() : kept.previousRegistryAuth();
   }

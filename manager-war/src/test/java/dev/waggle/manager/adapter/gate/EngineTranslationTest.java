@@ -142,7 +142,8 @@ class EngineTranslationTest {
         "200{'Volumes':["
             + String.join(
                 ",",
-                volume("data", 0, ""), volume("d".repeat(64), 0, "'com.docker.compose.volume':'d'"),
+                volume("data", 0, ""),
+                volume("d".repeat(64), 0, "'com.docker.compose.volume':'d'"),
                 volume(free, 0, ""),
                 volume("b".repeat(64), 1, ""),
                 volume("c".repeat(64), 0, "'keep':''"))
@@ -214,11 +215,15 @@ class EngineTranslationTest {
   @Test
   void beside_an_older_engine_networks_at_the_top_of_a_service_still_count() throws IOException {
     for (String path : List.of("/v1.56/services/create", "/services/s/update")) {
-      node.server.on(path, exchange -> {
-        exchange.getResponseHeaders().set("Api-Version", ApiVersion.HIGHEST.text());
-        FakeServer.answer(exchange, 200, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-      });
-      assertThat(ask("POST " + path, "{'TaskTemplate':{},'Networks':[{'Target':'a'}],'X':1.50}")).isEqualTo("200 {'TaskTemplate':{'Networks':[{'Target':'a'}]},'X':1.50}");
+      node.server.on(
+          path,
+          exchange -> {
+            exchange.getResponseHeaders().set("Api-Version", ApiVersion.HIGHEST.text());
+            FakeServer.answer(
+                exchange, 200, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          });
+      assertThat(ask("POST " + path, "{'TaskTemplate':{},'Networks':[{'Target':'a'}],'X':1.50}"))
+          .isEqualTo("200 {'TaskTemplate':{'Networks':[{'Target':'a'}]},'X':1.50}");
       String both = "{'TaskTemplate':{'Networks':[{'Target':'b'}]},'Networks':[{'Target':'a'}]}";
       assertThat(ask("POST " + path, both)).isEqualTo("200 " + both);
     }

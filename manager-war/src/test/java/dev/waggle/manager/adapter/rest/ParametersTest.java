@@ -29,9 +29,7 @@ class ParametersTest {
 
   @Test
   void a_filter_of_another_shape_is_refused() {
-    for (String bad :
-        List.of(
-            "{\"name\":\"raw\"}", "nonsense",  "[]", "{\"name\":[1]}")) {
+    for (String bad : List.of("{\"name\":\"raw\"}", "nonsense", "[]", "{\"name\":[1]}")) {
       assertThatThrownBy(() -> FilterParameter.parse(bad))
           .as(bad)
           .isInstanceOf(RejectedException.class)

@@ -22,7 +22,9 @@ class PinnedSpecTest {
   void the_digest_follows_the_tag(String image, String tagged) {
     assertThat(
             PinnedSpec.of(
-                spec(image), "", asked -> Optional.of("sha256:1").filter(any -> asked.equals(tagged))))
+                spec(image),
+                "",
+                asked -> Optional.of("sha256:1").filter(any -> asked.equals(tagged))))
         .isEqualTo(new PinnedSpec(spec(tagged + "@sha256:1"), null));
   }
 
@@ -43,6 +45,7 @@ class PinnedSpecTest {
   @Test
   void an_update_that_names_no_other_image_keeps_the_stored_one() {
     assertThat(PinnedSpec.of(spec("web:1"), "web:1", Optional::of).spec()).isEqualTo(spec("web:1"));
-    assertThat(PinnedSpec.of(spec("web:1"), "web:1@sha256:1", asked -> Optional.empty()).spec()).isEqualTo(spec("web:1@sha256:1"));
+    assertThat(PinnedSpec.of(spec("web:1"), "web:1@sha256:1", asked -> Optional.empty()).spec())
+        .isEqualTo(spec("web:1@sha256:1"));
   }
 }
