@@ -40,6 +40,7 @@ class OpenApiTest {
           "POST /containers/create",
           "GET /health",
           "GET /metrics",
+          "GET /openapi",
           "GET " + Paths.CALL,
           "POST " + Paths.SESSION,
           "POST " + Paths.SESSION + "/x/heartbeat",
@@ -108,7 +109,7 @@ class OpenApiTest {
                     .noneMatch(request -> row.fits(method(request), segments(request))))
         .extracting(row -> String.join("/", row.path()))
         .as("rows that only keep a path from the network")
-        .containsExactlyInAnyOrder("waggle/v1/local", "openapi");
+        .containsExactly("waggle/v1/local");
     for (Field constant : Paths.class.getFields()) {
       String part = (String) constant.get(null);
       assertThat(document.get("paths").fieldNames())
