@@ -12,7 +12,8 @@ import java.util.List;
  * manager that does not know a client refuses it.
  *
  * @param key {@link #digest} of its public key
- * @param root {@link #digest} of the root certificate that it was given to trust
+ * @param root {@link #digest} of the root certificate that it was given to trust; empty once that
+ *     was replaced
  * @param hosts names and addresses by which it reaches managers, beside those that they know
  */
 public record RemoteClient(
@@ -35,6 +36,10 @@ public record RemoteClient(
 
   public RemoteClient asRevoked() {
     return new RemoteClient(name, key, root, hosts, createdAt, expiresAt, true);
+  }
+
+  public RemoteClient withoutRoot() {
+    return new RemoteClient(name, key, "", hosts, createdAt, expiresAt, revoked);
   }
 
   /** SHA-256 as 64 hex digits. */

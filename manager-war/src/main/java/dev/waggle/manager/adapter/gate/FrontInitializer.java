@@ -100,6 +100,7 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
       return;
     }
     if (caller instanceof Caller.Client client) {
+      NodeCall.keepAlive(channel);
       ClientGuard.watch(channel, client, shared.config().clients());
       letInCounted(channel, caller, peer, clients, client.name());
     } else {

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -15,6 +13,7 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * nothing else: {@code docker run -i} sends its last byte long before it has read the first.
  */
 final class Tunnel extends ChannelInboundHandlerAdapter {
-  private static final int LINGER_SECONDS = 5;
+  private static final Duration LINGER = Duration.ofSeconds(5);
+
+  /** Over TCP, input after the close draws a reset, which drops output that is not sent yet. */
+  private static final Duration REMOTE_LINGER = Duration.ofMinutes(10);
 
   private final Channel there;
   private final boolean toClient;
@@ -98,8 +100,14 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   }
 
   // Closed with input unread, the client's end would break before it has read the output.
-  private static void closeLater(Channel client) {
-    client.eventLoop().schedule(() -> client.close(), LINGER_SECONDS, SECONDS);
+  private void closeLater(Channel client) {
+    Tunnel input = toClient ? opposite : this;
+    Deadline.closes(
+        client, hasTls(client) && input != null && !input.ended ? REMOTE_LINGER : LINGER);
+  }
+
+  private static boolean hasTls(Channel channel) {
+    return channel.pipeline().get(SslHandler.class) != null;
   }
 
   @Override
@@ -141,6 +149,8 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
       refuseOpposite();
       flushed.addListener(done -> endOutput(client));
       flushed.addListener(done -> closeLater(there));
+    } else if (hasTls(ctx.channel())) {
+      there.close(); // what a revoked client has sent must not wait for the process to read it
     } else {
       flushed.addListener(ChannelFutureListener.CLOSE);
     }
@@ -153,6 +163,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     if (tls == null) {
       channel.shutdownOutput();
     } else {
+      tls.setCloseNotifyFlushTimeoutMillis(REMOTE_LINGER.toMillis());
       tls.closeOutbound().addListener(said -> channel.shutdownOutput());
     }
   }

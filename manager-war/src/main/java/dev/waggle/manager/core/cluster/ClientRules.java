@@ -81,6 +81,14 @@ public final class ClientRules {
         .orElse(List.of(present));
   }
 
+  /** The clients once the new root alone counts. The others stay ended if their root comes back. */
+  static List<RemoteClient> afterRotation(Cluster rotating) {
+    String next = roots(rotating).get(0).digest();
+    return rotating.bookkeeping().clients().stream()
+        .map(client -> client.root().equals(next) ? client : client.withoutRoot())
+        .toList();
+  }
+
   /** The root that the client trusts; empty if the swarm has it no more. */
   public static Optional<Root> rootOf(Cluster cluster, RemoteClient client) {
     return roots(cluster).stream().filter(root -> root.digest().equals(client.root())).findFirst();

@@ -105,6 +105,7 @@ public final class RootRotator implements Decider {
                 .bookkeeping()
                 .withCaCertPem(next.caCertPem())
                 .withCaKeyPem(next.caKeyPem())
+                .withClients(ClientRules.afterRotation(cluster))
                 .withTokens(next.tokens().worker(), next.tokens().manager())
                 .withRootRotation(Optional.of(rest)));
   }

@@ -10,6 +10,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RemoteClient;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
@@ -241,8 +242,9 @@ public final class HistoryRows {
       words.add("root rotation ended");
     }
     words.add(old.settings().equals(now.settings()) ? "" : "settings");
+    List<RemoteClient> known = old.clients().stream().map(RemoteClient::withoutRoot).toList();
     now.clients().stream()
-        .filter(client -> !old.clients().contains(client))
+        .filter(client -> !known.contains(client.withoutRoot()))
         .forEach(
             client ->
                 words.add("client " + client.name() + (client.revoked() ? " revoked" : " added")));

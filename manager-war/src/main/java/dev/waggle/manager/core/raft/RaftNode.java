@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -40,7 +39,7 @@ public final class RaftNode {
   private long firstOfTerm;
   private long now;
   private long tickedAt;
-  private OptionalLong informedAt = OptionalLong.empty();
+  private final Informed informed = new Informed();
   private Leadership announced = new Leadership.NoLeader();
 
   public RaftNode(RaftMember member, RaftLog log, StateMachine machine, RaftEnvironment around) {
@@ -170,6 +169,7 @@ public final class RaftNode {
   public void tick(long time) {
     now = time;
     timeout.stood(now, now - tickedAt);
+    informed.stood(now, now - tickedAt);
     tickedAt = now;
     proposals.tick(now);
     if (elections.look(now)) {
@@ -178,6 +178,9 @@ public final class RaftNode {
     if (leads()) {
       Replication current = replication.orElseThrow();
       current.tick(now);
+      if (ownEntryApplied()) {
+        informed.note(Math.min(now, current.majorityAnsweredAt(me, configuration())), 0);
+      }
       current.callUnseen(now, me, configuration());
       if (rules.lostMajority(me, configuration(), current.answeredAt(), now, timeout.limit())) {
         standDown();
@@ -327,9 +330,6 @@ public final class RaftNode {
     if (!leads()) {
       return;
     }
-    if (ownEntryApplied()) {
-      informedAt = OptionalLong.of(now);
-    }
     reads.start(log.commitIndex(), () -> current.startRound(now));
     if (reads.onItsWay() && confirms(current)) {
       reads.confirmed();
@@ -377,7 +377,7 @@ public final class RaftNode {
     outbox.send(from, followed.append(m));
     applyCommitted();
     if (applier.index() >= m.commit()) {
-      informedAt = OptionalLong.of(now);
+      informed.note(now, now - tickedAt);
     }
   }
 
@@ -492,7 +492,7 @@ public final class RaftNode {
         elections.lost(),
         Duration.ofMillis(timeout.limit()),
         longestStall,
-        informedAt,
+        informed.at(),
         failure);
   }
 

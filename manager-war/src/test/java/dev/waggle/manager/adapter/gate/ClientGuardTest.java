@@ -114,6 +114,24 @@ class ClientGuardTest {
   }
 
   @Test
+  void a_slow_reader_that_still_sends_gets_the_end_of_the_output() throws Exception {
+    int much = 400_000;
+    node.engine.script(
+        (head, wire) -> {
+          wire.send(UPGRADED).send("x".repeat(much));
+          return false;
+        });
+    try (Wire stream = attached()) {
+      // Longer than a client on the socket is waited for.
+      for (int i = 0; i < 13; i++) {
+        stream.send("input");
+        Thread.sleep(500);
+      }
+      assertThat(stream.in.readAllBytes().length).isEqualTo(much);
+    }
+  }
+
+  @Test
   void revoking_ends_a_stream_and_the_next_connection_is_told_why() throws IOException {
     engineEchoesAtTheEnd();
     try (Wire stream = attached()) {

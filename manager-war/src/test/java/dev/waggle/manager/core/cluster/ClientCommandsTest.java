@@ -103,9 +103,17 @@ class ClientCommandsTest {
                         "key B", "B", "crossed", "", cluster().joinTokens().orElseThrow()))));
     desk.done(add("during", "k"));
     assertThat(refusal("before", "k", 0)).isEmpty();
-    change(kept -> kept.withCaCertPem("B").withRootRotation(Optional.empty()));
+    String first = cluster().bookkeeping().caCertPem();
+    managerReports(Optional.of(cluster().bookkeeping().trust()));
+    desk.done(
+        (draft, context) -> {
+          new RootRotator().decide(draft, context);
+          return Verdict.accepted("");
+        });
     assertThat(refusal("before", "k", 0)).contains("rotation");
     assertThat(refusal("during", "k", 0)).isEmpty();
+    change(kept -> kept.withCaCertPem(first));
+    assertThat(refusal("before", "k", 0)).as("its root is back").contains("rotation");
   }
 
   @Test

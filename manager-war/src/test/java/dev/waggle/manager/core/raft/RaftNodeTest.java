@@ -117,6 +117,29 @@ class RaftNodeTest {
   }
 
   @Test
+  void a_heartbeat_that_has_waited_out_a_stall_informs_nobody() {
+    holds(1);
+    RaftNode node = node();
+    RaftMessage beat = new RaftMessage.Append(1, 2, 1, List.of(), 2, 0);
+    now += 60_000;
+    node.receive(now, "b.1", beat);
+    node.tick(now);
+    node.receive(now + 10, "b.1", beat);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).isEmpty();
+    node.receive(now + 1_000, "b.1", beat);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).hasValue(now + 1_000);
+  }
+
+  @Test
+  void a_leader_is_informed_as_of_the_last_answer_of_a_majority() {
+    holds(1);
+    RaftNode node = leading();
+    long answered = now;
+    pass(node, Duration.ofMillis(500));
+    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).hasValue(answered);
+  }
+
+  @Test
   void a_follower_is_informed_only_with_all_that_the_leader_has_committed() {
     holds(1);
     RaftNode node = node();
