@@ -8,6 +8,6 @@ final class EmptyAnswer {
   private EmptyAnswer() {}
 
   static Response ok() {
-    return Response.ok(new byte[0]).header(HttpHeaders.CONTENT_LENGTH, "0").build();
+    return Response.ok().header(HttpHeaders.CONTENT_LENGTH, "0").build();
   }
 }

@@ -25,6 +25,9 @@ final class InfoForm {
         info.remove(name);
       }
     }
+    if (version.isBelow("1.25")) {
+      info.put("ExecutionDriver", "<not supported>");
+    }
     if (!version.isBelow("1.52")) {
       info.remove("KernelMemoryTCP");
     }

@@ -59,6 +59,7 @@ public class SwarmSection {
   private void describeCluster(Map<String, @Nullable Object> section) {
     if (view.leaderNode().isEmpty()) {
       section.put("Error", (Undecided.NO_LEADER.message() + " " + view.whyNoLeader()).strip());
+      section.put("Cluster", unknownCluster());
       return;
     }
     ClusterState state = proposals.stale();
@@ -70,6 +71,25 @@ public class SwarmSection {
       warn(section, ManagerNodes.TWO_MANAGERS_WARNING);
     }
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
+  }
+
+  /** Clients read {@code Cluster} of every manager, so Docker has one with empty values. */
+  private static Map<String, @Nullable Object> unknownCluster() {
+    Map<String, @Nullable Object> spec = new LinkedHashMap<>();
+    spec.put("Labels", null);
+    List.of("Orchestration", "Dispatcher", "CAConfig", "TaskDefaults")
+        .forEach(key -> spec.put(key, Map.of()));
+    spec.put("Raft", Map.of("ElectionTick", 0, "HeartbeatTick", 0));
+    spec.put("EncryptionConfig", Map.of("AutoLockManagers", false));
+    Map<String, @Nullable Object> cluster = new LinkedHashMap<>();
+    cluster.put("ID", "");
+    List.of("Version", "TLSInfo").forEach(key -> cluster.put(key, Map.of()));
+    List.of("CreatedAt", "UpdatedAt").forEach(key -> cluster.put(key, "0001-01-01T00:00:00Z"));
+    cluster.put("Spec", spec);
+    cluster.put("RootRotationInProgress", false);
+    cluster.put("DefaultAddrPool", null);
+    List.of("SubnetSize", "DataPathPort").forEach(key -> cluster.put(key, 0));
+    return cluster;
   }
 
   private static void warn(Map<String, @Nullable Object> section, String warning) {

@@ -80,19 +80,29 @@ public class SystemResource {
     answer.put("Version", EngineVersion.TEXT);
     details.forEach(answer::put);
     answer.remove("Experimental");
-    engine
-        .version()
-        .ifPresent(
-            host ->
-                components.add(
-                    Map.of(
-                        "Name",
-                        "Docker",
-                        "Version",
-                        String.valueOf(host.get("Version")),
-                        "Details",
-                        Map.of("ApiVersion", String.valueOf(host.get("ApiVersion"))))));
+    engine.version().ifPresent(host -> components.addAll(componentsOf(host)));
     return answer;
+  }
+
+  /**
+   * The host's engine under another name, because Waggle is "Engine", and containerd and the like.
+   */
+  private static List<Object> componentsOf(Map<String, ?> host) {
+    List<Object> components = new ArrayList<>();
+    components.add(
+        Map.of(
+            "Name",
+            "Docker",
+            "Version",
+            String.valueOf(host.get("Version")),
+            "Details",
+            Map.of("ApiVersion", String.valueOf(host.get("ApiVersion")))));
+    if (host.get("Components") instanceof List<?> all) {
+      all.stream()
+          .filter(one -> one instanceof Map<?, ?> part && !"Engine".equals(part.get("Name")))
+          .forEach(components::add);
+    }
+    return components;
   }
 
   private static Map<String, String> details(ContainerRequestContext request) {

@@ -3,6 +3,7 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.node.PendingJoin;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.LocalSwarm.RemoteManager;
@@ -18,7 +19,7 @@ import java.util.Optional;
 final class LocalStatus {
   private static final Logger LOG = System.getLogger(LocalStatus.class.getName());
 
-  private volatile Optional<String> joiningAt = Optional.empty();
+  private volatile Optional<PendingJoin> joining = Optional.empty();
   private volatile String error = "";
   private volatile List<String> warnings = List.of();
   private volatile Optional<String> otherSwarm = Optional.empty();
@@ -31,9 +32,9 @@ final class LocalStatus {
     otherSwarm = seen;
   }
 
-  /** A join asks that manager; empty when none is under way any more. */
-  void joiningAt(Optional<String> manager) {
-    joiningAt = manager;
+  /** The join that is under way; empty when none is any more. */
+  void joining(Optional<PendingJoin> join) {
+    joining = join;
   }
 
   /** The node cannot take up its part: shown as its error until it succeeds or leaves. */
@@ -101,16 +102,16 @@ final class LocalStatus {
     if (!error.isEmpty()) {
       return new LocalSwarm(LocalSwarm.State.ERROR, Optional.empty(), "", false, error, List.of());
     }
-    return joiningAt
+    return joining
         .map(
-            at ->
+            join ->
                 new LocalSwarm(
                     LocalSwarm.State.PENDING,
                     Optional.empty(),
-                    "",
+                    join.advertise().map(Addressing::host).orElse(""),
                     false,
                     "",
-                    List.of(new RemoteManager("", at))))
+                    List.of(new RemoteManager("", join.remote()))))
         .orElse(LocalSwarm.INACTIVE);
   }
 

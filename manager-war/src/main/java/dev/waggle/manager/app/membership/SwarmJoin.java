@@ -84,7 +84,7 @@ final class SwarmJoin {
    */
   CompletableFuture<Void> goOn(PendingJoin pending) {
     cancelled = false;
-    runtime.status().joiningAt(Optional.of(pending.remote()));
+    runtime.status().joining(Optional.of(pending));
     try {
       JoinOutcome.Granted<JoinGrant> granted = askGreeting(pending);
       NodeIdentity identity = identity(pending, granted.grant());
@@ -104,7 +104,7 @@ final class SwarmJoin {
       runtime.home().wipe();
       throw e;
     } finally {
-      runtime.status().joiningAt(Optional.empty());
+      runtime.status().joining(Optional.empty());
     }
   }
 

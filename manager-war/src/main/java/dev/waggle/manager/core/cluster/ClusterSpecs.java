@@ -116,7 +116,7 @@ final class ClusterSpecs {
   private static RaftSettings updated(Optional<RaftSettings> sent) {
     return new RaftSettings(
         sent.flatMap(RaftSettings::snapshotInterval).filter(number -> number > 0),
-        sent.flatMap(RaftSettings::keepOldSnapshots),
+        Optional.of(sent.flatMap(RaftSettings::keepOldSnapshots).orElse(0L)),
         sent.flatMap(RaftSettings::logEntriesForSlowFollowers).filter(number -> number > 0),
         Optional.of(sent.flatMap(RaftSettings::electionTick).orElse(0L)),
         Optional.of(sent.flatMap(RaftSettings::heartbeatTick).orElse(0L)),

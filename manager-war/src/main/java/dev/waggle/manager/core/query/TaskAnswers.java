@@ -1,9 +1,11 @@
 package dev.waggle.manager.core.query;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.TaskSpec;
+import java.util.Optional;
 
 /** Tasks as clients see them. */
 public final class TaskAnswers {
@@ -17,6 +19,13 @@ public final class TaskAnswers {
             .map(RetainedSpec::taskTemplate)
             .map(TaskSpec::withoutRuntime)
             .orElse(TaskSpec.EMPTY);
-    return task.withSpec(spec);
+    return task.withSpec(spec)
+        .withNetworksAttachments(
+            task.networksAttachments().map(all -> all.stream().map(TaskAnswers::shown).toList()));
+  }
+
+  /** Aliases and options are kept here for the agent. Clients find them in the spec. */
+  private static NetworkAttachment shown(NetworkAttachment on) {
+    return new NetworkAttachment(on.network(), on.addresses(), Optional.empty(), Optional.empty());
   }
 }
