@@ -11,7 +11,7 @@ RELEASED = 1c6774b
 RELEASED_DIR = target/released/$(RELEASED)
 COMPAT = $(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
-.PHONY: help quick verify sim engine compat compat-record faults networks upgrade bench jmh format reproducible
+.PHONY: help quick verify sim engine compat compat-record golden faults networks upgrade bench jmh format reproducible
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST)
@@ -37,6 +37,10 @@ compat: ## the article and all scripts on three hosts, beside a real Docker swar
 
 compat-record: ## plays the scripts on a real swarm and keeps its answers for those who have none at hand; SCRIPTS as above (needs dockerd and root)
 	$(COMPAT) -Dit.test=ScriptsCompatIT -Dwaggle.compat.record=true $(if $(SCRIPTS),-Dwaggle.compat.scripts=$(SCRIPTS))
+
+golden: ## the 661 recorded calls of a real swarm on five hosts: a quarter of an hour (needs dockerd, root and docker-py 7); SEED=7, SECTIONS=05-07,12; TRANSCRIPT=DIR only compares an earlier play
+	$(COMPAT) -Dit.test=GoldenIT -Dwaggle.excluded.tests=none $(if $(SEED),-Dwaggle.golden.seed=$(SEED)) \
+	  $(if $(SECTIONS),-Dwaggle.golden.sections=$(SECTIONS)) $(if $(TRANSCRIPT),-Dwaggle.golden.transcript='$(abspath $(TRANSCRIPT))')
 
 faults: ## every fault on real hosts, also in pairs: an hour (needs dockerd and root); FAULTS=KILL,CUT only those and their pairs, PART=2/3 the second third
 	$(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test='*FaultsIT' -Dfailsafe.failIfNoSpecifiedTests=false \

@@ -7,10 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Where Waggle may answer something else than Docker, and why. Each entry is a step, the side that
@@ -32,14 +35,17 @@ public final class AllowedDifferences {
     this.entries = List.copyOf(entries);
   }
 
-  /** Reads blocks of {@code step:}, {@code docker:} or {@code waggle:}, and {@code because:}. */
+  /**
+   * Reads blocks of {@code step:}, some of {@code docker:}, {@code waggle:} and {@code either:},
+   * and {@code because:}.
+   */
   public static AllowedDifferences read(InputStream in) {
     List<Entry> entries = new ArrayList<>();
     try (in) {
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       for (String block : text.replaceAll("(?m)^#.*\n", "").split("\n{2,}", -1)) {
         if (!block.isBlank()) {
-          entries.add(entry(block.strip()));
+          entries.addAll(entries(block.strip()));
         }
       }
     } catch (IOException e) {
@@ -48,7 +54,7 @@ public final class AllowedDifferences {
     return new AllowedDifferences(entries);
   }
 
-  private static Entry entry(String block) {
+  private static List<Entry> entries(String block) {
     Map<String, String> fields = new HashMap<>();
     for (String line : block.lines().toList()) {
       int colon = line.indexOf(": ");
@@ -56,15 +62,25 @@ public final class AllowedDifferences {
         throw new IllegalArgumentException("not understood: " + line);
       }
     }
-    Side side = fields.containsKey("docker") ? Side.DOCKER : Side.WAGGLE;
-    if (!fields.keySet().equals(Set.of("step", side.name().toLowerCase(), "because"))) {
-      throw new IllegalArgumentException("step, docker or waggle, because: " + block);
+    String step = fields.remove("step");
+    String because = fields.remove("because");
+    String either = fields.remove("either");
+    List<Entry> entries = new ArrayList<>();
+    for (Side side : Side.values()) {
+      String own = fields.remove(side.name().toLowerCase(Locale.ROOT));
+      if (step != null && because != null) {
+        Stream.of(own, either)
+            .filter(Objects::nonNull)
+            .forEach(
+                line ->
+                    entries.add(
+                        new Entry(Pattern.compile(step), side, Pattern.compile(line), because)));
+      }
     }
-    return new Entry(
-        Pattern.compile(fields.get("step")),
-        side,
-        Pattern.compile(fields.get(side.name().toLowerCase())),
-        fields.get("because"));
+    if (entries.isEmpty() || !fields.isEmpty()) {
+      throw new IllegalArgumentException("step; docker, waggle or either; because: " + block);
+    }
+    return entries;
   }
 
   /** Docker's lines as {@code -}, Waggle's as {@code +}, where no entry allows them. */
@@ -80,7 +96,8 @@ public final class AllowedDifferences {
     return entries.stream().filter(entry -> !used.contains(entry)).toList();
   }
 
-  private List<String> refused(String step, Side side, List<String> lines) {
+  /** Those of the lines of one side that no entry allows. */
+  public List<String> refused(String step, Side side, List<String> lines) {
     return lines.stream().filter(line -> !allowed(step, side, line)).toList();
   }
 

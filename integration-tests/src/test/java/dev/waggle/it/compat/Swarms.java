@@ -10,6 +10,7 @@ public final class Swarms {
   public static final Swarms OF_ARTICLE = new Swarms("dckr", "10.59.0", "wggl", "10.58.0");
 
   public static final Swarms OF_SCRIPTS = new Swarms("dcks", "10.53.0", "wggs", "10.52.0");
+  public static final Swarms OF_RECORDINGS = new Swarms("dckg", "10.47.0", "wggg", "10.46.0");
 
   private static final Path ROOT = Path.of(property("waggle.root")).normalize();
   private static final WaggleBuild PRESENT =

@@ -1,0 +1,99 @@
+package dev.waggle.it.golden;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.waggle.it.compat.Hosts;
+import dev.waggle.it.compat.Swarms;
+import dev.waggle.it.container.Trees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+
+/** Some sections, played and judged. */
+final class Golden {
+  private final Transcript transcript;
+  private final Map<String, Judge.Verdict> verdicts = new LinkedHashMap<>();
+
+  /** Judges what is in the transcript, and writes all differences into its file {@code report}. */
+  Golden(Transcript transcript, SortedSet<String> sections) throws IOException {
+    this.transcript = transcript;
+    Judge judge = new Judge();
+    List<String> report = new ArrayList<>();
+    for (String name : Calls.names()) {
+      if (sections.contains(name.substring(0, 2))) {
+        Judge.Verdict verdict =
+            transcript.call(name).map(judge::on).orElse(Judge.Verdict.NOT_PLAYED);
+        verdicts.put(name, verdict);
+        for (String line : verdict.differences()) {
+          report.add(
+              Calls.number(name)
+                  + (verdict.unlisted().contains(line) ? " UNLISTED " : " listed ")
+                  + line);
+        }
+      }
+    }
+    report.add(holding() + " of " + verdicts.size() + " calls hold");
+    Files.write(transcript.directory().resolve("report"), report);
+  }
+
+  /**
+   * Plays on five machines into an emptied directory, or skips the test and says what is missing.
+   */
+  static void play(Transcript transcript, SortedSet<String> sections) throws Exception {
+    Swarms.OF_RECORDINGS.alone(
+        () -> {
+          Hosts.assumeInstalled("python3");
+          Clients clients = new Clients();
+          if (sections.contains("15")) {
+            clients.assumeDockerPy();
+          }
+          long seed = Long.getLong("waggle.golden.seed", new SplittableRandom().nextInt(1_000_000));
+          Trees.delete(transcript.directory());
+          Judge judge = new Judge();
+          new Replay(
+                  Swarms.OF_RECORDINGS.ofWaggle(),
+                  clients,
+                  seed,
+                  transcript,
+                  pair -> judge.on(pair).unlisted().isEmpty())
+              .play(Walk.through(sections));
+        });
+  }
+
+  long holding() {
+    return verdicts.values().stream().filter(Judge.Verdict::holds).count();
+  }
+
+  /** One test for the steps between the calls, and one for each call. */
+  Stream<DynamicTest> tests() {
+    return Stream.concat(
+        Stream.of(
+            dynamicTest(
+                "every step of the walk works", () -> assertThat(transcript.failures()).isEmpty())),
+        verdicts.keySet().stream()
+            .map(
+                name ->
+                    dynamicTest(
+                        name,
+                        () ->
+                            assertThat(verdicts.get(name).unlisted())
+                                .as(
+                                    () ->
+                                        name
+                                            + " in "
+                                            + transcript.directory()
+                                            + transcript
+                                                .call(name)
+                                                .map(pair -> ", SEED=" + pair.seed())
+                                                .orElse(""))
+                                .isEmpty())));
+  }
+}
