@@ -92,7 +92,7 @@ class AutolockIT {
     swarm.ready(first.init(false));
     String former = rotated(true);
     String key = rotated(true);
-    assertThat(first.home().raftKey()).as("one more, never open").hasSize(64);
+    assertThat(first.home().raftKey()).as("one more for each unlock key").hasSize(96);
     assertThatThrownBy(() -> first.lifecycle().unlock(key)).hasMessage("swarm is not locked");
 
     LoopbackNode node = locked(first);
@@ -115,6 +115,13 @@ class AutolockIT {
     assertThat(last.directory().resolve("node/key.pem")).exists();
     last.init(true, true);
     assertThat(last.home().lockSetting().key()).contains(key());
+
+    // As if the log had been put back from a backup.
+    last.home().keep(new LockSetting(Optional.of(former), 2, 1_000_000));
+    last.lifecycle().awaitSealed();
+    assertThat(key()).isEqualTo(former);
+    String next = rotated(true);
+    assertThat(last.home().lockSetting().key()).contains(next).isNotEqualTo(Optional.of(former));
   }
 
   @Test
@@ -167,6 +174,9 @@ class AutolockIT {
     swarm.order(Role.WORKER, away);
     swarm.awaitWorker(away);
     assertThat(away.home().lockSetting()).isEqualTo(LockSetting.NONE);
+    LoopbackNode other = locked(joined);
+    assertThatThrownBy(() -> founder.init(true)).hasMessageContaining("online and locked");
+    other.lifecycle().unlock(key);
     rotated(false);
     await().atMost(PATIENCE).until(() -> Files.exists(joined.directory().resolve("node/key.pem")));
   }

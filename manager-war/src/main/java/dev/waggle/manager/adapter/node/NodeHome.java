@@ -223,13 +223,13 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Keeps the keys as the setting says. When they are sealed, the log gets one more: the blocks of
-   * a deleted file stay on the disk.
+   * Keeps the keys as the setting says. With each new unlock key the log gets one more: the blocks
+   * of a deleted file stay on the disk.
    *
    * @return whether the log has got one more
    */
   public synchronized boolean keep(LockSetting next) {
-    boolean seals = next.key().isPresent() && !keys.isSealed();
+    boolean seals = next.key().isPresent() && !next.key().equals(keys.setting().key());
     Optional<byte[]> ofLog = keys.get(RAFT_KEY).map(old -> seals ? RaftKeys.extended(old) : old);
     if (next.key().isEmpty()) {
       changing(Set.of(RAFT_KEY), keys::releaseKeysAside);

@@ -5,7 +5,9 @@ import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.UnlockKeys;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -113,23 +115,50 @@ final class ManagerLock implements AutoCloseable {
           .ifPresent(said -> follow(said, leads));
     } catch (RuntimeException e) {
       warn(
-          "This manager's disk has not followed the swarm's autolock setting, so keep the former unlock key, if any. It tries again: "
+          "This manager's disk has not followed the swarm's autolock setting, so keep the former unlock key, if any, and note what docker swarm unlock-key says. It tries again: "
               + Objects.requireNonNullElse(e.getCause(), e).getMessage());
     }
     return warning;
   }
 
   /**
-   * A log that is replayed passes through settings of long ago, whose keys nobody has any more. A
-   * leader's counts in any case: its log may have been put back from a backup.
+   * A log that is replayed passes through settings of long ago, whose keys nobody has any more. If
+   * a leader's ends at one, it was put back from a backup: then the state follows the disk.
    */
   private void follow(LockSetting said, boolean leads) {
     LockSetting kept = home.lockSetting();
-    boolean news = leads ? !said.equals(kept) : said.isAfter(kept);
-    if (news && home.keep(said)) {
-      current.group().ifPresent(log -> log.reseal(ManagerStart.cipher(home)).join());
+    boolean putBack = leads && (kept.isAfter(said) || kept.index() > said.index());
+    if (putBack && !kept.key().equals(said.key())) {
+      current.submit(Autolock.restore(kept.key()));
+      current.stale().cluster().map(LockSetting::of).ifPresent(home::keep);
+    } else if ((putBack || said.isAfter(kept)) && home.keep(said)) {
+      current.group().ifPresent(this::reseal);
     }
     warning = Optional.empty();
+  }
+
+  /** Nobody waits for it: the new unlock key counts already, and its owner has yet to fetch it. */
+  private void reseal(RaftGroup log) {
+    log.reseal(ManagerStart.cipher(home))
+        .exceptionally(
+            failure -> {
+              LOG.log(
+                  Level.ERROR,
+                  "note the unlock key before you restart this manager: " + failure.getMessage());
+              return null;
+            });
+  }
+
+  /** Why the swarm must not be made anew here: a locked manager cannot say how far its log is. */
+  static Optional<String> forbidForce(NodeIdentity self) {
+    return self.otherManagers().stream()
+        .filter(other -> LockedGreeting.hear(other.nodeId(), other.addr()).isPresent())
+        .findFirst()
+        .map(
+            other ->
+                "manager "
+                    + other.addr()
+                    + " is online and locked, and may have newer data: unlock it, or stop it to give them up");
   }
 
   private void warn(String what) {

@@ -79,7 +79,11 @@ public final class NodeMembership implements AutoCloseable {
                 new SwarmJoin(runtime, addresses, promotion),
                 promotion,
                 new SwarmLeave(runtime, seats, admission),
-                new ForceNewCluster(runtime, addresses, leadership, epochs::forbidForce),
+                new ForceNewCluster(
+                    runtime,
+                    addresses,
+                    leadership,
+                    self -> epochs.forbidForce(self).or(() -> ManagerLock.forbidForce(self))),
                 epochs,
                 recovery,
                 new AddressWatch(

@@ -33,6 +33,18 @@ public final class Autolock {
             });
   }
 
+  /** For a log that was put back from a backup: the key of today, or none, holds again. */
+  public static Command<ClusterId> restore(Optional<String> key) {
+    return (draft, context) ->
+        ClusterCommands.withCluster(
+            draft,
+            cluster -> {
+              Cluster restored = with(cluster, key).withUpdatedAt(context.wallClock());
+              draft.put(restored);
+              return Verdict.accepted(cluster.id());
+            });
+  }
+
   /** The cluster after an update. A rotation without autolock means nothing, as with Docker. */
   static Cluster updated(Cluster cluster, boolean on, boolean rotate, DecisionContext context) {
     Optional<String> kept = cluster.bookkeeping().unlockKey().filter(key -> !rotate);
