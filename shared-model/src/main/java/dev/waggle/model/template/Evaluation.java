@@ -6,49 +6,119 @@ import dev.waggle.model.template.TemplatePart.Pipeline;
 import dev.waggle.model.template.Value.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Carries a template out, with the complaints of Go's executor. */
 final class Evaluation {
 
-  /** More than any container can be given; a loop there is none. */
+  /** More than any container can be given. */
   private static final int MOST = 4 * 1024 * 1024;
 
   private final String input;
   private final TemplateScope scope;
-  private final Value.Struct root;
+  private final Work work;
+  private final Variables variables;
   private final StringBuilder out = new StringBuilder();
+  private Value dot;
 
-  Evaluation(String input, TemplateScope scope) {
+  Evaluation(String input, TemplateScope scope, Work work) {
+    this.work = work;
     this.input = input;
     this.scope = scope;
-    this.root = scope.root();
+    this.dot = scope.root();
+    this.variables = new Variables(dot);
   }
 
   String of(List<TemplatePart> nodes) {
     walk(nodes);
+    work.step(out.length());
     return out.toString();
   }
 
-  private void walk(List<TemplatePart> nodes) {
+  /** Returns the jump that has ended the walk early, if any. */
+  private Optional<TemplatePart.Jump> walk(List<TemplatePart> nodes) {
     for (TemplatePart node : nodes) {
+      work.step(0);
       if (node instanceof TemplatePart.Text text) {
         out.append(text.text());
       } else if (node instanceof TemplatePart.Action action) {
         out.append(printed(action.pipeline()));
-      } else if (node instanceof TemplatePart.If choice) {
-        boolean holds = value(choice.condition()).isTrue();
-        walk(holds ? choice.then() : choice.otherwise());
+      } else if (node instanceof TemplatePart.Jump jump) {
+        return Optional.of(jump);
+      } else if (node instanceof TemplatePart.Branch branch) {
+        Optional<TemplatePart.Jump> jump = branch(branch);
+        if (jump.isPresent()) {
+          return jump;
+        }
       }
       if (out.length() > MOST) {
         throw TemplateException.invalid(" the result is longer than " + MOST + " characters");
       }
     }
+    return Optional.empty();
+  }
+
+  private Optional<TemplatePart.Jump> branch(TemplatePart.Branch branch) {
+    int entered = variables.enter();
+    Value outer = dot;
+    Value value = value(branch.pipeline());
+    Optional<TemplatePart.Jump> jump;
+    if (branch.word().equals("range")) {
+      jump = range(branch, value) ? Optional.empty() : walk(branch.otherwise());
+    } else {
+      dot = value.isTrue() && branch.word().equals("with") ? value : dot;
+      jump = walk(value.isTrue() ? branch.then() : branch.otherwise());
+    }
+    dot = outer;
+    variables.leave(entered);
+    return jump;
+  }
+
+  /** False if there is nothing to go through. */
+  private boolean range(TemplatePart.Branch loop, Value over) {
+    if (over instanceof Value.Labels labels) {
+      for (Map.Entry<String, String> label : labels.labels().entrySet()) {
+        if (!turn(loop, new Text(label.getKey()), new Text(label.getValue()))) {
+          break;
+        }
+      }
+      return labels.isTrue();
+    }
+    if (over instanceof Value.Whole count && loop.pipeline().targets().names().size() < 2) {
+      long n = 0;
+      while (n < count.number() && turn(loop, count, new Value.Whole(n))) {
+        n++;
+      }
+      return count.number() > 0;
+    }
+    // Go prints the value, which may be a secret.
+    throw fault(
+        loop.pipeline().commands().get(0).at(),
+        loop.pipeline().shown(),
+        "range can't iterate over a " + over.goType());
+  }
+
+  /** False after a {@code break}. */
+  private boolean turn(TemplatePart.Branch loop, Value key, Value element) {
+    work.step(0);
+    List<String> names = loop.pipeline().targets().names();
+    for (int i = 0; i < names.size(); i++) {
+      variables.set(names.get(i), i == names.size() - 1 ? element : key);
+    }
+    int entered = variables.enter();
+    dot = element;
+    Optional<TemplatePart.Jump> jump = walk(loop.then());
+    variables.leave(entered);
+    return !jump.equals(Optional.of(TemplatePart.Jump.BREAK));
   }
 
   private String printed(Pipeline pipeline) {
     Value value = value(pipeline);
+    if (!pipeline.targets().names().isEmpty()) {
+      return "";
+    }
     if (value instanceof Value.Struct) {
       throw TemplateException.unsupported(
           Position.line(input, pipeline.commands().get(0).at()),
@@ -59,10 +129,17 @@ final class Evaluation {
 
   private Value value(Pipeline pipeline) {
     Optional<Value> before = Optional.empty();
-    Value value = root;
+    Value value = dot;
     for (Command command : pipeline.commands()) {
       value = value(command, before);
       before = Optional.of(value);
+    }
+    for (String name : pipeline.targets().names()) {
+      if (pipeline.targets().declares()) {
+        variables.declare(name, value);
+      } else {
+        variables.set(name, value);
+      }
     }
     return value;
   }
@@ -85,7 +162,7 @@ final class Evaluation {
 
   private TemplateException withArguments(TemplatePart.Field field) {
     List<String> names = field.names();
-    Value owner = of(field, root, names.subList(0, names.size() - 1));
+    Value owner = of(field, dot, names.subList(0, names.size() - 1));
     String name = names.get(names.size() - 1);
     of(field, owner, List.of(name));
     return fault(
@@ -97,8 +174,12 @@ final class Evaluation {
   }
 
   private Value value(Operand operand) {
+    work.step(0);
+    if (operand instanceof TemplatePart.Variable variable) {
+      return of(variable, variables.get(variable.name()), variable.names());
+    }
     if (operand instanceof TemplatePart.Field field) {
-      return of(field, root, field.names());
+      return of(field, dot, field.names());
     }
     if (operand instanceof TemplatePart.Group group) {
       return of(group, value(group.pipeline()), group.names());
@@ -109,7 +190,7 @@ final class Evaluation {
     if (operand instanceof TemplatePart.Function function) {
       return call(function, new Command(List.of(operand)), Optional.empty());
     }
-    return root;
+    return dot;
   }
 
   private Value of(Operand at, Value from, List<String> names) {
@@ -158,6 +239,7 @@ final class Evaluation {
       args.add(argument(name, operand));
     }
     before.ifPresent(args::add);
+    work.step(Functions.work(name, args));
     try {
       return called(name, args);
     } catch (IllegalArgumentException e) {
@@ -190,7 +272,9 @@ final class Evaluation {
       throw new IllegalArgumentException(
           "wrong type for value; expected string; got " + args.get(0).goType());
     }
-    return new Text(own.get().apply(text.text()));
+    String given = own.get().apply(text.text());
+    work.step(given.length());
+    return new Text(given);
   }
 
   private TemplateException fault(int at, String context, String what) {

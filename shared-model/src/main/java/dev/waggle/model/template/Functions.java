@@ -5,6 +5,9 @@ import dev.waggle.model.template.Value.Labels;
 import dev.waggle.model.template.Value.Text;
 import dev.waggle.model.template.Value.Whole;
 import dev.waggle.model.validation.GoText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,9 +15,24 @@ import java.util.stream.Collectors;
 /** The functions of templates: those of Go that are of use here, and Docker's own. */
 final class Functions {
   private static final Set<String> ALWAYS =
-      Set.of("and", "eq", "index", "join", "len", "ne", "not", "or", "print", "printf");
-  private static final Set<String> GO_ONLY =
-      Set.of("call", "ge", "gt", "html", "js", "le", "lt", "println", "slice", "urlquery");
+      Set.of(
+          "and",
+          "eq",
+          "ge",
+          "gt",
+          "index",
+          "join",
+          "le",
+          "len",
+          "lt",
+          "ne",
+          "not",
+          "or",
+          "print",
+          "printf",
+          "println",
+          "urlquery");
+  private static final Set<String> GO_ONLY = Set.of("call", "html", "js", "slice");
 
   private Functions() {}
 
@@ -31,15 +49,15 @@ final class Functions {
   static int least(String name) {
     return switch (name) {
       case "and", "eq", "index", "join", "or", "printf" -> name.equals("join") ? 0 : 1;
-      case "ne" -> 2;
-      case "print" -> 0;
+      case "ne", "lt", "le", "gt", "ge" -> 2;
+      case "print", "println", "urlquery" -> 0;
       default -> 1;
     };
   }
 
   static boolean takesMore(String name) {
     return switch (name) {
-      case "and", "eq", "index", "join", "or", "print", "printf" -> true;
+      case "and", "eq", "index", "join", "or", "print", "printf", "println", "urlquery" -> true;
       default -> false;
     };
   }
@@ -64,10 +82,54 @@ final class Functions {
       case "or" -> args.stream().filter(Value::isTrue).findFirst().orElse(last(args));
       case "eq" -> new Flag(isEqual(args));
       case "ne" -> new Flag(!isEqual(args));
+      case "lt" -> new Flag(order(args) < 0);
+      case "le" -> new Flag(order(args) <= 0);
+      case "gt" -> new Flag(order(args) > 0);
+      case "ge" -> new Flag(order(args) >= 0);
       case "print" -> new Text(print(args));
+      case "println" ->
+          new Text(
+              args.stream()
+                  .map(arg -> print(List.of(arg)))
+                  .collect(Collectors.joining(" ", "", "\n")));
+      case "urlquery" ->
+          new Text(
+              URLEncoder.encode(print(args), StandardCharsets.UTF_8)
+                  .replace("*", "%2A")
+                  .replace("%7E", "~"));
       case "printf" -> new Text(Printf.of(args));
       default -> throw new AssertionError("no function " + name);
     };
+  }
+
+  /** About how many characters the call goes through. */
+  static long work(String name, List<Value> args) {
+    long work = name.equals("join") && !args.isEmpty() ? size(args.get(0)) * args.size() : 0;
+    for (Value arg : args) {
+      work += arg instanceof Labels && name.equals("index") ? 0 : size(arg);
+    }
+    return work;
+  }
+
+  private static long size(Value value) {
+    if (value instanceof Labels labels) {
+      return labels.labels().entrySet().stream()
+          .mapToLong(label -> 2L + label.getKey().length() + label.getValue().length())
+          .sum();
+    }
+    return value instanceof Text text ? text.text().length() : 0;
+  }
+
+  private static int order(List<Value> args) {
+    if (args.get(0) instanceof Whole a && args.get(1) instanceof Whole b) {
+      return Long.compare(a.number(), b.number());
+    }
+    if (args.get(0) instanceof Text a && args.get(1) instanceof Text b) {
+      return Arrays.compare(a.text().codePoints().toArray(), b.text().codePoints().toArray());
+    }
+    throw new IllegalArgumentException(
+        (args.get(0).goType().equals(args.get(1).goType()) ? "invalid type" : "incompatible types")
+            + " for comparison");
   }
 
   private static Value last(List<Value> args) {
@@ -96,7 +158,7 @@ final class Functions {
     if (!(key instanceof Whole whole)) {
       throw new IllegalArgumentException("cannot index slice/array with type " + key.goType());
     }
-    byte[] bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8);
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     if (whole.number() < 0 || whole.number() >= bytes.length) {
       throw new IllegalArgumentException("index out of range: " + whole.number());
     }
@@ -116,7 +178,7 @@ final class Functions {
 
   private static long length(Value value) {
     if (value instanceof Text text) {
-      return text.text().getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
+      return text.text().getBytes(StandardCharsets.UTF_8).length;
     }
     if (value instanceof Labels labels) {
       return labels.labels().size();

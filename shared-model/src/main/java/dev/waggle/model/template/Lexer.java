@@ -146,7 +146,9 @@ final class Lexer {
     } else if (c == '\'') {
       throw TemplateException.unsupported(line(at), "a character constant");
     } else if (c == '$') {
-      throw TemplateException.unsupported(line(at), "a variable");
+      add(Kind.VARIABLE, wordEnd(at + 1));
+    } else if (input.startsWith(":=", at)) {
+      add(Kind.OTHER, at + 2);
     } else if (c == '.' && !isDigit(at + 1)) {
       field();
     } else if (c == '.' || c == '+' || c == '-' || isDigit(at)) {

@@ -12,15 +12,26 @@ import java.util.Set;
 /** Reads the words of a template, with the complaints of Go's parser. */
 final class Parser {
   private static final Set<Kind> OPERANDS =
-      Set.of(Kind.FIELD, Kind.DOT, Kind.NAME, Kind.BOOL, Kind.NUMBER, Kind.STRING, Kind.LEFT_PAREN);
+      Set.of(
+          Kind.FIELD,
+          Kind.DOT,
+          Kind.NAME,
+          Kind.BOOL,
+          Kind.NUMBER,
+          Kind.STRING,
+          Kind.VARIABLE,
+          Kind.LEFT_PAREN);
   private static final int MOST_NESTED = 100;
+  private static final Value UNKNOWN = new Value.Text("");
 
   private final String input;
   private final List<Token> tokens;
   private final Optional<TemplateException> lexical;
   private final boolean payload;
+  private final Variables variables = new Variables(UNKNOWN);
   private int next;
   private int nested;
+  private int loops;
 
   /** How a list of nodes ended. */
   private enum Ending {
@@ -72,7 +83,8 @@ final class Parser {
       }
       next++;
       switch (first.text()) {
-        case "if" -> nodes.add(condition());
+        case "if", "with", "range" -> nodes.add(branch(first.text()));
+        case "break", "continue" -> nodes.add(jump(first.text()));
         case "else" -> {
           return new Part(nodes, Ending.ELSE);
         }
@@ -85,17 +97,29 @@ final class Parser {
     }
   }
 
-  private TemplatePart condition() {
+  private TemplatePart jump(String word) {
+    close("{{" + word + "}}");
+    if (loops == 0) {
+      throw fault("{{" + word + "}} outside {{range}}");
+    }
+    return word.equals("break") ? TemplatePart.Jump.BREAK : TemplatePart.Jump.CONTINUE;
+  }
+
+  private TemplatePart branch(String kind) {
     deeper();
-    Pipeline condition = pipeline("if", Kind.CLOSE);
+    int scope = variables.enter();
+    int loop = kind.equals("range") ? 1 : 0;
+    Pipeline condition = pipeline(kind, Kind.CLOSE);
+    loops += loop;
     Part then = part();
+    loops -= loop;
     List<TemplatePart> otherwise = List.of();
     if (then.ending() == Ending.ELSE) {
       skipSpace();
       Token word = tokens.get(next);
-      if (word.kind() == Kind.KEYWORD && word.text().equals("if")) {
+      if (word.kind() == Kind.KEYWORD && word.text().equals(kind) && loop == 0) {
         next++;
-        otherwise = List.of(condition()); // its end is ours, too
+        otherwise = List.of(branch(kind)); // its end is ours, too
       } else {
         close("else");
         Part rest = part();
@@ -109,7 +133,8 @@ final class Parser {
       throw fault("unexpected EOF");
     }
     nested--;
-    return new TemplatePart.If(condition, then.nodes(), otherwise);
+    variables.leave(scope);
+    return new TemplatePart.Branch(kind, condition, then.nodes(), otherwise);
   }
 
   private void close(String context) {
@@ -121,14 +146,39 @@ final class Parser {
     next++;
   }
 
+  /** Reads {@code $x :=}, {@code $x =} or {@code $key, $value :=}, if that comes. */
+  private TemplatePart.Targets targets(String context) {
+    int begin = next;
+    List<String> names = new ArrayList<>();
+    String sign = ",";
+    for (skipSpace(); sign.equals(",") && tokens.get(next).kind() == Kind.VARIABLE; skipSpace()) {
+      names.add(tokens.get(next++).text());
+      skipSpace();
+      sign = tokens.get(next).kind() == Kind.OTHER ? tokens.get(next++).text() : "";
+    }
+    if (!sign.endsWith("=")) {
+      next = begin;
+      return new TemplatePart.Targets(List.of(), false);
+    }
+    if (names.size() > (context.equals("range") ? 2 : 1)) {
+      throw fault("too many declarations in " + context);
+    }
+    names.stream()
+        .filter(name -> !variables.has(name))
+        .toList()
+        .forEach(name -> variables.declare(name, UNKNOWN));
+    return new TemplatePart.Targets(List.copyOf(names), sign.equals(":="));
+  }
+
   private Pipeline pipeline(String context, Kind end) {
+    TemplatePart.Targets targets = targets(context);
     List<Command> commands = new ArrayList<>();
     while (true) {
       skipSpace();
       Token token = tokens.get(next);
       if (token.kind() == end) {
         next++;
-        return checked(commands, context);
+        return new Pipeline(targets, checked(commands, context));
       }
       if (token.kind() == Kind.KEYWORD && token.text().equals("nil")) {
         throw TemplateException.unsupported(line(token), "nil");
@@ -140,7 +190,7 @@ final class Parser {
     }
   }
 
-  private Pipeline checked(List<Command> commands, String context) {
+  private List<Command> checked(List<Command> commands, String context) {
     if (commands.isEmpty()) {
       throw fault("missing value for " + context);
     }
@@ -150,7 +200,7 @@ final class Parser {
         throw fault("non executable command in pipeline stage " + (stage + 1));
       }
     }
-    return new Pipeline(List.copyOf(commands));
+    return List.copyOf(commands);
   }
 
   private Command command() {
@@ -186,6 +236,7 @@ final class Parser {
     return Optional.of(
         switch (token.kind()) {
           case FIELD -> field(token);
+          case VARIABLE -> variable(token);
           case NAME -> function(token);
           case LEFT_PAREN -> group(token);
           default -> simple(token);
@@ -197,6 +248,14 @@ final class Parser {
     int at = tokens.get(next).kind() == Kind.FIELD ? tokens.get(next).at() : first.at();
     names.addAll(fields());
     return new TemplatePart.Field(List.copyOf(names), at);
+  }
+
+  private Operand variable(Token name) {
+    if (!variables.has(name.text())) {
+      throw fault("undefined variable " + TemplatePart.quoted(name.text()));
+    }
+    int at = tokens.get(next).kind() == Kind.FIELD ? tokens.get(next).at() : name.at();
+    return new TemplatePart.Variable(name.text(), fields(), at);
   }
 
   private List<String> fields() {

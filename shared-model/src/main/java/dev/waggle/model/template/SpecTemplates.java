@@ -19,6 +19,7 @@ public final class SpecTemplates {
   private static final String MOUNTS = "expanding mounts failed: ";
 
   private final TemplateScope scope;
+  private final Work work = new Work();
 
   private SpecTemplates(TemplateScope scope) {
     this.scope = scope;
@@ -106,7 +107,7 @@ public final class SpecTemplates {
 
   private String text(String text, String failed) {
     try {
-      return Template.of(text).expand(scope);
+      return Template.isNeeded(text) ? Template.of(text).expand(scope, work) : text;
     } catch (TemplateException e) {
       throw e.behind(failed);
     }

@@ -4,8 +4,9 @@ import java.util.List;
 
 /**
  * A text with actions in double braces: the part of Go's text/template that swarm's users write,
- * with Go's words for what is wrong. Fields of the service, the node and the task, quoted text, if,
- * pipelines and a few functions; what Go has besides is refused by name, never passed over.
+ * with Go's words for what is wrong. Fields of the service, the node and the task, quoted text,
+ * variables, if, with, range, pipelines and a few functions; what Go has besides is refused by
+ * name, never passed over.
  */
 public final class Template {
   /** What Docker calls each of them in messages. */
@@ -48,6 +49,10 @@ public final class Template {
    * @throws TemplateException if one of them cannot be
    */
   public String expand(TemplateScope scope) {
-    return new Evaluation(input, scope).of(nodes);
+    return expand(scope, new Work());
+  }
+
+  String expand(TemplateScope scope, Work work) {
+    return new Evaluation(input, scope, work).of(nodes);
   }
 }

@@ -22,8 +22,9 @@ public final class TemplateException extends RuntimeException {
             + line
             + ": "
             + what
-            + " is not supported in templates of Waggle, which have fields, quoted text, if and the"
-            + " functions and, config, env, eq, index, join, len, ne, not, or, print, printf, secret",
+            + " is not supported in templates of Waggle, which have fields, quoted text, variables,"
+            + " if, with, range, comparisons and the functions and, config, env, index, join, len,"
+            + " not, or, print, printf, println, secret, urlquery",
         true);
   }
 

@@ -10,11 +10,21 @@ sealed interface TemplatePart {
 
   record Action(Pipeline pipeline) implements TemplatePart {}
 
-  record If(Pipeline condition, List<TemplatePart> then, List<TemplatePart> otherwise)
+  /** {@code if}, {@code with} or {@code range}. */
+  record Branch(
+      String word, Pipeline pipeline, List<TemplatePart> then, List<TemplatePart> otherwise)
       implements TemplatePart {}
 
+  enum Jump implements TemplatePart {
+    BREAK,
+    CONTINUE
+  }
+
+  /** The variables that take a pipeline's value, if any; they are new ones if it declares them. */
+  record Targets(List<String> names, boolean declares) {}
+
   /** Commands, each given what the one before it gave. */
-  record Pipeline(List<Command> commands) {
+  record Pipeline(Targets targets, List<Command> commands) {
     String shown() {
       return commands.stream().map(Command::shown).collect(Collectors.joining(" | "));
     }
@@ -42,6 +52,13 @@ sealed interface TemplatePart {
     @Override
     public String shown() {
       return names.stream().map(name -> "." + name).collect(Collectors.joining());
+    }
+  }
+
+  record Variable(String name, List<String> names, int at) implements Operand {
+    @Override
+    public String shown() {
+      return name + new Field(names, at).shown();
     }
   }
 

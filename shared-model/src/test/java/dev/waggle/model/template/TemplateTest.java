@@ -47,6 +47,12 @@ class TemplateTest {
         "{{.Node.Platform.OS}}/{{.Node.Platform.Architecture}} # linux/x86_64",
         "{{.Task.ID}} {{.Task.Name}} {{.Task.Slot}}         # tid web.2.tid 2",
         "{{.Service.Labels.tier}}                           # front",
+        "{{range $k, $v := .Service.Labels}}{{$k}}={{$v}}{{.}};{{end}}{{.Task.Slot}} # a-b=cc;tier=frontfront;2",
+        "{{range $n := 9}}{{if eq . 1}}{{continue}}{{else if ge $n 3}}{{break}}{{end}}{{$n}}{{end}} # 02",
+        "{{range 0}}a{{else}}{{.Task.Slot}}{{end}} # 2",
+        "{{with .Node}}{{.ID}}{{$.Task.ID}}{{end}}{{with 0}}a{{else with 7}}{{.}}{{end}} # nidtid7",
+        "{{$x := 1}}{{$y := 1}}{{if true}}{{$x = 2}}{{$y := 2}}{{end}}{{$x}}{{$y}} # 21",
+        "{{lt `a` `b`}} {{le 2 1}} {{gt 10 9}} {{println 1 `a` | urlquery}} # true false true 1+a%0A",
         "{{index .Service.Labels \"a-b\"}}                  # c",
         "{{index .Service.Labels `a-b`}}                    # c",
         "[{{index .Service.Labels \"none\"}}]               # []",
@@ -103,6 +109,9 @@ class TemplateTest {
         "a{{end}}                 # 1: unexpected {{end}}",
         "{{else}}                 # 1: unexpected {{else}}",
         "{{if}}a{{end}}           # 1: missing value for if",
+        "{{if 1}}{{$x := 1}}{{end}}{{$x}} # 1: undefined variable \"$x\"",
+        "{{$a, $b := 1}}          # 1: too many declarations in command",
+        "{{break}}                # 1: {{break}} outside {{range}}",
         "{{.Service.Name | 1}}    # 1: non executable command in pipeline stage 2",
         "{{(.Service.Name}}       # 1: unclosed left paren",
         "{{.Bad}}                 # 1:2: executing \"expansion\" at <.Bad>: can't evaluate field Bad in type *template.Context",
@@ -137,9 +146,6 @@ class TemplateTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{{range .Service.Labels}}a{{end}}",
-        "{{with .Service}}a{{end}}",
-        "{{$x := 1}}",
         "{{define \"x\"}}a{{end}}",
         "{{template \"x\"}}",
         "{{html .Service.Name}}",
@@ -174,5 +180,15 @@ class TemplateTest {
     assertThatThrownBy(() -> expanded(deep)).isInstanceOf(TemplateException.class);
     String parens = "{{" + "(".repeat(10_000);
     assertThatThrownBy(() -> expanded(parens)).isInstanceOf(TemplateException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{{range 999999999999}}{{end}}",
+        "{{$x := `ab`}}{{range 99}}{{$x = print $x $x}}{{end}}"
+      })
+  void a_loop_takes_neither_all_time_nor_all_memory(String text) {
+    assertThatThrownBy(() -> expanded(text)).hasMessageContaining("too much work");
   }
 }

@@ -84,11 +84,11 @@ class SpecTemplatesTest {
 
   @Test
   void what_is_not_supported_is_refused_as_such() {
-    assertThat(fault("\"Env\":[\"X={{range .Service.Labels}}a{{end}}\"]"))
+    assertThat(fault("\"Env\":[\"X={{define `x`}}a{{end}}\"]"))
         .hasValueSatisfying(
             violation -> {
               assertThat(violation.kind()).isEqualTo(Kind.INVALID_ARGUMENT);
-              assertThat(violation.text()).contains("{{range}} is not supported");
+              assertThat(violation.text()).contains("{{define}} is not supported");
             });
   }
 
@@ -104,19 +104,27 @@ class SpecTemplatesTest {
         .isEmpty();
     assertThat(
             SpecValidator.secret(
-                EngineJson.api().fromJson(templated("{{with .Task}}a{{end}}"), SecretSpec.class)))
+                EngineJson.api().fromJson(templated("{{define `x`}}a{{end}}"), SecretSpec.class)))
         .map(Violation::kind)
         .contains(Kind.INVALID_ARGUMENT);
     assertThat(
             SpecValidator.config(
-                EngineJson.api().fromJson(templated("{{$x := 1}}"), ConfigSpec.class)))
+                EngineJson.api().fromJson(templated("{{html 1}}"), ConfigSpec.class)))
         .map(Violation::kind)
         .contains(Kind.INVALID_ARGUMENT);
     assertThat(
             SpecValidator.config(
                 EngineJson.api()
                     .fromJson(
-                        templated("{{$x := 1}}").replace("golang", "nosuch"), ConfigSpec.class)))
+                        templated("{{html 1}}").replace("golang", "nosuch"), ConfigSpec.class)))
         .isEmpty();
+  }
+
+  @Test
+  void the_templates_of_a_spec_share_one_limit_of_work() {
+    String loop = "\"X={{range 300000}}{{end}}\"";
+    assertThat(fault("\"Env\":[" + loop + "]")).isEmpty();
+    assertThat(fault("\"Env\":[" + loop + "," + loop + "]").orElseThrow().text())
+        .contains("too much work");
   }
 }
