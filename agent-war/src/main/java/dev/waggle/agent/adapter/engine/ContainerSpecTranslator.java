@@ -12,6 +12,7 @@ import com.github.dockerjava.api.model.Ports.Binding;
 import com.github.dockerjava.api.model.Ulimit;
 import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Driver;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** From a task to what the engine is asked to make. */
@@ -237,5 +239,21 @@ final class ContainerSpecTranslator {
     Map<String, Object> config =
         Map.of("Type", driver.name().orElse(""), "Config", driver.options().orElse(Map.of()));
     MountTranslator.raw(host, "LogConfig", Optional.of(config));
+  }
+
+  /**
+   * Refuses a part of a volume on an engine that would mount all of it.
+   *
+   * @param api the engine's newest version; asked only if it matters
+   */
+  void acceptEngine(Supplier<Optional<ApiVersion>> api) {
+    boolean subpath =
+        container.mountsOrEmpty().stream()
+            .flatMap(mount -> mount.volumeOptions().flatMap(options -> options.subpath()).stream())
+            .anyMatch(path -> !path.isEmpty());
+    if (subpath && api.get().filter(version -> version.isBelow("1.45")).isPresent()) {
+      throw EngineFailure.fatal(
+          "volume-subpath needs Docker Engine 26 or newer on the task's node");
+    }
   }
 }

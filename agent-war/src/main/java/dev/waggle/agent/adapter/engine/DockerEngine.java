@@ -159,6 +159,7 @@ public final class DockerEngine
 
   @Override
   public ContainerView create(AssignedTask task) {
+    new ContainerSpecTranslator(task).acceptEngine(questions::highestApi);
     try {
       return made(task, TaskRef.of(task));
     } catch (RuntimeException e) {

@@ -68,12 +68,16 @@ final class EngineQuestions {
 
   /** For {@code /version} an engine starts programs, and those before 29 serve all old versions. */
   ExecFrame.Ready apiVersions() {
-    Optional<ApiVersion> highest = apiVersion().flatMap(ApiVersion::parse);
+    Optional<ApiVersion> highest = highestApi();
     Optional<JsonNode> told =
         highest.filter(it -> !it.isBelow("1.52")).flatMap(any -> ask("/version", ""));
     return new ExecFrame.Ready(
         told.map(it -> it.path("MinAPIVersion").asText("")).orElse(""),
         highest.map(ApiVersion::text).orElse(""));
+  }
+
+  Optional<ApiVersion> highestApi() {
+    return apiVersion().flatMap(ApiVersion::parse);
   }
 
   private Optional<String> apiVersion() {

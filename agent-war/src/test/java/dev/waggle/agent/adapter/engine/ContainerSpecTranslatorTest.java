@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine;
 
 import static dev.waggle.agent.core.TestTasks.assigned;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.AuthConfig;
@@ -11,6 +12,7 @@ import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.core.command.CreateContainerCmdImpl;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.GenericResource.DiscreteResourceSpec;
@@ -129,5 +131,19 @@ class ContainerSpecTranslatorTest {
             Map.of("Labels", Map.of("key", "value"), "DriverConfig", Map.of("Options", Map.of())),
             Map.of("DriverConfig", Map.of("Name", "local", "Options", Map.of())),
             null);
+  }
+
+  @Test
+  void a_part_of_a_volume_is_refused_where_the_engine_would_mount_all_of_it() {
+    ContainerSpec spec =
+        EngineJson.api()
+            .fromJson(
+                "{\"Image\":\"a\",\"Mounts\":[{\"VolumeOptions\":{\"Subpath\":\"s\"}}]}",
+                ContainerSpec.class);
+    var translator = new ContainerSpecTranslator(assigned(1, TaskState.RUNNING, spec));
+
+    translator.acceptEngine(() -> ApiVersion.parse("1.45"));
+    assertThatThrownBy(() -> translator.acceptEngine(() -> ApiVersion.parse("1.44")))
+        .hasMessageContaining("needs Docker Engine 26");
   }
 }
