@@ -15,7 +15,9 @@ record DiskUsage(EngineRequest request) {
   /** Since this version a client can ask for some types only. */
   static final String TYPES = "1.42";
 
-  /** Since this version the server adds up. The next one has no plain lists any more. */
+  /**
+   * Since this version the server adds up. A client that asks for items there gets no plain lists.
+   */
   static final String SUMS = "1.52";
 
   private static final Set<String> LIVE = Set.of("running", "paused", "restarting");
@@ -80,7 +82,7 @@ record DiskUsage(EngineRequest request) {
   private Map<String, Object> shown(Object usage, List<Kind> kinds) {
     boolean verbose = GoBoolean.loose(request.value("verbose"));
     boolean lists =
-        request.isBelow(verbose ? SUMS : "1.53") || ApiVersion.split(request.target()).isEmpty();
+        !verbose || request.isBelow(SUMS) || ApiVersion.split(request.target()).isEmpty();
     long layers = kinds.contains(Kind.IMAGE) ? Tree.number(usage, "LayersSize") : 0;
     Map<String, Object> shown = new LinkedHashMap<>();
     if (lists) {

@@ -10,12 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * How events are written for one client.
- *
- * @param oldFields whether the engine's events keep {@code status}, {@code id} and {@code from}
- */
-record EventFormat(String contentType, boolean oldFields) {
+/** How events are written for one client. */
+record EventFormat(String contentType) {
   private static final String SEQUENCE = "application/json-seq";
   private static final String LINES = "application/jsonl";
   private static final Set<String> TYPES = Set.of(LINES, "application/x-ndjson", SEQUENCE);
@@ -23,15 +19,14 @@ record EventFormat(String contentType, boolean oldFields) {
   /** A client that names no version gets the old form, which scripts rely on. */
   static EventFormat of(Optional<ApiVersion> version, String accept) {
     if (version.isEmpty() || version.get().isBelow("1.52")) {
-      return new EventFormat("application/json", true);
+      return new EventFormat("application/json");
     }
     return new EventFormat(
         Arrays.stream(accept.split("[,;]"))
             .map(String::strip)
             .filter(TYPES::contains)
             .findFirst()
-            .orElse(LINES),
-        false);
+            .orElse(LINES));
   }
 
   String ofSwarm(SwarmEvent event) {
@@ -48,10 +43,9 @@ record EventFormat(String contentType, boolean oldFields) {
     return framed(EngineJson.api().toJson(json));
   }
 
-  /** An engine writes the old fields first. Within their values a quote is always escaped. */
+  /** With all its fields: programs that take the newest version still read the old ones. */
   String ofEngine(String line) {
-    int rest = oldFields || !line.startsWith("{\"status\":") ? -1 : line.indexOf(",\"Type\":");
-    return framed(rest < 0 ? line : "{" + line.substring(rest + 1));
+    return framed(line);
   }
 
   private String framed(String json) {

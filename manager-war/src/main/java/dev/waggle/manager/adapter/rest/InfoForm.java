@@ -4,32 +4,27 @@ import dev.waggle.model.api.ApiVersion;
 import java.util.List;
 import java.util.Map;
 
-/** The fields of {@code /info} that newer versions have lost, whichever engine has answered. */
+/** The fields of {@code /info} that old clients expect and new engines have lost. */
 final class InfoForm {
   private InfoForm() {}
 
-  /** Changes the engine's answer into that of the version. */
+  /** Adds to the engine's answer what the version has. */
   static void fit(Map<String, Object> info, ApiVersion version) {
     for (String name : List.of("ContainerdCommit", "RuncCommit", "InitCommit")) {
-      if (info.get(name) instanceof Map<?, ?> commit && commit.get("ID") instanceof String id) {
-        String expected = commit.get("Expected") instanceof String told ? told : id;
-        info.put(
-            name,
-            version.isBelow("1.49") ? Map.of("ID", id, "Expected", expected) : Map.of("ID", id));
-      }
-    }
-    for (String name : List.of("BridgeNfIptables", "BridgeNfIp6tables")) {
-      if (version.isBelow("1.50")) {
-        info.putIfAbsent(name, true); // else old clients print a warning
-      } else {
-        info.remove(name);
+      if (version.isBelow("1.49")
+          && info.get(name) instanceof Map<?, ?> commit
+          && commit.get("ID") instanceof String id
+          && !commit.containsKey("Expected")) {
+        info.put(name, Map.of("ID", id, "Expected", id));
       }
     }
     if (version.isBelow("1.25")) {
       info.put("ExecutionDriver", "<not supported>");
     }
-    if (!version.isBelow("1.52")) {
-      info.remove("KernelMemoryTCP");
+    if (version.isBelow("1.50")) {
+      // Else old clients print a warning.
+      info.putIfAbsent("BridgeNfIptables", true);
+      info.putIfAbsent("BridgeNfIp6tables", true);
     }
   }
 }

@@ -175,7 +175,7 @@ class EngineTranslationTest {
     assertThat(ask("GET /v1.52/system/df", "")).contains("'Images':[{", "ImageUsage");
     assertThat(ask("GET /v1.53/system/df", ""))
         .contains("'VolumeUsage':{'ActiveCount':1,'TotalCount':2,'Reclaimable':7,'TotalSize':14}")
-        .doesNotContain("Images");
+        .contains("'Images':[{");
     assertThat(ask("GET /v1.52/system/df?type=image&verbose=1", ""))
         .isEqualTo(
             "200 {'ImageUsage':{'ActiveCount':0,'TotalCount':1,'Reclaimable':3,'TotalSize':9,'Items':[{'Size':5,'SharedSize':2}]}}");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.core.history.EntryLog;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.api.ApiVersion;
+import jakarta.ws.rs.HEAD;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -200,12 +201,12 @@ class MergedEventsTest {
   }
 
   @Test
-  void from_1_52_on_events_lose_their_old_fields_and_the_client_chooses_the_type() {
+  void from_1_52_on_the_client_chooses_the_type_and_events_keep_their_fields() {
     String line = "{\"status\":\"exec: ,\\\"Type\\\":\",\"id\":\"c\",\"Type\":\"container\"}";
     assertThat(EventFormat.of(ApiVersion.parse("1.51"), "").ofEngine(line)).isEqualTo(line);
     assertThat(EventFormat.of(ApiVersion.parse("1.52"), "*/*").contentType())
         .isEqualTo("application/jsonl");
     assertThat(EventFormat.of(ApiVersion.parse("1.52"), "a/b, application/json-seq").ofEngine(line))
-        .isEqualTo("\036{\"Type\":\"container\"}");
+        .isEqualTo("\036" + line);
   }
 }

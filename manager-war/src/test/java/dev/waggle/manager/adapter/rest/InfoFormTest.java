@@ -9,14 +9,17 @@ import org.junit.jupiter.api.Test;
 
 class InfoFormTest {
   @Test
-  void old_fields_come_and_go_with_the_version() {
+  void old_fields_are_added_for_old_versions_and_never_taken_away() {
     Map<String, Object> newest = Map.of("RuncCommit", Map.of("ID", "a"));
     Map<String, Object> info = new HashMap<>(newest);
-    InfoForm.fit(info, new ApiVersion("1.48"));
-    assertThat(info).containsEntry("RuncCommit", Map.of("ID", "a", "Expected", "a"));
-    InfoForm.fit(info, new ApiVersion("1.49"));
-    assertThat(info).containsAllEntriesOf(newest).containsEntry("BridgeNfIptables", true);
     InfoForm.fit(info, new ApiVersion("1.50"));
     assertThat(info).isEqualTo(newest);
+    InfoForm.fit(info, new ApiVersion("1.49"));
+    assertThat(info).containsAllEntriesOf(newest).containsEntry("BridgeNfIptables", true);
+    InfoForm.fit(info, new ApiVersion("1.48"));
+    InfoForm.fit(info, ApiVersion.HIGHEST);
+    assertThat(info)
+        .containsEntry("RuncCommit", Map.of("ID", "a", "Expected", "a"))
+        .containsKey("BridgeNfIptables");
   }
 }
