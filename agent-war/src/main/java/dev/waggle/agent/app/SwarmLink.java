@@ -58,6 +58,7 @@ final class SwarmLink implements AutoCloseable {
   private Optional<ManagerClient> managers = Optional.empty();
   private Optional<ManagerClient.Session> current = Optional.empty();
   private Optional<Hello> introduced = Optional.empty();
+  private Optional<ToldRole> unwritten = Optional.empty();
   private StatusReporter reporter = new StatusReporter();
   private volatile Optional<Hello> hello = Optional.empty();
   private volatile OptionalLong follows = OptionalLong.empty();
@@ -302,6 +303,9 @@ final class SwarmLink implements AutoCloseable {
     if (!current.equals(Optional.of(from))) {
       return;
     }
+    if (unwritten.isPresent()) {
+      remember(unwritten); // the leader says it once in a session
+    }
     if (message instanceof ManagerMessage.ManagersChanged changed) {
       remember(changed.managers());
       standBy();
@@ -339,8 +343,13 @@ final class SwarmLink implements AutoCloseable {
   private void remember(Optional<ToldRole> role) {
     try {
       store.putRole(role);
+      unwritten = Optional.empty();
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "the node's role is not written down: {0}", e.getMessage());
+      LOG.log(
+          unwritten.isEmpty() ? Level.WARNING : Level.DEBUG,
+          "the role of this node is not written down: {0}",
+          e.getMessage());
+      unwritten = role;
     }
   }
 

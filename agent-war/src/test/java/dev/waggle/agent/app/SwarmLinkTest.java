@@ -126,6 +126,31 @@ class SwarmLinkTest {
   }
 
   @Test
+  void a_role_that_could_not_be_written_is_written_with_the_next_message() throws Exception {
+    following(
+        new OneSession() {
+          @Override
+          public void assignments(ManagerClient.Session session, Consumer<ManagerMessage> sink) {
+            super.assignments(
+                session,
+                role -> {
+                  sink.accept(role);
+                  sink.accept(new ManagerMessage.KeepAlive(0));
+                });
+          }
+        });
+    Path inTheWay = Files.createDirectories(ToldRole.file(data).resolve("x"));
+    onItsWay().run();
+    onItsWay().run();
+    Files.delete(inTheWay);
+    Files.delete(ToldRole.file(data));
+
+    onItsWay().run();
+
+    assertThat(ToldRole.read(data).flatMap(ToldRole.Read::trust)).contains("mark");
+  }
+
+  @Test
   void the_nodes_own_manager_is_reached_on_this_machine_whatever_others_are_told() {
     OneSession managers = new OneSession();
     ManagerAddress told = new ManagerAddress(NODE, "203.0.113.5:2377");

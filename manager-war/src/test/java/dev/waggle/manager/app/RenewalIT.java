@@ -109,6 +109,7 @@ class RenewalIT {
 
   @Test
   void a_rotation_outlasts_restarts_and_then_the_old_root_opens_nothing() throws Exception {
+    report(Optional.of(swarm().bookkeeping().trust()));
     Cluster before = swarm();
     long version = before.version().index();
     ClusterSpec spec =
@@ -178,7 +179,11 @@ class RenewalIT {
   private void step() throws IOException {
     Cluster before = swarm();
     fetch(other);
-    Optional<String> trust = fetch(leader);
+    report(fetch(leader));
+    await().atMost(PATIENCE).until(() -> !swarm().equals(before));
+  }
+
+  private void report(Optional<String> trust) {
     await()
         .atMost(PATIENCE)
         .until(
@@ -194,7 +199,8 @@ class RenewalIT {
                         NodeDescription.EMPTY);
                 leading().open(hello.withTrust(trust), "127.0.0.1", verdict -> {});
               }
-              return !swarm().equals(before);
+              return leading().stale().nodes().stream()
+                  .allMatch(node -> node.bookkeeping().trust().equals(trust));
             });
   }
 

@@ -9,6 +9,7 @@ import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.core.cluster.RoleChange;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
@@ -151,7 +152,7 @@ final class Renewal implements AutoCloseable {
     if (sign.isPresent() && !sign.equals(settledSign)) {
       timing.urgent(nanoTime.getAsLong());
     }
-    followRotation();
+    followRotation(self.get());
     if (timing.isDue(nanoTime.getAsLong())) {
       renew(self.get(), sign);
     }
@@ -159,15 +160,26 @@ final class Renewal implements AutoCloseable {
   }
 
   /** Each time that the agent is told to fetch other credentials than this node has, it asks. */
-  private void followRotation() {
+  private void followRotation(NodeIdentity self) {
     Optional<String> wanted = told.flatMap(ToldRole.Read::trust);
     Optional<String> stamp = told.map(ToldRole.Read::stamp);
-    if (wanted.isPresent() && !stamp.equals(heardOfRotation)) {
+    if (wanted.isPresent() && !stamp.equals(heardOfRotation) && mayFollow(self, wanted.get())) {
       if (!wanted.equals(runtime.home().credentials().map(NodeCredentials::trust))) {
         timing.atOnce(nanoTime.getAsLong());
       }
       heardOfRotation = stamp;
     }
+  }
+
+  /** A manager stays behind its log: a swarm made anew from that must have the root in use. */
+  private boolean mayFollow(NodeIdentity self, String trust) {
+    return self.seat().isEmpty()
+        || runtime
+            .current()
+            .known()
+            .flatMap(ClusterState::cluster)
+            .filter(cluster -> cluster.bookkeeping().trust().equals(trust))
+            .isPresent();
   }
 
   private void holds(NodeCertificate held, Duration untilRenewal) {

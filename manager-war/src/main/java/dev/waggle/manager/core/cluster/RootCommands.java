@@ -12,6 +12,7 @@ import dev.waggle.model.object.Cluster.RootRotation;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.CaConfig;
 import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.Role;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,7 +76,7 @@ public final class RootCommands {
     if (!older.isEmpty()) {
       return Verdict.refused(
           Rejection.failedPrecondition(
-              "the root CA cannot be rotated while these nodes were last seen with an older version of Waggle: "
+              "the root CA cannot be rotated while these nodes may run an older version of Waggle: "
                   + RootRotator.names(older)
                   + "; upgrade or remove them"));
     }
@@ -94,10 +95,11 @@ public final class RootCommands {
     return Verdict.accepted(cluster.id());
   }
 
-  /** One that is joining has said nothing yet, and is waited for like any other. */
+  /** A worker that is joining has said nothing yet, and is waited for. A manager might lead. */
   private static List<Node> older(ClusterState state) {
     return state.nodes().stream()
-        .filter(node -> !node.hostname().isEmpty() && node.bookkeeping().trust().isEmpty())
+        .filter(node -> node.role() == Role.MANAGER || !node.hostname().isEmpty())
+        .filter(node -> node.bookkeeping().trust().isEmpty())
         .toList();
   }
 

@@ -54,7 +54,7 @@ public final class RootRotator implements Decider {
             nodes ->
                 "WARNING: The rotation of the root CA waits for "
                     + names(nodes)
-                    + ". Start or unlock these nodes, or remove them with \"docker node rm\".");
+                    + ". Start, unlock or upgrade these nodes, or remove them with \"docker node rm\". If you remove a manager, rotate again: it may have the new key.");
   }
 
   private static List<Node> late(Cluster cluster, ClusterState state, Instant now) {

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.spec.Role;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
@@ -163,6 +167,23 @@ class RootsTest {
 
     assertThat(RootRotator.warning(swarm.desk.state(), begun)).isEmpty();
     assertThat(RootRotator.warning(swarm.desk.state(), begun.plusSeconds(31))).isPresent();
+  }
+
+  @Test
+  void no_rotation_begins_beside_a_manager_whose_version_is_unknown() {
+    NodeId id = Clusters.nodeId("silent");
+    swarm.desk.done(
+        ClusterCommands.admit(
+            new NewNode(
+                id,
+                Role.MANAGER,
+                Availability.ACTIVE,
+                "",
+                NodeDescription.EMPTY,
+                "a:1",
+                Optional.of("a:2"))));
+
+    assertThat(refused(swarm.forced())).contains(id.value());
   }
 
   @Test

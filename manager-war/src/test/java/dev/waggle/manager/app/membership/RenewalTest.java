@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.SummedJson;
@@ -121,6 +122,18 @@ class RenewalTest {
     renewal.look();
     renewal.look();
     assertThat(tried).containsExactly(today.nodeId(), OTHER);
+  }
+
+  @Test
+  void a_manager_follows_no_root_rotation_that_its_own_log_does_not_have() throws Exception {
+    self.home().save(identity().withSeat(new RaftSeat(SELF + ".1", List.of())));
+    Files.write(
+        ToldRole.file(self.home().directory()),
+        EngineJson.log().toJsonBytes(new ToldRole(1, Role.MANAGER, Optional.of("next"))));
+
+    renewal.look();
+
+    assertThat(asked).hasValue(0);
   }
 
   /** It was being demoted, and the entry that makes it a manager again is not written yet. */
