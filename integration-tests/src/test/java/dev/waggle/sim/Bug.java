@@ -17,7 +17,7 @@ enum Bug {
   EARLIER_SILENCE_FORGOTTEN,
   /** A new leader places what waits as soon as the first agent has come. */
   PLACED_BEFORE_SESSIONS,
-  /** A leader does not notice that an entry changes a node. */
+  /** A leader does not notice that an entry changes a node, or the cluster with it. */
   NODE_CHANGES_OVERLOOKED,
   /** A voter is removed although those that stay could not go on without it. */
   EVICTED_WITHOUT_MAJORITY,

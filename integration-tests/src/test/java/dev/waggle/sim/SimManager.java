@@ -162,7 +162,10 @@ final class SimManager {
 
   private static Applied withoutNodes(Applied entry) {
     List<ClusterEvent> others =
-        entry.events().stream().filter(event -> event.ref().kind() != ObjectKind.NODE).toList();
+        entry.events().stream()
+            .filter(event -> event.ref().kind() != ObjectKind.NODE)
+            .filter(event -> event.ref().kind() != ObjectKind.CLUSTER)
+            .toList();
     return new Applied(entry.state(), entry.voidReason(), others);
   }
 
