@@ -12,8 +12,10 @@
   <packaging>jar</packaging>
 
   <properties>
-    <!-- Only `make faults`, `make networks` and `make upgrade` run these. -->
+    <!-- Only `make faults`, `make golden`, `make networks` and `make upgrade` run these. -->
     <waggle.excluded.tests>broad</waggle.excluded.tests>
+    <!-- This module has tests only. -->
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
