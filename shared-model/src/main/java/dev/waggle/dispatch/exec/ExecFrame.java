@@ -24,7 +24,9 @@ public enum ExecFrame {
   /** The end of each of these three. */
   END,
   /** Says only that the sender lives; each side sends one every second. */
-  ALIVE;
+  ALIVE,
+  /** From the agent: the engine has all of a process's input, or takes no more. */
+  DELIVERED;
 
   /** The first byte of such a call. */
   public static final byte PURPOSE = 2;

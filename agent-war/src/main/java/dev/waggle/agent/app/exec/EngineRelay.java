@@ -46,6 +46,7 @@ final class EngineRelay {
       send(request.head());
       passBody();
       passInput();
+      manager.write(ExecFrame.DELIVERED.alone());
       manager.awaitHangUp();
     } finally {
       alive.interrupt();

@@ -178,6 +178,7 @@ class ContainerCallsTest implements TaskContainers {
     try (Socket engine = answered(operation, status)) {
       sendAndEnd(SECOND);
       assertThat(rest(engine)).endsWith(passes ? "{}" + SECOND : "{}");
+      assertThat(manager.next(ExecFrame.DELIVERED)).isPresent();
       engine.getOutputStream().write('!');
     }
     assertThat(manager.next(ExecFrame.DATA).orElseThrow()).containsExactly('!');

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.dispatch.Headers;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.concurrent.Future;
 import java.util.Optional;
@@ -49,6 +50,8 @@ final class ClientGuard {
     Runnable look =
         () -> {
           if (channel.isOpen() && checked(client, clients) instanceof Caller.Barred) {
+            // A reset: after a plain end, half the output of an exec would pass for all of it.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
             // Below TLS, whose farewell would wait for a client that does not read.
             channel.pipeline().firstContext().close();
           }

@@ -38,6 +38,9 @@ final class ContainerStream extends ChannelDuplexHandler {
   /** A shell that is open should outlast a hiccup that a new request does not wait for. */
   private static final int PATIENCE_WHEN_OPEN = 2;
 
+  /** For a process to read what a client sent before it left. */
+  private static final int DELIVERY_SECONDS = 600;
+
   private final Target.Container target;
   private final Channel client;
   private final Duration patience;
@@ -47,7 +50,9 @@ final class ContainerStream extends ChannelDuplexHandler {
   private EngineDialect dialect = EngineDialect.UNKNOWN;
   private boolean awaitsFrame;
   private boolean over;
+  private boolean inputUnderWay;
   private int silentSeconds;
+  private int secondsWithoutClient;
 
   /**
    * @param ready gets {@code back} when the agent has found the container
@@ -94,7 +99,10 @@ final class ContainerStream extends ChannelDuplexHandler {
   /** Only seconds in which the gate reads count as the node's silence. */
   private void tick(ChannelHandlerContext ctx) {
     long most = patience.toSeconds() * (ready.isDone() ? PATIENCE_WHEN_OPEN : 1);
-    if (hasLeft(client)) {
+    if (hasLeft(client) && (!inputUnderWay || ++secondsWithoutClient > DELIVERY_SECONDS)) {
+      if (inputUnderWay) {
+        noteLoss();
+      }
       client.close();
       ctx.channel().close();
     } else if (awaitsFrame && ++silentSeconds > most) {
@@ -167,6 +175,8 @@ final class ContainerStream extends ChannelDuplexHandler {
       ctx.fireChannelRead(content.retain());
     } else if (kind == ExecFrame.END && open) {
       ctx.channel().close();
+    } else if (kind == ExecFrame.DELIVERED && open) {
+      inputUnderWay = false;
     } else if (kind != ExecFrame.ALIVE || !open) {
       outOfStep(ctx);
     }
@@ -183,6 +193,7 @@ final class ContainerStream extends ChannelDuplexHandler {
       return;
     }
     ByteBuf bytes = msg instanceof HttpContent part ? part.content() : (ByteBuf) msg;
+    inputUnderWay |= msg instanceof ByteBuf && bytes.isReadable();
     ByteBuf frames = ctx.alloc().buffer(bytes.readableBytes() + 2 * ExecFrame.HEADER_BYTES);
     while (bytes.isReadable()) {
       int length = Math.min(bytes.readableBytes(), ExecFrame.MOST_BYTES);

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.Paths;
@@ -136,7 +137,7 @@ class ClientGuardTest {
     engineEchoesAtTheEnd();
     try (Wire stream = attached()) {
       node.clients.revoked.add("anna");
-      assertThat(stream.in.read()).isEqualTo(-1);
+      assertThatIOException().isThrownBy(stream.in::read).withMessageContaining("reset");
       Eventually.holds(() -> node.engine.openConnections() == 0);
     }
     assertRefused("/_ping", 403, "anna was revoked");
@@ -147,7 +148,7 @@ class ClientGuardTest {
     engineEchoesAtTheEnd();
     try (Wire stream = attached()) {
       node.clients.informed = false;
-      assertThat(stream.in.read()).isEqualTo(-1);
+      assertThatIOException().isThrownBy(stream.in::read).withMessageContaining("reset");
     }
     assertRefused("/containers/json", 503, "no contact to a leader");
   }

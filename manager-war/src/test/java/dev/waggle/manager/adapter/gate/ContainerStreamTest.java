@@ -237,7 +237,21 @@ class ContainerStreamTest {
           .isEqualTo(ExecFrame.ALIVE.alone());
       agent.send("!");
       assertThat(client.in.read()).isEqualTo('!');
+      agent.wire().out.write(ExecFrame.DELIVERED.alone());
       client.close();
+      agent.assertHungUp();
+    }
+  }
+
+  @Test
+  void the_call_of_a_client_that_has_left_lasts_until_its_input_is_delivered() throws IOException {
+    try (CalledAgent agent = attached()) {
+      client.send("in").close();
+      assertThat(agent.next(ExecFrame.DATA)).isEqualTo("in");
+      agent.next(ExecFrame.END);
+      int threeSigns = 3 * ExecFrame.HEADER_BYTES;
+      assertThat(agent.wire().in.readNBytes(threeSigns)).hasSize(threeSigns);
+      agent.wire().out.write(ExecFrame.DELIVERED.alone());
       agent.assertHungUp();
     }
   }
