@@ -44,8 +44,11 @@ final class ContainerEndpoints {
     return all.size() > 1 || all.values().stream().anyMatch(ContainerEndpoints::hasMac);
   }
 
+  /**
+   * One from an inspected endpoint was derived from an IP address, which another container may get.
+   */
   private static boolean hasMac(@Nullable Object endpoint) {
-    return !Tree.text(endpoint, MAC).isEmpty();
+    return !Tree.text(endpoint, MAC).isEmpty() && Tree.text(endpoint, "EndpointID").isEmpty();
   }
 
   byte[] withFirstOnly() {

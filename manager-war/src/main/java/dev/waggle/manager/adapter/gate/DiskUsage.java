@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -87,6 +88,8 @@ record DiskUsage(EngineRequest request) {
     Map<String, Object> shown = new LinkedHashMap<>();
     if (lists) {
       shown.put("LayersSize", layers);
+      Optional.ofNullable(Tree.at(usage, "BuilderSize"))
+          .ifPresent(size -> shown.put("BuilderSize", size));
     }
     for (Kind kind : kinds) {
       List<?> items = Tree.list(Tree.at(usage, kind.list));

@@ -7,6 +7,8 @@ import dev.waggle.json.FilterJson;
 import dev.waggle.manager.core.query.PruneFilter;
 import dev.waggle.model.api.GoBoolean;
 import io.netty.handler.codec.http.HttpMethod;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -27,6 +29,8 @@ final class VolumePrune {
   private static final String SPARES_NAMED = "1.42";
   private static final String ALL = "all";
   private static final byte[] NOTHING = {};
+  private static final String UNUSED =
+      "/volumes?filters=" + URLEncoder.encode("{\"dangling\":[\"true\"]}", StandardCharsets.UTF_8);
 
   /** An older engine does not mark the volumes whose names it made up. */
   private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
@@ -34,6 +38,7 @@ final class VolumePrune {
   private final EngineRequest request;
   private final SideCalls calls;
   private final List<String> deleted = new ArrayList<>();
+  private final Map<String, Long> sizes = new LinkedHashMap<>();
   private long reclaimedBytes;
 
   VolumePrune(EngineRequest request, SideCalls calls) {
@@ -77,9 +82,14 @@ final class VolumePrune {
             .and(labels -> !labels.containsKey("com.docker.compose.volume"))
             .and(sparingEach(filters));
     return calls
-        .engine(HttpMethod.GET, "/system/df", NOTHING)
-        .thenCompose(
-            usage -> removeEach(Tree.list(Tree.parse(usage.required()).get("Volumes")), filter))
+        .engine(HttpMethod.GET, UNUSED, NOTHING)
+        .thenApply(
+            unused ->
+                volumes(unused.required()).stream()
+                    .filter(volume -> goes(volume, filter))
+                    .map(volume -> Tree.text(volume, "Name"))
+                    .toList())
+        .thenCompose(this::removeEach)
         .thenApply(
             done ->
                 Onward.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
@@ -101,33 +111,51 @@ final class VolumePrune {
     return labels -> filter.takes(Instant.EPOCH, labels);
   }
 
-  private CompletableFuture<?> removeEach(List<?> volumes, Predicate<Map<String, String>> filter) {
-    CompletableFuture<?> last = completedFuture(deleted);
-    for (Object volume : volumes) {
-      Map<String, String> labels = new LinkedHashMap<>();
-      Tree.object(Tree.at(volume, "Labels"))
-          .forEach((key, value) -> labels.put(key, String.valueOf(value)));
-      if (ANONYMOUS.matcher(Tree.text(volume, "Name")).matches()
-          && Tree.text(volume, "Driver").equals("local")
-          && Tree.object(Tree.at(volume, "Options")).isEmpty()
-          && Tree.number(volume, "UsageData", "RefCount") == 0
-          && filter.test(labels)) {
-        last = last.thenCompose(before -> remove(volume));
-      }
+  private static List<?> volumes(DockerAnswer list) {
+    return Tree.list(Tree.parse(list).get("Volumes"));
+  }
+
+  private static boolean goes(Object volume, Predicate<Map<String, String>> filter) {
+    Map<String, String> labels = new LinkedHashMap<>();
+    Tree.object(Tree.at(volume, "Labels"))
+        .forEach((key, value) -> labels.put(key, String.valueOf(value)));
+    return ANONYMOUS.matcher(Tree.text(volume, "Name")).matches()
+        && Tree.text(volume, "Driver").equals("local")
+        && Tree.object(Tree.at(volume, "Options")).isEmpty()
+        && filter.test(labels);
+  }
+
+  private CompletableFuture<?> removeEach(List<String> names) {
+    CompletableFuture<?> last = names.isEmpty() ? completedFuture(deleted) : measure();
+    for (String name : names) {
+      last = last.thenCompose(before -> remove(name));
     }
     return last;
   }
 
+  /** The engine measures all that it has, which may take minutes: then the sizes stay unknown. */
+  private CompletableFuture<?> measure() {
+    return calls
+        .engine(HttpMethod.GET, "/system/df")
+        .thenAccept(
+            usage -> {
+              if (usage.status() == 200) {
+                for (Object volume : volumes(usage)) {
+                  sizes.put(Tree.text(volume, "Name"), Tree.number(volume, "UsageData", "Size"));
+                }
+              }
+            });
+  }
+
   /** The engine refuses if a container has taken the volume meanwhile. */
-  private CompletableFuture<?> remove(Object volume) {
-    String name = Tree.text(volume, "Name");
+  private CompletableFuture<?> remove(String name) {
     return calls
         .engine(HttpMethod.DELETE, "/volumes/" + name)
         .thenAccept(
             answer -> {
               if (answer.status() == 204) {
                 deleted.add(name);
-                reclaimedBytes += Math.max(0, Tree.number(volume, "UsageData", "Size"));
+                reclaimedBytes += Math.max(0, sizes.getOrDefault(name, 0L));
               }
             });
   }

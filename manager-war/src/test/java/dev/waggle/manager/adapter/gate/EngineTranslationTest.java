@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /** Clients and engines of different versions, with a gate between them. JSON has ' for ". */
 @Timeout(60)
 class EngineTranslationTest {
+  private static final String UNUSED_VOLUMES = "GET /volumes?filters={'dangling':['true']}";
   private static final String TWO_NETWORKS =
       "{'HostConfig':{'NetworkMode':'b'},'NetworkingConfig':{'EndpointsConfig':{'a':{'Aliases':['x']},'b':{'MacAddress':'m'}}}}";
 
@@ -39,7 +40,7 @@ class EngineTranslationTest {
               QueryStringDecoder.decodeComponent(head.substring(0, head.indexOf(" HTTP/")));
           String body = new String(wire.in.readNBytes(FakeEngine.contentLength(head)), UTF_8);
           heard.add((call + " " + body).strip().replace('"', '\''));
-          String answer = answers.getOrDefault(call, "200{}").replace('\'', '"');
+          String answer = answers.getOrDefault(call.replace('"', '\''), "200{}").replace('\'', '"');
           wire.send(
               "HTTP/1.1 "
                   + answer.substring(0, 3)
@@ -135,23 +136,43 @@ class EngineTranslationTest {
   }
 
   @Test
-  void a_prune_spares_named_used_and_labelled_volumes() throws IOException {
+  void a_prune_of_unused_volumes_spares_named_and_labelled_ones() throws IOException {
     String free = "a".repeat(64);
+    answers.put("GET /system/df", "200{'Volumes':[" + volume(free, 0, "") + "]}");
     answers.put(
-        "GET /system/df",
+        UNUSED_VOLUMES,
         "200{'Volumes':["
             + String.join(
                 ",",
                 volume("data", 0, ""),
                 volume("d".repeat(64), 0, "'com.docker.compose.volume':'d'"),
                 volume(free, 0, ""),
-                volume("b".repeat(64), 1, ""),
                 volume("c".repeat(64), 0, "'keep':''"))
             + "]}");
     answers.put("DELETE /volumes/" + free, "204");
     assertThat(ask("POST /v1.42/volumes/prune?filters={'label!':['keep','other']}", ""))
         .contains("'VolumesDeleted':['" + free + "']", "'SpaceReclaimed':7");
-    assertThat(heard).containsExactly("GET /system/df", "DELETE /volumes/" + free);
+    assertThat(heard).containsExactly(UNUSED_VOLUMES, "GET /system/df", "DELETE /volumes/" + free);
+  }
+
+  @Test
+  void a_prune_does_not_depend_on_the_sizes() throws IOException {
+    assertThat(ask("POST /v1.42/volumes/prune", "")).contains("'VolumesDeleted':[]");
+    assertThat(heard).containsExactly(UNUSED_VOLUMES);
+
+    String free = "a".repeat(64);
+    answers.put(UNUSED_VOLUMES, "200{'Volumes':[" + volume(free, 0, "") + "]}");
+    answers.put("GET /system/df", "500{'message':'a disk usage operation is already running'}");
+    answers.put("DELETE /volumes/" + free, "204");
+    assertThat(ask("POST /v1.42/volumes/prune", "")).contains(free, "'SpaceReclaimed':0");
+  }
+
+  @Test
+  void a_mac_address_that_was_copied_from_another_container_is_not_pinned() throws IOException {
+    String copied =
+        "{'NetworkingConfig':{'EndpointsConfig':{'a':{'EndpointID':'e','MacAddress':'m'}}}}";
+    ask("POST /v1.44/containers/create", copied);
+    assertThat(heard).containsExactly("POST /v1.41/containers/create " + copied);
   }
 
   private static String volume(String name, int users, String labels) {
@@ -162,7 +183,7 @@ class EngineTranslationTest {
   @Test
   void disk_usage_has_the_form_of_the_clients_version() throws IOException {
     String lists =
-        "200{'LayersSize':9,'Images':[{'Size':5,'SharedSize':2}],'Volumes':["
+        "200{'LayersSize':9,'BuilderSize':4,'Images':[{'Size':5,'SharedSize':2}],'Volumes':["
             + volume("a", 0, "")
             + ","
             + volume("b", 1, "")
@@ -170,7 +191,7 @@ class EngineTranslationTest {
     answers.put("GET /v1.41/system/df", lists);
     answers.put("GET /v1.41/system/df?type=image&verbose=1", lists);
     assertThat(ask("GET /v1.51/system/df", ""))
-        .contains("'Images':[{")
+        .contains("'Images':[{", "'BuilderSize':4")
         .doesNotContain("ImageUsage");
     assertThat(ask("GET /v1.52/system/df", "")).contains("'Images':[{", "ImageUsage");
     assertThat(ask("GET /v1.53/system/df", ""))
