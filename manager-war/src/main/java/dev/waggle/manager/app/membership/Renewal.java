@@ -182,6 +182,17 @@ final class Renewal implements AutoCloseable {
             .isPresent();
   }
 
+  /** Never with a certificate that is not valid: its log cannot go on without the next one. */
+  private boolean isAheadOfLog(NodeIdentity self, NodeCredentials next) {
+    return !mayFollow(self, next.trust())
+        && runtime
+            .home()
+            .credentials()
+            .filter(held -> !held.trust().equals(next.trust()))
+            .filter(held -> NodeCertificate.of(held).isValidAt(runtime.clock().instant()))
+            .isPresent();
+  }
+
   private void holds(NodeCertificate held, Duration untilRenewal) {
     present = Optional.of(held);
     timing.certified(nanoTime.getAsLong(), untilRenewal);
@@ -248,13 +259,19 @@ final class Renewal implements AutoCloseable {
           LOG.log(Level.WARNING, "not taken from {0}: {1}", manager.addr(), foreign.why());
           continue;
         }
+        NodeCredentials next = new NodeCredentials(grant.certificate(), key.pem(), grant.root());
+        if (RoleChange.of(self, grant) instanceof RoleChange.Keeps && isAheadOfLog(self, next)) {
+          LOG.log(Level.INFO, "this manager keeps its certificate until its log has the new root");
+          timing.failed(nanoTime.getAsLong());
+          return;
+        }
         Optional<String> useless = whyUseless(self, manager, granted.certificate());
         if (useless.isPresent()) {
           LOG.log(Level.WARNING, "this node keeps its certificate: " + useless.get());
           timing.notTaken(nanoTime.getAsLong());
           return;
         }
-        taker.take(grant, new NodeCredentials(grant.certificate(), key.pem(), grant.root()));
+        taker.take(grant, next);
         settledSign = sign;
         chance = random.nextDouble();
         holds(granted.certificate(), granted.certificate().untilRenewal(chance));

@@ -15,6 +15,7 @@ import dev.waggle.json.SummedJson;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.JoinOutcome;
+import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.app.Identities;
 import dev.waggle.manager.app.Swarm;
@@ -134,6 +135,34 @@ class RenewalTest {
     renewal.look();
 
     assertThat(asked).hasValue(0);
+  }
+
+  @Test
+  void nor_does_it_take_another_root_when_it_renews_for_another_reason() throws Exception {
+    NodeIdentity seated = identity().withSeat(new RaftSeat(SELF + ".1", List.of()));
+    self.home().save(seated);
+    NodeCredentials next = credentials();
+    RenewGrant grant =
+        new RenewGrant(
+            Role.MANAGER,
+            next.certificate(),
+            next.root(),
+            seated.epoch(),
+            List.of(),
+            seated.seat());
+    Renewal.Issuer rotating =
+        (manager, identity, key) -> {
+          asked.incrementAndGet();
+          return new JoinOutcome.Granted<>(grant, NodeCertificate.of(next));
+        };
+    List<RenewGrant> taken = new ArrayList<>();
+    renewal =
+        new Renewal(self.runtime(), rotating, (given, held) -> taken.add(given), new Random(1));
+
+    renewal.look();
+
+    assertThat(asked).hasValue(1);
+    assertThat(taken).isEmpty();
   }
 
   /** It was being demoted, and the entry that makes it a manager again is not written yet. */
