@@ -61,6 +61,14 @@ class AutolockIT {
     return node;
   }
 
+  private void awaitShownLocked(LoopbackNode node) {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                String.valueOf(swarm.leader().current().shown().get(node.id())).contains("locked"));
+  }
+
   private String key() {
     return swarm.leader().state().cluster().orElseThrow().bookkeeping().unlockKey().orElse("");
   }
@@ -160,11 +168,7 @@ class AutolockIT {
     assertThat(asManagers).as("at every step").containsExactly(Optional.of(former));
 
     LoopbackNode away = locked(promoted);
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                String.valueOf(swarm.leader().current().shown().get(away.id())).contains("locked"));
+    awaitShownLocked(away);
     String key = rotated(true);
     assertThatThrownBy(() -> away.lifecycle().unlock(key))
         .hasMessageEndingWith("invalid key provided");
@@ -179,5 +183,39 @@ class AutolockIT {
     other.lifecycle().unlock(key);
     rotated(false);
     await().atMost(PATIENCE).until(() -> Files.exists(joined.directory().resolve("node/key.pem")));
+  }
+
+  @Test
+  void a_lock_hides_neither_a_manager_that_was_left_out_nor_the_swarm_that_was_made_anew() {
+    LoopbackNode founder = started("m1");
+    founder.init(false, true);
+    LoopbackNode joined = started("m2");
+    joined.join(founder, Role.MANAGER);
+    swarm.ready(joined.id());
+    String key = key();
+    joined.close();
+    founder.init(true);
+
+    LoopbackNode leftOut = locked(joined);
+    awaitShownLocked(leftOut);
+
+    locked(founder);
+    leftOut.lifecycle().unlock(key);
+    await().atMost(PATIENCE).until(() -> leftOut.local().error().contains("made anew"));
+    assertThat(leftOut.current().group()).isEmpty();
+  }
+
+  @Test
+  void a_follower_whose_log_was_put_back_takes_the_next_key() {
+    LoopbackNode founder = started("m1");
+    founder.init(false, true);
+    LoopbackNode follower = started("m2");
+    follower.join(founder, Role.MANAGER);
+
+    follower.home().keep(new LockSetting(Optional.of(key()), 1, 1_000_000));
+    await().atMost(PATIENCE).until(() -> follower.home().lockSetting().index() < 1_000_000);
+
+    Optional<String> next = Optional.of(rotated(true));
+    await().atMost(PATIENCE).until(() -> follower.home().lockSetting().key(), next::equals);
   }
 }

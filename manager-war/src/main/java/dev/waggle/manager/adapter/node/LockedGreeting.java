@@ -2,24 +2,37 @@ package dev.waggle.manager.adapter.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.NodeId;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Optional;
 
 /**
- * What a locked manager says to whoever connects to its cluster port: which node it is, and in
- * which boot of its machine. It has no key for TLS, so this proves no more than a probe does.
+ * What a locked manager says to whoever connects to its cluster port. It has no key for TLS, so
+ * this proves no more than a probe does.
+ *
+ * @param bootId of its machine
+ * @param epoch of the swarm that it is in; empty while nobody may hear of that
  */
-public final class LockedGreeting {
+public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   private static final int PATIENCE_MILLIS = 500;
-  private static final int MOST_BYTES = 128;
-
-  private LockedGreeting() {}
+  private static final int MOST_BYTES = 256;
 
   /** The greeting of that node on this machine. */
-  public static String of(NodeId node) {
-    return prefix(node) + Places.bootId();
+  public static String of(NodeId node, Optional<Epoch> epoch) {
+    return prefix(node)
+        + Places.bootId()
+        + epoch.map(told -> " " + told.count() + " " + told.nonce()).orElse("");
+  }
+
+  private static LockedGreeting parse(String text) {
+    String[] words = text.split(" ", 3);
+    return new LockedGreeting(
+        words[0],
+        words.length < 3
+            ? Optional.empty()
+            : Optional.of(new Epoch(Long.parseLong(words[1]), words[2])));
   }
 
   private static String prefix(NodeId node) {
@@ -30,9 +43,9 @@ public final class LockedGreeting {
    * Listens to a node; blocks for a second at most.
    *
    * @param address host and port of its cluster door
-   * @return its boot id if it says that it is locked
+   * @return empty unless it says that it is locked
    */
-  public static Optional<String> hear(NodeId node, String address) {
+  public static Optional<LockedGreeting> hear(NodeId node, String address) {
     try (Socket socket = new Socket()) {
       socket.connect(Addressing.socketAddress(address), PATIENCE_MILLIS);
       socket.setSoTimeout(PATIENCE_MILLIS);
@@ -41,7 +54,7 @@ public final class LockedGreeting {
       int length = Math.max(0, socket.getInputStream().read(said));
       return Optional.of(new String(said, 0, length, US_ASCII))
           .filter(text -> text.startsWith(prefix(node)))
-          .map(text -> text.substring(prefix(node).length()));
+          .map(text -> parse(text.substring(prefix(node).length())));
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty();
     }

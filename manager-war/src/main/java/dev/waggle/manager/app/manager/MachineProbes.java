@@ -60,15 +60,21 @@ public final class MachineProbes implements AutoCloseable {
     self.otherManagers().stream()
         .filter(manager -> !manager.nodeId().equals(request.node()))
         .forEach(manager -> threads.execute(() -> ask(manager, request, result)));
-    self.otherManagers().stream()
-        .filter(manager -> manager.nodeId().equals(request.node()))
-        .forEach(
-            manager -> threads.execute(() -> locked(self, manager, request).ifPresent(result)));
+  }
+
+  /** Gives a result only if the node, a manager at that address, says that it is locked. */
+  public void listen(
+      NodeIdentity self,
+      ManagerAddress manager,
+      ProbeRequest request,
+      Consumer<ProbeResult> result) {
+    threads.execute(() -> locked(self, manager, request).ifPresent(result));
   }
 
   private static Optional<ProbeResult> locked(
       NodeIdentity self, ManagerAddress manager, ProbeRequest request) {
     return LockedGreeting.hear(manager.nodeId(), manager.addr())
+        .map(LockedGreeting::bootId)
         .map(
             boot ->
                 new ProbeResult(

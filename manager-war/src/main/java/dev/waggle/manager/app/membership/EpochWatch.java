@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.EpochRule.Told;
@@ -113,17 +114,39 @@ final class EpochWatch implements AutoCloseable {
 
   /** Why this manager must not take part in its log any more; empty if nobody says so. */
   Optional<String> verdict(NodeIdentity self) throws InterruptedException {
-    Collection<Told> told =
-        told(others(self).filter(other -> !runtime.current().isReachable(other.nodeId())));
+    List<ManagerAddress> unreached =
+        others(self).filter(other -> !runtime.current().isReachable(other.nodeId())).toList();
+    Collection<Told> told = told(unreached.stream(), asker);
     EpochRule rule = new EpochRule(self.epoch(), self.notOurs(), leader());
     List<Epoch> foreign = rule.foreign(told);
     if (!foreign.equals(self.notOurs())) {
       findings.notOurs(foreign);
     }
     Optional<String> superseded =
-        rule.superseded(told).or(() -> ownState(self.nodeId()).filter(removed -> !rule.led()));
+        rule.superseded(rule.leader() == EpochRule.Leader.NONE ? withLocked(told, unreached) : told)
+            .or(() -> ownState(self.nodeId()).filter(removed -> !rule.led()));
     runtime.status().otherSwarm(superseded.isPresent() ? Optional.empty() : rule.twoSwarms(told));
     return superseded;
+  }
+
+  /**
+   * Adds what locked managers say. Nothing of that is written down, for it is not authenticated.
+   */
+  private Collection<Told> withLocked(Collection<Told> told, List<ManagerAddress> asked)
+      throws InterruptedException {
+    Stream<ManagerAddress> silent =
+        asked.stream()
+            .filter(manager -> told.stream().noneMatch(other -> other.by().equals(manager.addr())));
+    return Stream.concat(told.stream(), told(silent, EpochWatch::greeting).stream()).toList();
+  }
+
+  private static Optional<ManagerLife> greeting(ManagerAddress manager) {
+    return LockedGreeting.hear(manager.nodeId(), manager.addr())
+        .flatMap(LockedGreeting::epoch)
+        .map(
+            epoch ->
+                new ManagerLife(
+                    epoch.count(), epoch.nonce(), Optional.of(false), 0, 0, List.of(), false));
   }
 
   /** What this manager's own log says, when nobody else is there to say it. */
@@ -140,7 +163,7 @@ final class EpochWatch implements AutoCloseable {
     Optional<RaftStatus> log = runtime.current().group().map(RaftGroup::status);
     return new EpochRule(self.epoch(), self.notOurs(), leader())
         .forbidForce(
-            told(others(self)),
+            told(others(self), asker),
             log.map(RaftStatus::lastTerm).orElse(0L),
             log.map(RaftStatus::lastIndex).orElse(0L));
   }
@@ -154,14 +177,14 @@ final class EpochWatch implements AutoCloseable {
         .filter(manager -> !manager.nodeId().equals(self.nodeId()));
   }
 
-  private Collection<Told> told(Stream<ManagerAddress> managers) throws InterruptedException {
+  private Collection<Told> told(Stream<ManagerAddress> managers, Asker way)
+      throws InterruptedException {
     List<Callable<Optional<Told>>> questions = new ArrayList<>();
     managers
         .limit(MOST_MANAGERS)
         .forEach(
             manager ->
-                questions.add(
-                    () -> asker.ask(manager).map(life -> new Told(manager.addr(), life))));
+                questions.add(() -> way.ask(manager).map(life -> new Told(manager.addr(), life))));
     List<Told> told = new ArrayList<>();
     for (Future<Optional<Told>> answer :
         threads.invokeAll(questions, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {

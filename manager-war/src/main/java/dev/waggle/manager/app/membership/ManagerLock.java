@@ -11,6 +11,7 @@ import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.UnlockKeys;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
@@ -18,6 +19,7 @@ import dev.waggle.manager.core.state.Rejection.EngineKind;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -27,6 +29,7 @@ import java.util.Optional;
  */
 final class ManagerLock implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerLock.class.getName());
+  private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
   private final NodeHome home;
   private final CurrentManager current;
@@ -57,7 +60,9 @@ final class ManagerLock implements AutoCloseable {
       greeter =
           Optional.of(
               ReachabilityCheck.saying(
-                  LockedGreeting.of(self.nodeId()),
+                  LockedGreeting.of(
+                      self.nodeId(),
+                      Optional.of(self.epoch()).filter(any -> !ForceNewCluster.isUnfinished(self))),
                   Addressing.socketAddress(self.doors().listen())));
       warning = Optional.empty();
       LOG.log(
@@ -107,12 +112,13 @@ final class ManagerLock implements AutoCloseable {
    */
   Optional<String> follow() {
     boolean leads = current.thisNodeLeads(); // first: the state read after it is the newest
+    boolean hasAll = leads || current.group().filter(ManagerLock::hasAll).isPresent();
     try {
       current
           .known()
           .flatMap(ClusterState::cluster)
           .map(LockSetting::of)
-          .ifPresent(said -> follow(said, leads));
+          .ifPresent(said -> follow(said, leads, hasAll));
     } catch (RuntimeException e) {
       warn(
           "This manager's disk has not followed the swarm's autolock setting, so keep the former unlock key, if any, and note what docker swarm unlock-key says. It tries again: "
@@ -121,14 +127,22 @@ final class ManagerLock implements AutoCloseable {
     return warning;
   }
 
+  private static boolean hasAll(RaftGroup log) {
+    RaftStatus status = log.status();
+    return log.wasInformedWithin(JUST_NOW) && status.appliedIndex() == status.lastIndex();
+  }
+
   /**
    * A log that is replayed passes through settings of long ago, whose keys nobody has any more. If
-   * a leader's ends at one, it was put back from a backup: then the state follows the disk.
+   * it ends at one, it was put back from a backup: then the state follows the leader's disk, and
+   * the other disks count on from the state's version.
    */
-  private void follow(LockSetting said, boolean leads) {
+  private void follow(LockSetting said, boolean leads, boolean hasAll) {
     LockSetting kept = home.lockSetting();
-    boolean putBack = leads && (kept.isAfter(said) || kept.index() > said.index());
-    if (putBack && !kept.key().equals(said.key())) {
+    boolean sameKey = kept.key().equals(said.key());
+    boolean putBack =
+        (sameKey ? hasAll : leads) && (kept.isAfter(said) || kept.index() > said.index());
+    if (putBack && !sameKey) {
       current.submit(Autolock.restore(kept.key()));
       current.stale().cluster().map(LockSetting::of).ifPresent(home::keep);
     } else if ((putBack || said.isAfter(kept)) && home.keep(said)) {

@@ -405,7 +405,14 @@ final class NodeRuntime implements AutoCloseable {
 
     @Override
     public void probe(ProbeRequest request, Consumer<ProbeResult> result) {
-      identity.ifPresent(self -> probes.probe(self, request, result));
+      identity.ifPresent(
+          self -> {
+            probes.probe(self, request, result);
+            current
+                .known()
+                .flatMap(state -> Roster.manager(state, request.node()))
+                .ifPresent(manager -> probes.listen(self, manager, request, result));
+          });
     }
 
     @Override

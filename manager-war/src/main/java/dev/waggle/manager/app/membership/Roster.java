@@ -5,6 +5,7 @@ import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import java.net.InetSocketAddress;
@@ -30,6 +31,15 @@ record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters) {
         .filter(node -> node.role() == Role.MANAGER && node.bookkeeping().raftId().isEmpty())
         .flatMap(node -> address(node).stream())
         .toList();
+  }
+
+  /** Where that node is, if it is a manager, with or without a seat. */
+  static Optional<ManagerAddress> manager(ClusterState state, NodeId id) {
+    return state
+        .nodes()
+        .get(id)
+        .filter(node -> node.role() == Role.MANAGER)
+        .flatMap(Roster::address);
   }
 
   private static Optional<ManagerAddress> address(Node node) {
