@@ -3,7 +3,9 @@ package dev.waggle.manager.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.json.SummedJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftConfig;
 import dev.waggle.manager.adapter.raft.RaftGroup;
@@ -18,6 +20,7 @@ import dev.waggle.manager.core.raft.RaftStartException;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.Role;
+import dev.waggle.node.AgentDirectory;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -185,6 +188,26 @@ class FormerManagerIT {
     Awaitility.await()
         .atMost(PATIENCE)
         .until(() -> again.current().stale().nodes().get(unheardOf.id()).isPresent());
+  }
+
+  @Test
+  void a_worker_shows_the_managers_that_its_agent_was_last_told() throws IOException {
+    LoopbackNode worker = started(new LoopbackNode(dir, "w1"));
+    worker.join(leader, Role.WORKER);
+    assertThat(worker.local().managers()).hasSize(2);
+
+    ManagerAddress left = new ManagerAddress(leader.id(), leader.clusterAddress());
+    Files.write(
+        worker.directory().resolve(AgentDirectory.NAME).resolve(AgentDirectory.MANAGERS),
+        SummedJson.toBytes(new AgentDirectory.KeptManagers(2, List.of(left))));
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(worker.local().managers())
+                    .extracting("addr")
+                    .containsExactly(left.addr()));
   }
 
   @Test

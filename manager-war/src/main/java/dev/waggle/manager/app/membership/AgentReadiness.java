@@ -1,7 +1,9 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.AgentDirectory;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,6 +39,11 @@ final class AgentReadiness {
       }
     }
     return true;
+  }
+
+  /** The managers that the agent was last told of; none before its first session in the swarm. */
+  List<ManagerAddress> managers(ClusterId swarm) {
+    return isOpenIn(swarm) ? directory.managers() : List.of();
   }
 
   private boolean isOpenIn(ClusterId swarm) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.node.Addressing;
@@ -7,9 +8,11 @@ import dev.waggle.manager.adapter.node.PendingJoin;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.LocalSwarm.RemoteManager;
+import dev.waggle.model.id.NodeId;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +26,13 @@ final class LocalStatus {
   private volatile String error = "";
   private volatile List<String> warnings = List.of();
   private volatile Optional<String> otherSwarm = Optional.empty();
+
+  private volatile Map<NodeId, List<ManagerAddress>> told = Map.of();
+
+  /** What the agent knows. A worker's identity has only the managers of its last certificate. */
+  void managers(NodeId self, List<ManagerAddress> today) {
+    told = today.isEmpty() ? Map.of() : Map.of(self, today);
+  }
 
   /** Another swarm of this name has a leader, too; empty if none is seen. */
   void otherSwarm(Optional<String> seen) {
@@ -115,8 +125,12 @@ final class LocalStatus {
         .orElse(LocalSwarm.INACTIVE);
   }
 
-  private static List<RemoteManager> managers(NodeIdentity self) {
-    return self.managers().stream()
+  private List<RemoteManager> managers(NodeIdentity self) {
+    List<ManagerAddress> today =
+        self.seat().isPresent()
+            ? self.managers()
+            : told.getOrDefault(self.nodeId(), self.managers());
+    return today.stream()
         .map(manager -> new RemoteManager(manager.nodeId().value(), manager.addr()))
         .toList();
   }

@@ -175,6 +175,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
     if (self.isEmpty()) {
       return; // in no swarm, or on its way into one, which is tried again by itself
     }
+    runtime.status().managers(self.get().nodeId(), agent.managers(self.get().clusterId()));
     boolean open = runtime.identity().isPresent();
     Optional<NodeIdentity> moved = moved(self.get(), open);
     tries = open ? 0 : tries + 1;
