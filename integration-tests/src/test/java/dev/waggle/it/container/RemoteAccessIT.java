@@ -99,7 +99,7 @@ class RemoteAccessIT {
     assertThat(
             type("cd py\n"
                     + printed(said, "export")
-                    + "/usr/bin/python3 -c 'import docker; print(docker.from_env().nodes.list()[0].attrs)'")
+                    + "/usr/bin/python3 -c 'import docker; print(docker.from_env().nodes.get(\"shared\").attrs)'")
                 .required())
         .contains("'Leader': True");
   }

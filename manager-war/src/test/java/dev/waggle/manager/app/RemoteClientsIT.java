@@ -13,6 +13,7 @@ import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.spec.Role;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -69,7 +70,9 @@ class RemoteClientsIT {
         standing.getOutputStream().write("GET /_ping HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8));
         assertThat(standing.getInputStream().readNBytes(12)).asString().endsWith("200");
         first.current().submit(ClientCommands.revoke("anna"));
-        standing.getInputStream().readAllBytes(); // until the manager ends it
+        assertThatThrownBy(standing.getInputStream()::readAllBytes)
+            .as("a plain end would pass for the whole of a stream")
+            .isInstanceOf(SocketException.class);
       }
       assertThat(ping(anna, first, "127.0.0.1")).contains(" 403 ", "was revoked");
       assertThat(ping(anna, second, "127.0.0.1")).contains(" 403 ", "was revoked");
