@@ -59,6 +59,7 @@ public final class DockerEngine
   private final MemoryFiles files;
 
   private final ContainerOwners owners;
+  private final ContainerOutputs outputs;
   private volatile boolean tellsPull;
   private volatile Optional<SocketMounts> sockets = Optional.empty();
   private volatile Optional<TaskNetworks> networks = Optional.empty();
@@ -93,6 +94,7 @@ public final class DockerEngine
     this.quick = clients.connection(Optional.of(QUICK));
     this.questions = new EngineQuestions(quick);
     this.owners = new ContainerOwners(questions);
+    this.outputs = new ContainerOutputs(questions, clients.address());
     DockerHttpClient unlimited = clients.connection(Optional.empty());
     this.patient = clients.client(unlimited);
     this.patientRequests = new NetworkRequests(unlimited, clients.mapper());
@@ -302,15 +304,10 @@ public final class DockerEngine
 
   @Override
   public Optional<TaskOutput> output(TaskRef task, LogWish wish) throws IOException {
-    Optional<JsonNode> shown = containerOf(task).flatMap(questions::container);
-    if (shown.isEmpty()) {
-      return Optional.of(TaskOutput.none());
-    }
-    ContainerView view = EngineAnswers.view(shown.get());
-    boolean terminal = shown.get().path("Config").path("Tty").asBoolean();
-    return view.phase() == Phase.CREATED
-        ? Optional.empty()
-        : Optional.of(ContainerOutput.open(clients.address(), view.id(), terminal, wish));
+    Optional<String> container = containerOf(task);
+    return container.isEmpty()
+        ? Optional.of(TaskOutput.none())
+        : outputs.open(container.get(), wish);
   }
 
   @Override

@@ -34,7 +34,13 @@ public final class LogSender implements Standby.Callee {
   /** Of one call, beside those that follow. */
   private static final int AT_ONCE = 8;
 
-  private static final int MOST_PAUSE_MILLIS = 100;
+  private static final int TURN_MILLIS = 100;
+
+  /**
+   * At resting readers of all calls together: many followers get lines later, not the processor.
+   */
+  private static final int LOOKS_PER_MILLI = 4;
+
   private static final Duration ALIVE = Duration.ofSeconds(1);
 
   private final TaskOutput.Source source;
@@ -83,11 +89,20 @@ public final class LogSender implements Standby.Callee {
 
     void run() throws IOException {
       int pause = 1;
+      long lookedNanos = System.nanoTime();
       while (listen(pause)) {
-        pause = Math.min(2 * pause, MOST_PAUSE_MILLIS);
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MOST_PAUSE_MILLIS);
-        while (System.nanoTime() - end < 0 && round()) {
-          pause = 4;
+        int rest =
+            Math.max(TURN_MILLIS, (MOST_READERS - places.availablePermits()) / LOOKS_PER_MILLI);
+        pause = Math.min(2 * pause, rest);
+        long began = System.nanoTime();
+        boolean all = pause == rest || TimeUnit.NANOSECONDS.toMillis(began - lookedNanos) >= rest;
+        lookedNanos = all ? began : lookedNanos;
+        while (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began) < TURN_MILLIS
+            && round(all)) {
+          all = false;
+          if (!questions.isEmpty() || readers.stream().anyMatch(TaskReader::isBusy)) {
+            pause = 4;
+          }
         }
         showLife();
         out.flush();
@@ -113,15 +128,15 @@ public final class LogSender implements Standby.Callee {
       return true;
     }
 
-    /** Gives each task a turn; false if none had anything. */
-    private boolean round() throws IOException {
+    /** Gives a turn to all readers, or to those that do not rest; false if none had anything. */
+    private boolean round(boolean all) throws IOException {
       while (!questions.isEmpty()
           && readers.stream().filter(it -> !it.follows()).count() < AT_ONCE) {
         begin(questions.removeFirst());
       }
       boolean moved = false;
       for (TaskReader reader : List.copyOf(readers)) {
-        Flow flow = reader.step();
+        Flow flow = all || !reader.rests() ? reader.step() : Flow.IDLE;
         moved |= flow != Flow.IDLE;
         if (flow == Flow.ENDED) {
           readers.remove(reader);

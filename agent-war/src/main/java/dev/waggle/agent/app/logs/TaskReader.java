@@ -25,6 +25,9 @@ final class TaskReader {
   /** An engine may search a large file for so long before the first line that is wanted. */
   private static final Duration ENGINE_SILENCE = Duration.ofMinutes(2);
 
+  /** So long an engine may take to refill its socket. */
+  private static final Duration REFILL = Duration.ofMillis(100);
+
   private final TaskRef task;
   private final TaskOutput.Source source;
   private final Consumer<LogPiece> out;
@@ -34,6 +37,8 @@ final class TaskReader {
   private Optional<TaskOutput> output = Optional.empty();
   private long movedNanos = System.nanoTime();
   private long lookNanos = movedNanos;
+  private long floodsUntilNanos = movedNanos;
+  private boolean hadSome = true;
 
   TaskReader(
       TaskRef task, LogWish wish, TaskOutput.Source source, Path scratch, Consumer<LogPiece> out) {
@@ -49,12 +54,27 @@ final class TaskReader {
     return wish.follow();
   }
 
+  /** Whether it has more than a read takes, or somebody waits for its end. */
+  boolean isBusy() {
+    return !follows() || System.nanoTime() - floodsUntilNanos < 0;
+  }
+
+  /** Whether it has caught up with a task that writes little. */
+  boolean rests() {
+    return !hadSome && !isBusy();
+  }
+
   /** Sends some lines, or the end. */
   Flow step() {
     String fault = "";
     try {
-      Flow flow = output.isPresent() ? read(output.get()) : open();
+      boolean wasOpen = output.isPresent();
+      Flow flow = wasOpen ? read(output.get()) : open();
       if (flow != Flow.ENDED) {
+        if (hadSome && flow == Flow.MOVED && wasOpen) {
+          floodsUntilNanos = System.nanoTime() + REFILL.toNanos();
+        }
+        hadSome = flow == Flow.MOVED;
         return flow;
       }
       stdout.flush();
