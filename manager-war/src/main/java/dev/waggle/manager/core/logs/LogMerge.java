@@ -163,7 +163,7 @@ public final class LogMerge {
     Optional<Node> known = state.nodes().get(node.id());
     boolean down = known.filter(it -> it.status().state() != NodeState.DOWN).isEmpty();
     if (!down) {
-      node.call(calls, nowMillis);
+      node.call(calls, nowMillis, beganNanos);
     }
     while (writeOwn() && !node.tasks().isEmpty()) {
       Optional<LogPiece> piece = node.next(nowMillis);
@@ -201,7 +201,7 @@ public final class LogMerge {
 
   private void miss(NodeLogs node, ClusterState state, String why) {
     padding = order.terminal() ? Math.min(1, node.owed()) : node.owed();
-    node.giveUp(nowMillis, beganNanos);
+    node.giveUp(nowMillis);
     node.tasks().removeIf(task -> !state.tasks().contains(task));
     Optional<Node> known = state.nodes().get(node.id());
     if (!node.tasks().isEmpty() && missed.add(node.id())) {

@@ -54,10 +54,18 @@ final class NodeLogs implements Calls.Hearer {
     call.ifPresent(open -> open.send(new LogQuestion(task, wish).encoded()));
   }
 
-  /** Calls the node, unless that is done or has just failed. */
-  void call(Calls calls, long nowMillis) {
+  /**
+   * Calls the node, unless that is done or has just failed.
+   *
+   * @param beganNanos where a late call begins for a follower that wants only new lines
+   */
+  void call(Calls calls, long nowMillis, long beganNanos) {
     if (call.isPresent() || nowMillis < nextCallMillis) {
       return;
+    }
+    if (nowMillis >= REDIAL_MILLIS) {
+      wanted.replaceAll(
+          (task, wish) -> wish.follow() && wish.tail() == 0 ? wish.allSince(beganNanos) : wish);
     }
     call = calls.call(id, this);
     if (call.isPresent() || (calls.isRedialing(id) && !calls.isFull(id))) {
@@ -138,17 +146,12 @@ final class NodeLogs implements Calls.Hearer {
             : "does not reach this manager, or runs a version without logs");
   }
 
-  /**
-   * Ends the call. The next one goes on behind the last whole line of each task.
-   *
-   * @param beganNanos where it goes on for a reader that wants only new lines and has got none
-   */
-  void giveUp(long nowMillis, long beganNanos) {
+  /** Ends the call. The next one goes on behind the last whole line of each task. */
+  void giveUp(long nowMillis) {
     if (call.isPresent()) {
       nextCallMillis = nowMillis + REDIAL_MILLIS;
     }
     hangUp();
-    wanted.replaceAll((task, wish) -> wish.tail() == 0 ? wish.allSince(beganNanos) : wish);
     unread = ByteBuffer.allocate(0);
     broken = "";
     owed = 0;

@@ -20,6 +20,8 @@ import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.task.TaskState;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -155,6 +157,21 @@ class LogMergeTest implements Calls, LogMerge.Output {
             new LogQuestion(taskId("a"), FOLLOW), new LogQuestion(taskId("c"), FOLLOW.allSince(0)));
     merge.close();
     assertThat(called.values()).allMatch(call -> call.hungUp);
+  }
+
+  @Test
+  void who_wants_only_new_lines_loses_none_while_others_are_called_first() {
+    LogWish onlyNew = new LogWish(true, true, true, 0, 0);
+    merge = merge(onlyNew, false, false);
+    absent.add(nodeId("n1"));
+    turn(0);
+    absent.clear();
+    turn(20_000);
+
+    long began = Duration.between(Instant.EPOCH, Clusters.WALL_CLOCK).toNanos();
+    assertThat(to("n1").asked)
+        .containsExactly(new LogQuestion(taskId("a"), onlyNew.allSince(began)));
+    assertThat(to("n2").asked).containsExactly(new LogQuestion(taskId("b"), onlyNew));
   }
 
   @Test
