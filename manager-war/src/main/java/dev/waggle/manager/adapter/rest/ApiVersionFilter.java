@@ -6,7 +6,7 @@ import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
-import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.Optional;
@@ -80,7 +80,8 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
       return RejectionMapper.error(400, message);
     }
     return Response.status(400)
-        .type(MediaType.TEXT_PLAIN_TYPE)
+        .header(HttpHeaders.CONTENT_TYPE, "text/plain; charset=utf-8")
+        .header("X-Content-Type-Options", "nosniff")
         .entity((message + "\n").getBytes(java.nio.charset.StandardCharsets.UTF_8))
         .build();
   }
