@@ -38,7 +38,7 @@ final class Clients {
             .run()
             .output()
             .startsWith("7."),
-        "needs docker-py 7: python3 -m pip install docker==7.1.0");
+        "needs docker-py 7: python3 -m pip install 'docker==7.*'");
   }
 
   /** Begins the call in that directory, and does not wait. */
