@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class ProcessOutput implements TaskOutput {
   private static final int PARTS_AT_ONCE = 512;
   private static final Duration LOOK = Duration.ofSeconds(1);
+
+  /** A task may fill its files faster than they are counted. */
+  private static final int MOST_RECOUNTS = 3;
 
   private final TaskDirectory directory;
   private final LogWish wish;
@@ -35,6 +39,8 @@ final class ProcessOutput implements TaskOutput {
   private final Map<OutputFile, Long> left = new HashMap<>();
 
   private final Map<Path, Long> lengths = new HashMap<>();
+  private List<Long> counted = List.of();
+  private int recounts;
   private boolean counting;
   private long toSkip;
   private boolean ended;
@@ -44,9 +50,23 @@ final class ProcessOutput implements TaskOutput {
     this.directory = directory;
     this.wish = wish;
     this.hasEnded = hasEnded;
-    this.counting = wish.tail() >= 0;
-    this.toSkip = counting ? -wish.tail() : 0;
+    begin();
+  }
+
+  private void begin() {
+    counting = wish.tail() >= 0;
+    toSkip = counting ? -wish.tail() : 0;
+    lengths.clear();
+    counted = olderFiles();
     rewind();
+  }
+
+  /** Tells the older files from those that take their place. */
+  private List<Long> olderFiles() {
+    return Stream.of(false, true)
+        .map(stderr -> OutputFile.older(directory.outputFile(stderr)).toFile())
+        .flatMap(file -> Stream.of(file.lastModified(), file.length()))
+        .toList();
   }
 
   private void rewind() {
@@ -114,6 +134,11 @@ final class ProcessOutput implements TaskOutput {
       toSkip = Math.max(0, toSkip);
       close();
       rewind();
+      earliest(new HashSet<>()); // opens the files, which keeps their lines
+      if (!counted.equals(olderFiles()) && ++recounts <= MOST_RECOUNTS) {
+        close();
+        begin();
+      }
       return Flow.MOVED;
     }
     if (ended || !wish.follow()) {

@@ -151,7 +151,12 @@ public final class LogSender implements Standby.Callee {
       if (places.tryAcquire()) {
         readers.add(
             new TaskReader(
-                new TaskRef(self, question.task()), question.wish(), source, scratch, this::send));
+                new TaskRef(self, question.task()),
+                question.wish(),
+                source,
+                scratch,
+                this::send,
+                System::nanoTime));
       } else {
         send(
             LogPiece.end(

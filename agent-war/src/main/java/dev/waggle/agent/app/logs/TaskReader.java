@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Answers one question: waits for the task's start if it is to follow, and sends its lines. */
 final class TaskReader {
   private static final Logger LOG = System.getLogger(TaskReader.class.getName());
   private static final Duration START_LOOK = Duration.ofMillis(500);
+  private static final Duration RAREST_LOOK = Duration.ofSeconds(10);
 
   /** An engine may search a large file for so long before the first line that is wanted. */
   private static final Duration ENGINE_SILENCE = Duration.ofMinutes(2);
@@ -31,21 +33,31 @@ final class TaskReader {
   private final TaskRef task;
   private final TaskOutput.Source source;
   private final Consumer<LogPiece> out;
+  private final LongSupplier nanoTime;
   private final LineJoiner stdout;
   private final LineJoiner stderr;
   private LogWish wish;
   private Optional<TaskOutput> output = Optional.empty();
-  private long movedNanos = System.nanoTime();
-  private long lookNanos = movedNanos;
-  private long floodsUntilNanos = movedNanos;
+  private long movedNanos;
+  private long lookNanos;
+  private long floodsUntilNanos;
   private boolean hadSome = true;
 
   TaskReader(
-      TaskRef task, LogWish wish, TaskOutput.Source source, Path scratch, Consumer<LogPiece> out) {
+      TaskRef task,
+      LogWish wish,
+      TaskOutput.Source source,
+      Path scratch,
+      Consumer<LogPiece> out,
+      LongSupplier nanoTime) {
     this.task = task;
     this.wish = wish;
     this.source = source;
     this.out = out;
+    this.nanoTime = nanoTime;
+    this.movedNanos = nanoTime.getAsLong();
+    this.lookNanos = movedNanos;
+    this.floodsUntilNanos = movedNanos;
     this.stdout = new LineJoiner(task.task(), LogPiece.Kind.STDOUT, scratch, out);
     this.stderr = new LineJoiner(task.task(), LogPiece.Kind.STDERR, scratch, out);
   }
@@ -56,7 +68,7 @@ final class TaskReader {
 
   /** Whether it has more than a read takes, or somebody waits for its end. */
   boolean isBusy() {
-    return !follows() || System.nanoTime() - floodsUntilNanos < 0;
+    return !follows() || nanoTime.getAsLong() - floodsUntilNanos < 0;
   }
 
   /** Whether it has caught up with a task that writes little. */
@@ -72,7 +84,7 @@ final class TaskReader {
       Flow flow = wasOpen ? read(output.get()) : open();
       if (flow != Flow.ENDED) {
         if (hadSome && flow == Flow.MOVED && wasOpen) {
-          floodsUntilNanos = System.nanoTime() + REFILL.toNanos();
+          floodsUntilNanos = nanoTime.getAsLong() + REFILL.toNanos();
         }
         hadSome = flow == Flow.MOVED;
         return flow;
@@ -87,16 +99,20 @@ final class TaskReader {
   }
 
   private Flow open() throws IOException {
-    long now = System.nanoTime();
+    long now = nanoTime.getAsLong();
     if (now - lookNanos < 0) {
       return Flow.IDLE;
     }
     output = source.output(task, wish);
     if (output.isPresent()) {
+      movedNanos = nanoTime.getAsLong();
       return Flow.MOVED;
     }
     // Ever less often: a container whose start has failed stays as it is.
-    lookNanos = now + Math.max(START_LOOK.toNanos(), (now - movedNanos) / 10);
+    lookNanos =
+        now
+            + Math.max(
+                START_LOOK.toNanos(), Math.min((now - movedNanos) / 10, RAREST_LOOK.toNanos()));
     wish = wish.allSince(0);
     return wish.follow() ? Flow.IDLE : Flow.ENDED;
   }
@@ -106,8 +122,8 @@ final class TaskReader {
         from.read(
             (error, nanos, details, text) -> (error ? stderr : stdout).add(nanos, details, text));
     if (flow != Flow.IDLE) {
-      movedNanos = System.nanoTime();
-    } else if (!wish.follow() && System.nanoTime() - movedNanos > ENGINE_SILENCE.toNanos()) {
+      movedNanos = nanoTime.getAsLong();
+    } else if (!wish.follow() && nanoTime.getAsLong() - movedNanos > ENGINE_SILENCE.toNanos()) {
       throw new IOException("the engine does not answer");
     }
     return flow;

@@ -12,6 +12,7 @@ import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,22 @@ class TaskOutputTest {
     LogWish later = follow.withoutFollow().allSince(TimeUnit.SECONDS.toNanos(25));
     assertThat(ReadLines.of(new ProcessOutput(task, later, () -> false)).times)
         .isEqualTo(read.times.subList(2, 4));
+  }
+
+  @Test
+  void a_tail_is_counted_again_if_a_file_was_set_aside_meanwhile(@TempDir Path tasks)
+      throws IOException {
+    TaskDirectory task = TaskDirectory.of(tasks, new TaskId("t".repeat(25)));
+    Files.createDirectory(task.path());
+    Path out = task.outputFile(false);
+    write(OutputFile.older(out), "a\nb\n", 10);
+    write(out, "c\n", 20);
+    TaskOutput output = new ProcessOutput(task, new LogWish(true, true, false, 0, 1), () -> false);
+    output.read((error, nanos, details, text) -> {});
+    Files.move(out, OutputFile.older(out), StandardCopyOption.ATOMIC_MOVE);
+    write(out, "d\n", 30);
+
+    assertThat(ReadLines.of(output).lines).containsExactly("d");
   }
 
   @Test

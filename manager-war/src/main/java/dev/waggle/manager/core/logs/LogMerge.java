@@ -165,6 +165,7 @@ public final class LogMerge {
     if (!down) {
       node.call(calls, nowMillis, beganNanos);
     }
+    node.askAgain(state.tasks()::contains, nowMillis);
     while (writeOwn() && !node.tasks().isEmpty()) {
       Optional<LogPiece> piece = node.next(nowMillis);
       if (piece.isEmpty()) {

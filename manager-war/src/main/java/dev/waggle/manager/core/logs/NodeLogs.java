@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What one reader still wants of one node, and the call that brings it. */
 final class NodeLogs implements Calls.Hearer {
@@ -27,6 +28,8 @@ final class NodeLogs implements Calls.Hearer {
    * What is to be asked of each task that has not ended, also when the call has to be made anew.
    */
   private final Map<TaskId, LogWish> wanted = new LinkedHashMap<>();
+
+  private final FailedReads failed = new FailedReads();
 
   private Optional<Calls.Call> call = Optional.empty();
   private ByteBuffer unread = ByteBuffer.allocate(0);
@@ -77,7 +80,21 @@ final class NodeLogs implements Calls.Hearer {
               ByteBuffer.allocate(1 + wanted.size() * LogQuestion.BYTES).put(LogQuestion.PURPOSE);
           wanted.forEach((task, wish) -> all.put(new LogQuestion(task, wish).encoded()));
           open.send(all.array());
+          failed.takeDue(Long.MAX_VALUE);
         });
+  }
+
+  /** Asks again for followed tasks that could not be read, unless they are gone meanwhile. */
+  void askAgain(Predicate<TaskId> exists, long nowMillis) {
+    for (TaskId task : failed.waiting()) {
+      if (!exists.test(task)) {
+        wanted.remove(task);
+        failed.forget(task);
+      }
+    }
+    for (TaskId task : failed.takeDue(nowMillis)) {
+      Optional.ofNullable(wanted.get(task)).ifPresent(wish -> want(task, wish));
+    }
   }
 
   /** The next piece; if none has come, more is read. */
@@ -87,7 +104,7 @@ final class NodeLogs implements Calls.Hearer {
       if (piece.isPresent()) {
         note(piece.get());
         waitsSince = OptionalLong.empty();
-        return piece;
+        return piece.map(it -> it.kind() == LogPiece.Kind.END ? end(it, nowMillis) : it);
       }
       call.ifPresent(Calls.Call::read);
     } catch (IllegalArgumentException e) {
@@ -111,11 +128,21 @@ final class NodeLogs implements Calls.Hearer {
       throw new IllegalArgumentException("nobody asked for it");
     }
     owed = piece.rest();
-    if (kind == LogPiece.Kind.END) {
-      wanted.remove(piece.task());
-    } else if (kind != LogPiece.Kind.ALIVE && owed == 0) {
+    if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && owed == 0) {
       wanted.computeIfPresent(piece.task(), (task, wish) -> wish.allSince(piece.nanos() + 1));
+      failed.forget(piece.task());
     }
+  }
+
+  /** The end as the reader hears of it: without a fault of which it was warned already. */
+  private LogPiece end(LogPiece end, long nowMillis) {
+    LogWish wish = wanted.get(end.task());
+    if (end.text().hasRemaining() && wish != null && wish.follow()) {
+      return failed.add(end.task(), nowMillis) ? end : LogPiece.end(end.task(), "");
+    }
+    wanted.remove(end.task());
+    failed.forget(end.task());
+    return end;
   }
 
   /** How many bytes are missing of the line that it has begun. */

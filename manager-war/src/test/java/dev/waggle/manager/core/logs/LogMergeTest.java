@@ -147,6 +147,40 @@ class LogMergeTest implements Calls, LogMerge.Output {
   }
 
   @Test
+  void a_task_that_could_not_be_read_is_followed_again_after_one_warning() {
+    merge = merge(FOLLOW, false, false);
+    turn(0);
+    says("n2", LogPiece.end(taskId("b"), ""));
+    says("n1", line("a", "one\n", 0), LogPiece.end(taskId("a"), "no engine"));
+    turn(1);
+    assertThat(to("n1").asked).hasSize(1);
+    turn(2_000);
+    says("n1", LogPiece.end(taskId("a"), "no engine"));
+    turn(2_001);
+    turn(5_000);
+    says("n1", line("a", "two\n", 0));
+    turn(5_001);
+
+    LogQuestion again = new LogQuestion(taskId("a"), FOLLOW.allSince(8));
+    assertThat(to("n1").asked).containsExactly(new LogQuestion(taskId("a"), FOLLOW), again, again);
+    assertThat(frames())
+        .containsExactly("1 one\n", "2 warning: incomplete logs: no engine\n", "1 two\n");
+  }
+
+  @Test
+  void a_task_that_cannot_be_read_does_not_keep_the_follower_of_a_removed_service() {
+    merge = merge(FOLLOW, false, false);
+    turn(0);
+    says("n2", LogPiece.end(taskId("b"), ""));
+    says("n1", LogPiece.end(taskId("a"), "no reading"));
+    assertThat(turn(1)).isFalse();
+    state =
+        ClusterState.of(
+            new Snapshot(2, 1, 0, List.of(), clusterWith(node("n1")).objects().toList()));
+    assertThat(turn(2)).isTrue();
+  }
+
+  @Test
   void a_task_that_starts_later_is_followed_from_its_first_line_until_the_client_leaves() {
     merge = merge(FOLLOW, false, false);
     turn(0);
