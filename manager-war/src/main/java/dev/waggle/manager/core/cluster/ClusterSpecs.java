@@ -71,14 +71,11 @@ final class ClusterSpecs {
     return new ClusterSpec(
         Optional.of(NAME),
         Optional.of(given.labelsOrEmpty()),
-        given
-            .orchestration()
-            .filter(o -> o.taskHistoryRetentionLimit().isPresent())
-            .or(ClusterSpec.DEFAULT::orchestration),
+        Optional.of(orchestration(given, history(given).or(() -> history(ClusterSpec.DEFAULT)))),
         Optional.of(initial(given.raft().orElse(RaftSettings.DEFAULT))),
-        Optional.of(new DispatcherConfig(Optional.of(given.heartbeatPeriod()), Extra.NONE)),
+        Optional.of(dispatcher(given, Optional.of(given.heartbeatPeriod()))),
         Optional.of(ca(given, Optional.of(given.nodeCertExpiry()))),
-        Optional.of(new TaskDefaults(Optional.empty(), Extra.NONE)),
+        Optional.of(taskDefaults(given)),
         Optional.of(new EncryptionConfig(Optional.of(false), Extra.NONE)),
         given.extra());
   }
@@ -96,19 +93,16 @@ final class ClusterSpecs {
 
   /** At update: what is left out goes back to zero, not to what it was. */
   static ClusterSpec updated(ClusterSpec sent) {
-    long history =
-        sent.orchestration().flatMap(OrchestrationConfig::taskHistoryRetentionLimit).orElse(0L);
     return new ClusterSpec(
         Optional.of(NAME),
         Optional.of(sent.labels().orElse(Map.of())),
-        Optional.of(new OrchestrationConfig(Optional.of(history), Extra.NONE)),
+        Optional.of(orchestration(sent, Optional.of(history(sent).orElse(0L)))),
         Optional.of(updated(sent.raft())),
         Optional.of(
-            new DispatcherConfig(
-                sent.dispatcher().flatMap(DispatcherConfig::heartbeatPeriod).filter(SET),
-                Extra.NONE)),
+            dispatcher(
+                sent, sent.dispatcher().flatMap(DispatcherConfig::heartbeatPeriod).filter(SET))),
         Optional.of(ca(sent, sent.caConfig().flatMap(CaConfig::nodeCertExpiry).filter(SET))),
-        Optional.of(new TaskDefaults(Optional.empty(), Extra.NONE)),
+        Optional.of(taskDefaults(sent)),
         Optional.of(new EncryptionConfig(Optional.of(false), Extra.NONE)),
         sent.extra());
   }
@@ -123,6 +117,26 @@ final class ClusterSpecs {
         sent.map(RaftSettings::extra).orElse(Extra.NONE));
   }
 
+  private static Optional<Long> history(ClusterSpec spec) {
+    return spec.orchestration().flatMap(OrchestrationConfig::taskHistoryRetentionLimit);
+  }
+
+  private static OrchestrationConfig orchestration(ClusterSpec spec, Optional<Long> history) {
+    return new OrchestrationConfig(
+        history, spec.orchestration().map(OrchestrationConfig::extra).orElse(Extra.NONE));
+  }
+
+  private static DispatcherConfig dispatcher(ClusterSpec spec, Optional<Duration> heartbeat) {
+    return new DispatcherConfig(
+        heartbeat, spec.dispatcher().map(DispatcherConfig::extra).orElse(Extra.NONE));
+  }
+
+  private static TaskDefaults taskDefaults(ClusterSpec spec) {
+    return new TaskDefaults(
+        Optional.empty(), spec.taskDefaults().map(TaskDefaults::extra).orElse(Extra.NONE));
+  }
+
+  /** Without unknown fields: one of them may be a key, which {@code docker info} would show. */
   private static CaConfig ca(ClusterSpec spec, Optional<Duration> expiry) {
     return new CaConfig(
         expiry,
