@@ -20,12 +20,14 @@ final class HostOperations {
   private static final String TAR = "application/x-tar";
   private static final String FILE = "A file or a directory in the container.";
   private static final String UPGRADED = "The connection carries input and output from here on.";
+  private static final String NO_CLUSTER_VOLUMES = "Waggle has no cluster volumes.";
 
   private HostOperations() {}
 
   static void addTo(OpenApi api) {
     system(api);
     events(api);
+    storage(api);
     api.section(
         "Container",
         "A manager reaches a task's container on whichever node it runs. Bodies are those of that node's engine.");
@@ -115,6 +117,25 @@ final class HostOperations {
                     "timeNano",
                     NUMBER)),
             "One event a line. From version 1.52 the type is application/jsonl, or by Accept application/x-ndjson or application/json-seq.");
+  }
+
+  private static void storage(OpenApi api) {
+    api.section("Storage", "This host's own, with the meaning of the client's version.");
+    api.post("/volumes/create", "createVolume", "Makes a volume on this host.")
+        .takes(JSON, OBJECT)
+        .mayAnswer(501, NO_CLUSTER_VOLUMES)
+        .answers(201, OBJECT);
+    api.on("PUT", "/volumes/{name}", "updateVolume", "Would change a cluster volume.")
+        .mayAnswer(501, NO_CLUSTER_VOLUMES);
+    api.post(
+            "/volumes/prune",
+            "pruneVolumes",
+            "Removes unused volumes. From version 1.42 named ones stay, unless the filter `all` is set.")
+        .filters("all, label, label!")
+        .answers(200, object(Map.of("VolumesDeleted", TEXTS, "SpaceReclaimed", NUMBER)));
+    api.get("/system/df", "showDiskUsage", "Shows what the engine keeps on the disk.")
+        .text("type", "`container`, `image`, `volume` or `build-cache`; may be repeated.")
+        .answers(200, OBJECT);
   }
 
   private static void containers(OpenApi api) {
