@@ -77,10 +77,9 @@ public final class SwarmEvents {
       before.ifPresent(object -> add(object, "remove", Map.of()));
     } else if (before.isEmpty()) {
       add(after.get(), "create", Map.of());
-      if (after.get() instanceof Network network && network.driverState().isPresent()) {
-        add(
-            network, UPDATE,
-            Map.of()); // Docker allocates in a second step, and clients wait for it
+      if (isAllocated(after.get())) {
+        // Docker allocates in a second step, and clients wait for it.
+        add(after.get(), UPDATE, Map.of());
       }
     } else if (before.get() instanceof Service old && after.get() instanceof Service now) {
       service(old, now, asked);
@@ -89,6 +88,12 @@ public final class SwarmEvents {
     } else if (!before.equals(after)) {
       add(after.get(), UPDATE, Map.of());
     }
+  }
+
+  private static boolean isAllocated(StoredObject object) {
+    return object instanceof Service service
+        ? !service.endpoint().virtualIpsOrEmpty().isEmpty()
+        : object instanceof Network network && network.driverState().isPresent();
   }
 
   private void service(Service old, Service now, boolean asked) {

@@ -3,6 +3,8 @@ package dev.waggle.manager.core.events;
 import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.task;
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.NetworkedSwarm;
@@ -90,6 +92,14 @@ class SwarmEventsTest {
     assertThat(SwarmEvents.of(entry, Instant.EPOCH))
         .extracting(SwarmEvent::time)
         .containsExactly(decided, decided.plusNanos(1));
+  }
+
+  @Test
+  void a_service_with_an_address_is_created_and_allocated() {
+    NetworkedSwarm swarm = new NetworkedSwarm().with("n1");
+    swarm.create(publishing(on("web", 0), 8080, 80));
+    assertThat(told(log.put(swarm.service("web").withVersion(Version.NONE))))
+        .containsExactly("service create {name=web}", "service update {name=web}");
   }
 
   @Test
