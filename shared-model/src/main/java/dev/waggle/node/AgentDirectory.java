@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
+import dev.waggle.model.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ public final class AgentDirectory {
   public static final String NAME = "agent";
   public static final String FENCE = "fence.json";
   public static final String MANAGERS = "managers.json";
+  public static final String REMOVAL = "removal.json";
 
   /** The same again: whoever has no fence may obey a leader that was deposed long ago. */
   public static final String FENCE_COPY = "fence.copy.json";
@@ -29,6 +31,9 @@ public final class AgentDirectory {
 
   /** The managers as their file has them. */
   public record KeptManagers(int format, List<ManagerAddress> managers) {}
+
+  /** The node of which the agent was last told that the swarm has removed it. */
+  public record KeptRemoval(int format, NodeId node) {}
 
   /**
    * @param data the node's data directory; neither it nor {@code agent/} in it need be there
@@ -51,19 +56,23 @@ public final class AgentDirectory {
 
   /** The managers that the agent was last told of; none if its file cannot be believed. */
   public List<ManagerAddress> managers() {
-    try {
-      byte[] json = Files.readAllBytes(directory.resolve(MANAGERS));
-      return SummedJson.fromBytes(json, KeptManagers.class).managers();
-    } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
-      return List.of();
-    }
+    return read(MANAGERS, KeptManagers.class).map(KeptManagers::managers).orElse(List.of());
+  }
+
+  /** Whether the agent was told that this node is removed, and has had no session since. */
+  public boolean isRemoved(NodeId self) {
+    return read(REMOVAL, KeptRemoval.class).filter(told -> told.node().equals(self)).isPresent()
+        && managers().isEmpty();
   }
 
   /** What one of both files says; empty if that cannot be believed. */
   public Optional<Fence> fence(String name) {
+    return read(name, KeptFence.class).map(KeptFence::fence);
+  }
+
+  private <T> Optional<T> read(String name, Class<T> form) {
     try {
-      byte[] json = Files.readAllBytes(directory.resolve(name));
-      return Optional.of(SummedJson.fromBytes(json, KeptFence.class).fence());
+      return Optional.of(SummedJson.fromBytes(Files.readAllBytes(directory.resolve(name)), form));
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -20,6 +20,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.Threads;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -346,6 +347,11 @@ final class AgentLoop
   @Override
   public void removed() {
     leave();
+    try {
+      member.ifPresent(m -> ports.store().putRemoval(m.identity().nodeId()));
+    } catch (UncheckedIOException e) {
+      LOG.log(Level.WARNING, "docker info cannot tell of the removal: {0}", e.getMessage());
+    }
   }
 
   @Override

@@ -37,6 +37,7 @@ import dev.waggle.model.spec.SecretReference;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
@@ -373,6 +374,7 @@ class AgentLoopTest {
     assertThat(engine.tasksOf(NODE)).as("an old leader is not heard").containsExactly(id(1));
     manager.say(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 6))));
     await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).isEmpty());
+    await().atMost(BUDGET).until(() -> new AgentDirectory(data).isRemoved(NODE));
   }
 
   @Test

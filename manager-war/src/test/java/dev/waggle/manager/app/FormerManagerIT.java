@@ -13,6 +13,7 @@ import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.app.manager.ReplicatedState;
 import dev.waggle.manager.app.membership.Step;
+import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.raft.Leadership;
@@ -208,6 +209,23 @@ class FormerManagerIT {
                 assertThat(worker.local().managers())
                     .extracting("addr")
                     .containsExactly(left.addr()));
+  }
+
+  @Test
+  void a_worker_says_that_it_was_removed_until_it_has_joined_again() throws IOException {
+    LoopbackNode worker = started(new LoopbackNode(dir, "w1"));
+    worker.join(leader, Role.WORKER);
+
+    Files.write(
+        worker.directory().resolve(AgentDirectory.NAME).resolve(AgentDirectory.REMOVAL),
+        SummedJson.toBytes(new AgentDirectory.KeptRemoval(2, worker.id())));
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(worker.local().error()).isEqualTo(EpochRule.REMOVED));
+    worker.lifecycle().leave(false);
+    worker.join(leader, Role.WORKER);
+    assertThat(worker.local().error()).isEmpty();
   }
 
   @Test

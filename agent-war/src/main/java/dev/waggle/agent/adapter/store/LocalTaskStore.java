@@ -6,6 +6,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.AgentDirectory.KeptFence;
@@ -173,6 +174,11 @@ public final class LocalTaskStore {
 
   public void putManagers(List<ManagerAddress> managers) {
     write(MANAGERS, new KeptManagers(FORMAT, List.copyOf(managers)));
+  }
+
+  /** Notes for the node's manager part that the swarm has removed this node. */
+  public void putRemoval(NodeId self) {
+    write(AgentDirectory.REMOVAL, new AgentDirectory.KeptRemoval(FORMAT, self));
   }
 
   /** Keeps the role that the managers gave this node, for its manager part; or forgets it. */

@@ -2,6 +2,7 @@ package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,11 @@ final class AgentReadiness {
   /** The managers that the agent was last told of; none before its first session in the swarm. */
   List<ManagerAddress> managers(ClusterId swarm) {
     return isOpenIn(swarm) ? directory.managers() : List.of();
+  }
+
+  /** Whether the managers have told the agent that they removed this node. */
+  boolean isRemoved(NodeId self) {
+    return directory.isRemoved(self);
   }
 
   private boolean isOpenIn(ClusterId swarm) {

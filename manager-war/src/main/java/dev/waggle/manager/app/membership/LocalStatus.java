@@ -6,6 +6,7 @@ import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.PendingJoin;
 import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.LocalSwarm.RemoteManager;
 import dev.waggle.model.id.NodeId;
@@ -28,6 +29,12 @@ final class LocalStatus {
   private volatile Optional<String> otherSwarm = Optional.empty();
 
   private volatile Map<NodeId, List<ManagerAddress>> told = Map.of();
+  private volatile Optional<NodeId> removed = Optional.empty();
+
+  /** The node that the swarm has removed, as its agent knows; empty if it is not this one. */
+  void removed(Optional<NodeId> self) {
+    removed = self;
+  }
 
   /** What the agent knows. A worker's identity has only the managers of its last certificate. */
   void managers(NodeId self, List<ManagerAddress> today) {
@@ -94,8 +101,9 @@ final class LocalStatus {
     boolean manager = self.seat().isPresent();
     boolean settled = self.stage() == Stage.MEMBER;
     boolean prepared = settled && (!manager || current.isManager());
+    String trouble = removed.equals(Optional.of(self.nodeId())) ? EpochRule.REMOVED : error;
     LocalSwarm.State state =
-        !error.isEmpty()
+        !trouble.isEmpty()
             ? LocalSwarm.State.ERROR
             : prepared ? LocalSwarm.State.ACTIVE : LocalSwarm.State.PENDING;
     return new LocalSwarm(
@@ -103,7 +111,7 @@ final class LocalStatus {
         Optional.of(self.nodeId()),
         Addressing.host(self.doors().advertise()),
         manager && settled && current.canBeAsked(self.nodeId()),
-        error,
+        trouble,
         managers(self),
         warnings);
   }

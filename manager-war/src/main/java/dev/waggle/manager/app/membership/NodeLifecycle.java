@@ -176,6 +176,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
       return; // in no swarm, or on its way into one, which is tried again by itself
     }
     runtime.status().managers(self.get().nodeId(), agent.managers(self.get().clusterId()));
+    runtime.status().removed(self.map(NodeIdentity::nodeId).filter(agent::isRemoved));
     boolean open = runtime.identity().isPresent();
     Optional<NodeIdentity> moved = moved(self.get(), open);
     tries = open ? 0 : tries + 1;
