@@ -107,7 +107,10 @@ public final class Roots implements RootMaker {
       }
       return found.get(0);
     } catch (GeneralSecurityException e) {
-      throw refused("could not parse the desired CA certificate: " + e.getMessage());
+      throw refused(
+          "could not parse the desired CA certificate: "
+              + e.getMessage()
+              + "; give one in PEM, with a subject such as CN=swarm-ca");
     }
   }
 

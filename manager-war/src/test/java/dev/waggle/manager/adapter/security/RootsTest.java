@@ -121,7 +121,7 @@ class RootsTest {
     KeyPair same =
         new KeyPair(Pem.certificates(kept.caCertPem()).get(0).getPublicKey(), Pem.privateKey(key));
 
-    assertThat(refused(swarm.bringing("hello", key))).contains("could not parse");
+    assertThat(refused(swarm.bringing("hello", key))).contains("could not parse", "with a subject");
     assertThat(refused(swarm.bringing(other + other, key))).contains("multiple certificates");
     assertThat(refused(swarm.bringing(other, ""))).contains("needs its key");
     assertThat(refused(swarm.bringing(other, "hello"))).contains("no PEM private key");
