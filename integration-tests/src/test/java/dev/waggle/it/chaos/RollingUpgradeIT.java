@@ -67,6 +67,8 @@ class RollingUpgradeIT {
   private void replaceAll(FaultSwarm swarm, Writers writers) {
     for (int host : swarm.machines()) {
       swarm.nodes().end(host, "TERM");
+      // The released gate passes on the 408 of a paused leader as a refusal.
+      writers.excuseTimeouts(host);
       swarm.nodes().install(host, Swarms.present());
       swarm.nodes().launch(host);
       swarm.nodes().awaitAnswer(host);

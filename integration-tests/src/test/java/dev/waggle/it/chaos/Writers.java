@@ -4,8 +4,10 @@ import static dev.waggle.it.chaos.FaultSwarm.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.container.ServiceWriter;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 final class Writers implements AutoCloseable {
   private final FaultSwarm swarm;
   private final SortedMap<Integer, List<ServiceWriter>> writers = new TreeMap<>();
+  private final Set<String> excused = new HashSet<>();
 
   private Writers(FaultSwarm swarm) {
     this.swarm = swarm;
@@ -68,6 +71,14 @@ final class Writers implements AutoCloseable {
         .sum();
   }
 
+  /** The writes that this manager has refused with 408 so far may be there all the same. */
+  void excuseTimeouts(int host) {
+    writers.getOrDefault(host, List.of()).stream()
+        .flatMap(writer -> writer.refused().entrySet().stream())
+        .filter(refusal -> refusal.getValue().startsWith("408 "))
+        .forEach(refusal -> excused.add(refusal.getKey()));
+  }
+
   private Stream<ServiceWriter> all() {
     return writers.values().stream().flatMap(List::stream);
   }
@@ -89,6 +100,7 @@ final class Writers implements AutoCloseable {
       assertThat(listed.values()).as(writer.name()).containsAll(writer.acknowledged());
       Map<String, String> doneAllTheSame = new TreeMap<>(writer.refused());
       doneAllTheSame.keySet().retainAll(listed.values());
+      doneAllTheSame.keySet().removeAll(excused);
       assertThat(doneAllTheSame).as("refused and there").isEmpty();
     }
     for (int host : swarm.managers()) {
