@@ -44,6 +44,9 @@ class SwarmCyclesIT {
           "jdk.internal.net.http.HttpClientImpl",
           "java.lang.Thread");
 
+  /** Threads of their own delete these, so the first list of files may still have them. */
+  private static final List<String> OF_A_MEMBER = List.of("agent/tunnel.key", "agent/network.json");
+
   @Test
   void nothing_is_left_of_twenty_swarms(NodeProcess node) throws Exception {
     if (node.door().get("/swarm").status() == 200) {
@@ -65,7 +68,9 @@ class SwarmCyclesIT {
     await("files like before")
         .atMost(Duration.ofMinutes(2))
         .ignoreException(UncheckedIOException.class) // of a file that goes while they are listed
-        .untilAsserted(() -> assertThat(files(node)).isEqualTo(files));
+        .untilAsserted(
+            () ->
+                assertThat(files(node)).isSubsetOf(files).doesNotContainAnyElementsOf(OF_A_MEMBER));
     await("threads like before, " + threads)
         .atMost(Duration.ofMinutes(2))
         .until(() -> threads(node) <= threads + 3);

@@ -60,8 +60,13 @@ public final class NetworkFile {
 
   /** Deletes table and key: they belong to one membership. */
   public void forget() {
-    delete(tunnelKey());
+    forgetKey();
     delete(directory.resolve(NAME));
+  }
+
+  /** Deletes the key, if there is one. */
+  public void forgetKey() {
+    delete(tunnelKey());
   }
 
   private static void delete(Path file) {

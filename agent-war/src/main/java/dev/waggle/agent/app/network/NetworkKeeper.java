@@ -15,6 +15,7 @@ import dev.waggle.dispatch.network.NetworkReportBuilder;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.node.Threads;
@@ -59,6 +60,7 @@ public final class NetworkKeeper implements AutoCloseable {
 
   private HostAddresses host = HostAddresses.NONE;
   private Optional<String> lack = Optional.of("the node has not looked at its host yet");
+  private Optional<NodeId> keyOwner = Optional.empty();
   private Optional<String> tunnelKey = Optional.empty();
   private Optional<Site> held = Optional.empty();
   private Optional<Site> former = Optional.empty();
@@ -137,7 +139,8 @@ public final class NetworkKeeper implements AutoCloseable {
     boolean repair = now - repairAtNanos >= 0;
     try {
       follow(wish);
-      if (repair || held.isPresent() && applied.isEmpty()) {
+      boolean newMember = followKey(wish);
+      if (repair || newMember || held.isPresent() && applied.isEmpty()) {
         look();
       }
       boolean trusted = wish.told().isPresent() || now - begunNanos >= FOR_A_LEADER.toNanos();
@@ -186,9 +189,28 @@ public final class NetworkKeeper implements AutoCloseable {
       appliedIndex = 0;
       result = DataPlane.Result.NOTHING;
       unready = Map.of();
+      keyOwner = Optional.empty();
       look();
     }
     held = wish.told().filter(over.negate()).or(() -> held);
+  }
+
+  /**
+   * The key ends with its membership, also with one that never got a table.
+   *
+   * @return whether a membership begins, which needs a key
+   */
+  private boolean followKey(Wish wish) {
+    Optional<NodeId> self = wish.self().map(NetworkDesk.Self::node);
+    boolean begins = self.isPresent() && !self.equals(keyOwner);
+    if (wish.left() || begins && keyOwner.isPresent()) {
+      file.forgetKey();
+    }
+    if (wish.left() || begins) {
+      keyOwner = self;
+      tunnelKey = Optional.empty();
+    }
+    return begins;
   }
 
   private void clear(Site site) {
@@ -211,7 +233,7 @@ public final class NetworkKeeper implements AutoCloseable {
                       .flatMap(site -> site.table().networks().stream())
                       .map(NetworkRow::id)
                       .toList());
-      tunnelKey = lack.isEmpty() ? plane.tunnelKey() : Optional.empty();
+      tunnelKey = lack.isEmpty() && keyOwner.isPresent() ? plane.tunnelKey() : Optional.empty();
     } catch (NetworkFailure e) {
       LOG.log(Level.WARNING, "{0}", e.text()); // networks go on with what was known
     }

@@ -39,7 +39,7 @@ public interface DataPlane {
    */
   Optional<String> lack();
 
-  /** This node's public key for encrypted networks; empty if it has no tunnel. */
+  /** This node's public key for encrypted networks, made if need be; empty if it has no tunnel. */
   Optional<String> tunnelKey();
 
   /**

@@ -22,6 +22,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +58,7 @@ class NetworkKeeperTest {
   private NetworkKeeper keeper;
   private volatile Optional<NetworkTable> inKernel = Optional.empty();
   private volatile boolean failing;
+  private int keysMade;
 
   @BeforeEach
   void start() throws IOException {
@@ -157,6 +159,44 @@ class NetworkKeeperTest {
   }
 
   @Test
+  void the_key_of_the_tunnel_goes_with_the_networks_and_no_other_is_made() {
+    inEffect();
+
+    desk.node(Optional.empty(), false, List.of());
+
+    await().atMost(BUDGET).until(() -> desk.report().isEmpty() && desk.inEffect().isEmpty());
+    assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
+  }
+
+  @Test
+  void the_key_goes_with_a_membership_that_never_got_a_table() {
+    keyOf(SELF);
+
+    desk.node(Optional.empty(), false, List.of());
+
+    await().atMost(BUDGET).until(() -> desk.report().isEmpty());
+    assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
+  }
+
+  @Test
+  void a_membership_that_follows_another_at_once_has_a_key_of_its_own() {
+    String first = keyOf(SELF);
+
+    assertThat(keyOf(Optional.of(new NetworkDesk.Self(Shop.node(2), "10.71.0.2"))))
+        .isNotEqualTo(first);
+  }
+
+  @Test
+  void the_key_holds_through_a_restart() throws IOException {
+    String first = keyOf(SELF);
+    stop();
+
+    start();
+
+    assertThat(keyOf(SELF)).isEqualTo(first);
+  }
+
+  @Test
   void a_new_session_cannot_begin_with_a_change() {
     inEffect();
     desk.expectWhole();
@@ -167,6 +207,19 @@ class NetworkKeeperTest {
                     new Fence(Shop.SWARM, 0, 2, 9), false, NetworkTable.EMPTY, List.of()),
                 Shop.node(1)))
         .isFalse();
+  }
+
+  /** Already the first report of a membership has it: the scheduler goes by that. */
+  private String keyOf(Optional<NetworkDesk.Self> self) {
+    desk.node(self, true, List.of());
+    return await()
+        .atMost(BUDGET)
+        .until(
+            () -> desk.report().filter(now -> now.address().equals(self.orElseThrow().address())),
+            Optional::isPresent)
+        .orElseThrow()
+        .tunnelKey()
+        .orElseThrow();
   }
 
   private void inEffect() {
@@ -199,7 +252,15 @@ class NetworkKeeperTest {
 
     @Override
     public Optional<String> tunnelKey() {
-      return Optional.empty();
+      Path key = new NetworkFile(data).tunnelKey();
+      try {
+        if (!Files.exists(key)) {
+          Files.writeString(key, "key " + ++keysMade);
+        }
+        return Optional.of(Files.readString(key));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
 
     @Override
