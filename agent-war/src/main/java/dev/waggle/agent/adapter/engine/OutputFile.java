@@ -7,6 +7,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class OutputFile implements Closeable {
   private final Path log;
   private final boolean stderr;
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).flip();
+  private final Deque<OutputTimes.Mark> ahead = new ArrayDeque<>();
   private @Nullable FileChannel file;
   private long inode = -1;
   private long position;
@@ -45,11 +48,21 @@ final class OutputFile implements Closeable {
       } while (partBytes < buffer.remaining()
           && buffer.get(buffer.position() + partBytes - 1) != '\n');
       if (mark.length() <= position) {
-        OutputTimes.note(log);
-        mark = OutputTimes.reaching(log, inode, position + 1).orElseGet(this::lastWrite);
+        mark = nextMark();
       }
     }
     return partBytes > 0;
+  }
+
+  private OutputTimes.Mark nextMark() {
+    while (!ahead.isEmpty() && ahead.getFirst().length() <= position) {
+      ahead.removeFirst();
+    }
+    if (ahead.isEmpty()) {
+      OutputTimes.note(log);
+      ahead.addAll(OutputTimes.reaching(log, inode, position + 1));
+    }
+    return ahead.isEmpty() ? lastWrite() : ahead.removeFirst();
   }
 
   /** When that part was begun. */
@@ -123,6 +136,7 @@ final class OutputFile implements Closeable {
     file = next;
     inode = found;
     position = 0;
+    ahead.clear();
     mark = new OutputTimes.Mark(0, mark.nanos());
     return true;
   }

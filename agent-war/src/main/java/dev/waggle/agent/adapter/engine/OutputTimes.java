@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,6 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class OutputTimes {
   private static final int PAIR = 2 * Long.BYTES;
+
+  /** A slow task has a note for each line: a search for each would take longer than reading. */
+  private static final int AT_ONCE = 256;
 
   private OutputTimes() {}
 
@@ -92,13 +96,16 @@ final class OutputTimes {
     }
   }
 
-  /** The first note by which the file of that inode, now or before {@code log}, was so long. */
-  static synchronized Optional<Mark> reaching(Path log, long inode, long length) {
-    return search(notes(log), inode, length)
-        .or(() -> search(OutputFile.older(notes(log)), inode, length));
+  /**
+   * The first note by which the file of that inode, now or before {@code log}, was so long, and
+   * some of those after it; none if there is no such note.
+   */
+  static synchronized List<Mark> reaching(Path log, long inode, long length) {
+    List<Mark> found = search(notes(log), inode, length);
+    return found.isEmpty() ? search(OutputFile.older(notes(log)), inode, length) : found;
   }
 
-  private static Optional<Mark> search(Path file, long inode, long length) {
+  private static List<Mark> search(Path file, long inode, long length) {
     try (FileChannel notes = FileChannel.open(file)) {
       long pairs = notes.size() / PAIR;
       long low = 1;
@@ -112,11 +119,21 @@ final class OutputTimes {
         }
       }
       return low < pairs && pair(notes, 0).length() == inode
-          ? Optional.of(pair(notes, low))
-          : Optional.empty();
+          ? pairs(notes, low, (int) Math.min(AT_ONCE, pairs - low))
+          : List.of();
     } catch (IOException e) {
-      return Optional.empty();
+      return List.of();
     }
+  }
+
+  private static List<Mark> pairs(FileChannel notes, long first, int most) throws IOException {
+    ByteBuffer pairs = ByteBuffer.allocate(most * PAIR);
+    notes.read(pairs, first * PAIR);
+    List<Mark> marks = new ArrayList<>();
+    for (pairs.flip(); pairs.remaining() >= PAIR; ) {
+      marks.add(new Mark(pairs.getLong(), pairs.getLong()));
+    }
+    return marks;
   }
 
   private static Mark pair(FileChannel notes, long index) throws IOException {

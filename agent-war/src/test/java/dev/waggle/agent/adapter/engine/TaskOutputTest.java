@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,25 @@ class TaskOutputTest {
     write(out, "d\n", 30);
 
     assertThat(ReadLines.of(output).lines).containsExactly("d");
+  }
+
+  @Test
+  void each_line_of_a_long_slow_log_has_its_own_time(@TempDir Path tasks) throws IOException {
+    TaskDirectory task = TaskDirectory.of(tasks, new TaskId("t".repeat(25)));
+    Files.createDirectory(task.path());
+    Path out = task.outputFile(false);
+    int lines = 2_000;
+    for (int second = 1; second <= lines; second++) {
+      write(out, "line\n", second);
+      if (second == lines / 2) {
+        Files.move(out, OutputFile.older(out));
+      }
+    }
+
+    LogWish all = new LogWish(true, true, false, 0, LogWish.ALL);
+    assertThat(ReadLines.of(new ProcessOutput(task, all, () -> false)).times)
+        .map(nanos -> Math.round(nanos / 1e9)) // a byte counts as a nanosecond
+        .isEqualTo(LongStream.rangeClosed(1, lines).boxed().toList());
   }
 
   @Test
