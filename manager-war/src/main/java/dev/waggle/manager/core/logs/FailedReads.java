@@ -37,6 +37,11 @@ final class FailedReads {
     return Set.copyOf(dueAt.keySet());
   }
 
+  /** All are being asked for, by a new call. */
+  void endPauses() {
+    dueAt.clear();
+  }
+
   /** Those whose pause is over; they wait no more. */
   List<TaskId> takeDue(long nowMillis) {
     List<TaskId> due =

@@ -80,7 +80,7 @@ final class NodeLogs implements Calls.Hearer {
               ByteBuffer.allocate(1 + wanted.size() * LogQuestion.BYTES).put(LogQuestion.PURPOSE);
           wanted.forEach((task, wish) -> all.put(new LogQuestion(task, wish).encoded()));
           open.send(all.array());
-          failed.takeDue(Long.MAX_VALUE);
+          failed.endPauses();
         });
   }
 
