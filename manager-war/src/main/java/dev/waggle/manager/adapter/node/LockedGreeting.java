@@ -6,6 +6,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.NodeId;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param epoch of the swarm that it is in; empty while nobody may hear of that
  */
 public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
-  private static final int PATIENCE_MILLIS = 500;
+  private static final Duration PATIENCE = Duration.ofMillis(500);
   private static final int MOST_BYTES = 256;
 
   /** The greeting of that node on this machine. */
@@ -46,9 +47,15 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
    * @return empty unless it says that it is locked
    */
   public static Optional<LockedGreeting> hear(NodeId node, String address) {
+    return hear(node, address, PATIENCE);
+  }
+
+  /** The same, but waits so long for the connection, and again for the greeting. */
+  public static Optional<LockedGreeting> hear(NodeId node, String address, Duration patience) {
+    int millis = Math.toIntExact(patience.toMillis());
     try (Socket socket = new Socket()) {
-      socket.connect(Addressing.socketAddress(address), PATIENCE_MILLIS);
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.connect(Addressing.socketAddress(address), millis);
+      socket.setSoTimeout(millis);
       byte[] said = new byte[MOST_BYTES];
       // It comes in one packet. More reads would let a slow speaker keep this thread.
       int length = Math.max(0, socket.getInputStream().read(said));

@@ -1,6 +1,7 @@
 package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.LockedGreeting;
@@ -16,12 +17,16 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * This manager's side of autolock: keeps its keys as the swarm says, and waits for the unlock key
@@ -29,6 +34,10 @@ import java.util.Optional;
  */
 final class ManagerLock implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerLock.class.getName());
+
+  /** Silence gives up a manager's data, so this outlasts a lost packet and a pause. */
+  private static final Duration BEFORE_FORCE = Duration.ofSeconds(3);
+
   private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
   private final NodeHome home;
@@ -163,16 +172,28 @@ final class ManagerLock implements AutoCloseable {
             });
   }
 
-  /** Why the swarm must not be made anew here: a locked manager cannot say how far its log is. */
-  static Optional<String> forbidForce(NodeIdentity self) {
-    return self.otherManagers().stream()
-        .filter(other -> LockedGreeting.hear(other.nodeId(), other.addr()).isPresent())
+  /**
+   * Why the swarm must not be made anew here: a locked manager cannot say how far its log is.
+   * Blocks for a few seconds at most, however many are asked.
+   */
+  static Optional<String> forbidForce(List<ManagerAddress> others) {
+    Executor threads = task -> Threads.daemon("waggle-locked", task).start();
+    List<CompletableFuture<Optional<ManagerAddress>>> answers =
+        others.stream()
+            .map(other -> CompletableFuture.supplyAsync(() -> ifLocked(other), threads))
+            .toList();
+    return answers.stream()
+        .flatMap(answer -> answer.join().stream())
         .findFirst()
         .map(
             other ->
                 "manager "
                     + other.addr()
                     + " is online and locked, and may have newer data: unlock it, or stop it to give them up");
+  }
+
+  private static Optional<ManagerAddress> ifLocked(ManagerAddress other) {
+    return LockedGreeting.hear(other.nodeId(), other.addr(), BEFORE_FORCE).map(said -> other);
   }
 
   private void warn(String what) {

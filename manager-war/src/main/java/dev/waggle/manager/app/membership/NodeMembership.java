@@ -83,7 +83,10 @@ public final class NodeMembership implements AutoCloseable {
                     runtime,
                     addresses,
                     leadership,
-                    self -> epochs.forbidForce(self).or(() -> ManagerLock.forbidForce(self))),
+                    self ->
+                        epochs
+                            .forbidForce(self)
+                            .or(() -> ManagerLock.forbidForce(self.otherManagers()))),
                 epochs,
                 recovery,
                 new AddressWatch(
