@@ -103,6 +103,7 @@ class ClientsIT {
 
     docker.run("service update -d --force wiki_web");
     awaitStates("Running", "Running", "Shutdown");
+    awaitUpdated();
     assertTenDeploysChangeNothing();
   }
 
@@ -126,6 +127,7 @@ class ClientsIT {
     awaitEdition("second");
     assertThat(docker.run("service ps -q wiki_search")).isEqualTo(search);
 
+    awaitUpdated();
     docker.runWith("EDITION=second", DEPLOY + "--prune -c " + file);
     assertThat(docker.run("stack services wiki --format {{.Name}}")).containsExactly("wiki_web");
     awaitStates("Running", "Shutdown");
@@ -178,6 +180,14 @@ class ClientsIT {
               .map(line -> line.split(" ")[0])
               .containsExactlyInAnyOrder(states);
         });
+  }
+
+  /** The end of an update is a write, which would put a deploy out of sequence. */
+  private static void awaitUpdated() {
+    soon(
+        () ->
+            assertThat(docker.run("service inspect wiki_web -f {{.UpdateStatus.State}}"))
+                .containsExactly("completed"));
   }
 
   private static void awaitEdition(String edition) {

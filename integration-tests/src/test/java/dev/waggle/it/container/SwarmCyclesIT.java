@@ -44,7 +44,7 @@ class SwarmCyclesIT {
           "jdk.internal.net.http.HttpClientImpl",
           "java.lang.Thread");
 
-  /** Threads of their own delete these, so the first list of files may still have them. */
+  /** The keeper of networks deletes these, on its own thread. */
   private static final List<String> OF_A_MEMBER = List.of("agent/tunnel.key", "agent/network.json");
 
   @Test
@@ -57,6 +57,7 @@ class SwarmCyclesIT {
     assertThat(ports).isNotEmpty();
     awaitAgentLeft(node);
     Set<String> files = files(node);
+    OF_A_MEMBER.forEach(files::remove); // a keeper that lags may make them once more
     Heap heap = Heap.of(node);
     int threads = threads(node);
     int stackTraces = node.stackTraces().size();
@@ -68,9 +69,7 @@ class SwarmCyclesIT {
     await("files like before")
         .atMost(Duration.ofMinutes(2))
         .ignoreException(UncheckedIOException.class) // of a file that goes while they are listed
-        .untilAsserted(
-            () ->
-                assertThat(files(node)).isSubsetOf(files).doesNotContainAnyElementsOf(OF_A_MEMBER));
+        .untilAsserted(() -> assertThat(files(node)).isEqualTo(files));
     await("threads like before, " + threads)
         .atMost(Duration.ofMinutes(2))
         .until(() -> threads(node) <= threads + 3);
@@ -101,6 +100,9 @@ class SwarmCyclesIT {
     await("the agent has left, too")
         .atMost(Duration.ofMinutes(2))
         .until(() -> !Files.exists(ToldRole.file(node.data())) && !Files.exists(fence));
+    await("its networks are forgotten")
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> OF_A_MEMBER.stream().map(node.data()::resolve).noneMatch(Files::exists));
   }
 
   private static int threads(NodeProcess node) throws IOException {

@@ -167,6 +167,7 @@ class AutolockIT {
     swarm.awaitManager(promoted);
     assertThat(asManagers).as("at every step").containsExactly(Optional.of(former));
 
+    swarm.ready(promoted.id()); // a node that is Down is not probed
     LoopbackNode away = locked(promoted);
     awaitShownLocked(away);
     String key = rotated(true);

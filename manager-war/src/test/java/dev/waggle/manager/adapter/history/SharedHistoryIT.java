@@ -173,7 +173,12 @@ class SharedHistoryIT {
     }
 
     awaitShared("a", "b");
-    postgres.sql(database, "drop table history, history_progress, history_deleted");
+    // Between two copies: one that is under way locks the tables in another order.
+    postgres.sql(
+        database,
+        """
+        select pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()));
+        drop table history, history_progress, history_deleted""");
     awaitShared("a", "b");
   }
 
