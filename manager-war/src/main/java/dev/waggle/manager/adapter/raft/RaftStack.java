@@ -89,7 +89,7 @@ final class RaftStack implements AutoCloseable {
         .setPortRange(0)
         .setExternalAddr(told)
         .setExternalPort(config.bind().getPort())
-        .setBundlerType("per-destination"); // a slow member does not hold up the others
+        .setBundler(new RaftBundler());
     tcp.enableSuspectEvents(true);
     tcp.getThreadPool().setMaxThreads(50);
     config.tls().map(RaftTls::sockets).ifPresent(tcp::setSocketFactory);

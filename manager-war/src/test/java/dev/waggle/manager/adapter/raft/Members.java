@@ -16,7 +16,7 @@ final class Members {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(Thread::isAlive)
         .map(Thread::getName)
-        .filter(n -> n.startsWith("raft-") || n.contains("voting-thread") || n.contains("runner"))
+        .filter(n -> n.matches("(raft-|pd-bundler|.*voting-thread|.*runner).*"))
         .sorted()
         .toList();
   }
