@@ -122,6 +122,11 @@ class ClientsIT {
           .containsExactly("wiki_search:1/1", "wiki_web:1/1");
     }
 
+    for (String ingress : List.of("ingress", docker.run("network ls -q -f name=ingress").get(0))) {
+      assertThat(docker.run("ps --format {{.Names}} -f network=" + ingress))
+          .anyMatch(name -> name.startsWith("wiki_web.1."));
+    }
+
     List<String> search = docker.run("service ps -q wiki_search");
     docker.runWith("EDITION=second", DEPLOY + "-c " + file);
     awaitEdition("second");

@@ -89,12 +89,12 @@ final class Routing {
   }
 
   private void startAtEngine() {
-    if (body.hasEnded() && ComposeList.isAsked(request.method(), request.uri())) {
-      new ComposeList(sources()).answer(request.uri()).thenAccept(this::goOn);
+    EngineRequest asked = EngineRequest.of(request, dialect);
+    if (body.hasEnded() && ContainerList.isAsked(request.method(), request.uri())) {
+      new ContainerList(sources()).answer(asked).thenAccept(this::goOn);
       return;
     }
     Optional<Path> socket = shared.config().engine().socket();
-    EngineRequest asked = EngineRequest.of(request, dialect);
     Optional<DockerAnswer> refusal = NewerOptions.refuseQuery(asked);
     if (refusal.isPresent()) {
       exchange.finishWith(refusal.get());
