@@ -1,24 +1,19 @@
 package dev.waggle.manager.adapter.raft;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jgroups.Address;
 import org.jgroups.Message;
+import org.jgroups.PhysicalAddress;
 import org.jgroups.protocols.PerDestinationBundler;
 
 /**
  * A sender for each member, so that a slow one does not hold up the others. The library starts one
- * for any message, also after it has ended that member's, or all of them. Such a thread would run
- * for ever and keep the whole manager in memory. Shared between threads; sending never waits.
+ * for any message, also after it has ended that member's, or all of them: such a thread runs for
+ * ever and keeps the whole manager in memory. And a sender that two threads start at once may wait
+ * at a queue that nobody fills. Shared between threads; sending only queues.
  */
 final class RaftBundler extends PerDestinationBundler {
-  /** Read to start a sender, written to end some. */
-  private final ReadWriteLock senders = new ReentrantReadWriteLock();
-
-  private final Set<Address> former = new HashSet<>();
   private boolean stopped;
 
   /** Those that have a sender. */
@@ -27,39 +22,29 @@ final class RaftBundler extends PerDestinationBundler {
   }
 
   @Override
-  public void send(Message message) throws Exception {
-    senders.readLock().lock();
-    try {
-      if (!stopped) {
-        super.send(message);
-      }
-    } finally {
-      senders.readLock().unlock();
+  public synchronized void send(Message message) throws Exception {
+    if (!stopped) {
+      super.send(message);
     }
   }
 
-  /** Also those that left before: a voter is talked to until it is back, with another address. */
+  /**
+   * All that are not in the view: a voter is talked to until it is back, with another address. Who
+   * is still talked to gets a new sender.
+   */
   @Override
-  protected void removeLeftMembers(List<Address> left) {
-    senders.writeLock().lock();
-    try {
-      former.removeIf(address -> !dests.containsKey(address) || members.contains(address));
-      former.addAll(left);
-      super.removeLeftMembers(List.copyOf(former));
-    } finally {
-      senders.writeLock().unlock();
-    }
+  protected synchronized void removeLeftMembers(List<Address> left) {
+    super.removeLeftMembers(dests.keySet().stream().filter(this::isOutOfView).toList());
+  }
+
+  private boolean isOutOfView(Address to) {
+    return !to.equals(NULL) && !(to instanceof PhysicalAddress) && !members.contains(to);
   }
 
   /** For good: a channel is connected only once. */
   @Override
-  public void stop() {
-    senders.writeLock().lock();
-    try {
-      stopped = true;
-      super.stop();
-    } finally {
-      senders.writeLock().unlock();
-    }
+  public synchronized void stop() {
+    stopped = true;
+    super.stop();
   }
 }

@@ -7,15 +7,19 @@ import dev.waggle.manager.core.raft.RaftTuning;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.Address;
-import org.jgroups.BytesMessage;
+import org.jgroups.EmptyMessage;
 import org.jgroups.util.UUID;
+import org.jgroups.util.Util;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The threads that send to other members: each would keep the whole manager in memory. */
+/** The threads that send to other members, in a real channel. */
 class SendersRaftIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -33,33 +37,76 @@ class SendersRaftIT {
       bundler = bundlerOf(group.awaitLeader());
     }
 
-    bundler.send(new BytesMessage(UUID.randomUUID(), new byte[1]));
+    bundler.send(new EmptyMessage(UUID.randomUUID()));
 
     assertThat(bundler.destinations()).isEmpty();
   }
 
+  /** A voter is talked to though it is out of the view, and comes back with another address. */
   @Test
-  void the_sender_to_an_earlier_life_of_a_member_ends() throws Exception {
-    try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1", "b.1", "c.1")) {
-      RealGroup.Member goes = group.members.lastEntry().getValue();
-      List<RaftBundler> others =
-          group.members.values().stream()
-              .filter(member -> !member.equals(goes))
-              .map(SendersRaftIT::bundlerOf)
-              .toList();
-      others.forEach(bundler -> bundler.removeDelay(0));
-      Address first = goes.group().channel().orElseThrow().address();
-      Predicate<RaftBundler> sendsToFirst = bundler -> bundler.destinations().contains(first);
-      group.stop(goes);
-      group.write(5); // a voter is talked to though it is out of the view
-      await().atMost(PATIENCE).until(() -> others.stream().anyMatch(sendsToFirst));
+  void the_sender_to_an_earlier_life_of_a_member_ends_with_the_next_leave() throws Exception {
+    try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1")) {
+      RaftBundler bundler = bundlerOf(group.awaitLeader());
+      Address self = group.awaitLeader().group().channel().orElseThrow().address();
+      Address earlier = UUID.randomUUID();
+      bundler.send(new EmptyMessage(self));
+      bundler.send(new EmptyMessage(earlier));
+      assertThat(bundler.destinations()).contains(self, earlier);
 
-      group.start(goes.config.raftId());
-      group.write(5);
-      group.awaitAgreement();
-      group.stop(goes);
+      bundler.removeLeftMembers(List.of(UUID.randomUUID()));
 
-      await().atMost(PATIENCE).until(() -> others.stream().noneMatch(sendsToFirst));
+      assertThat(bundler.destinations()).contains(self).doesNotContain(earlier);
+    }
+  }
+
+  @Test
+  void two_first_messages_at_once_leave_a_sender_that_sends() throws Exception {
+    try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1")) {
+      RaftBundler bundler = bundlerOf(group.awaitLeader());
+      Hesitant member = new Hesitant();
+      FutureTask<Boolean> other =
+          new FutureTask<>(
+              () -> {
+                member.missed.await();
+                bundler.send(new EmptyMessage(member));
+                return true;
+              });
+      new Thread(other).start();
+
+      bundler.send(new EmptyMessage(member));
+      assertThat(other).succeedsWithin(PATIENCE);
+
+      AtomicBoolean taken = new AtomicBoolean();
+      bundler.send(
+          new EmptyMessage(member) {
+            @Override
+            public int size() {
+              taken.set(true); // only the sender asks
+              return super.size();
+            }
+          });
+
+      await().atMost(PATIENCE).untilTrue(taken);
+    }
+  }
+
+  /** Holds up the first who has missed its sender, just before that one makes it. */
+  private static final class Hesitant extends UUID {
+    private final CountDownLatch missed = new CountDownLatch(1);
+    private final AtomicInteger lookUps = new AtomicInteger();
+
+    @Override
+    public int hashCode() {
+      if (lookUps.incrementAndGet() == 2) {
+        missed.countDown();
+        Util.sleep(500);
+      }
+      return super.hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return this == other;
     }
   }
 
