@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -73,12 +74,12 @@ final class NetworkRequests {
             Map.of("Container", container, "Force", true)));
   }
 
-  /** Makes a container on its first network and returns its id. Throws what docker-java would. */
-  String createContainer(CreateContainerCmd request, ContainerEndpoint first) {
+  /** Creates a container on these networks and returns its id. Throws what docker-java would. */
+  String createContainer(CreateContainerCmd request, List<ContainerEndpoint> endpoints) {
     ObjectNode body = json.valueToTree(request);
-    body.withObjectProperty("HostConfig").put("NetworkMode", first.network());
-    body.putObject("NetworkingConfig")
-        .set("EndpointsConfig", json.valueToTree(Map.of(first.network(), first.settings())));
+    body.withObjectProperty("HostConfig").put("NetworkMode", endpoints.get(0).network());
+    ObjectNode configs = body.putObject("NetworkingConfig").putObject("EndpointsConfig");
+    endpoints.forEach(each -> configs.set(each.network(), json.valueToTree(each.settings())));
     String name = escaped(String.valueOf(request.getName()));
     return EngineAnswers.id(send(post("/containers/create?name=" + name, body)));
   }

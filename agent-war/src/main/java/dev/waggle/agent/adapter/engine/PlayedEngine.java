@@ -57,10 +57,16 @@ final class PlayedEngine implements DockerHttpClient {
   static final class Answer implements Response {
     private final int status;
     private final String json;
+    private final Map<String, List<String>> headers;
 
     Answer(int status, String json) {
+      this(status, json, Map.of("Content-Type", List.of("application/json")));
+    }
+
+    Answer(int status, String json, Map<String, List<String>> headers) {
       this.status = status;
       this.json = json;
+      this.headers = headers;
     }
 
     @Override
@@ -70,7 +76,7 @@ final class PlayedEngine implements DockerHttpClient {
 
     @Override
     public Map<String, List<String>> getHeaders() {
-      return Map.of("Content-Type", List.of("application/json"));
+      return headers;
     }
 
     @Override

@@ -73,7 +73,8 @@ final class TaskNetworks {
   }
 
   /**
-   * Makes the container on its first network, as engines before 25 take no more. Returns its id.
+   * Creates the container and returns its id. All networks go into the request, since engines 28.0
+   * to 29.2 ignore the MAC address in a later connect. Engines before 25 take only one.
    */
   String create(AssignedTask task, CreateContainerCmd request) {
     List<EngineNetwork> all = questions.networks();
@@ -85,7 +86,10 @@ final class TaskNetworks {
         allowOtherWayBack(host);
       }
     }
-    return requests.createContainer(request, endpoints.get(0));
+    boolean takesAll =
+        endpoints.size() == 1
+            || questions.highestApi().filter(api -> !api.isBelow("1.44")).isPresent();
+    return requests.createContainer(request, takesAll ? endpoints : endpoints.subList(0, 1));
   }
 
   /**

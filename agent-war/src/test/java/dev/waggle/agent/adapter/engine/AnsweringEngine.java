@@ -25,6 +25,11 @@ final class AnsweringEngine implements DockerHttpClient {
     return this;
   }
 
+  /** Names this API version as its highest. */
+  void speaks(String api) {
+    answers.put("GET /_ping", new Answer(200, "OK", Map.of("Api-Version", List.of(api))));
+  }
+
   /** Answers 400 to whatever names this. */
   void refuses(String text) {
     refused = text;

@@ -85,7 +85,18 @@ class NetworkRequestsTest {
   }
 
   @Test
-  void every_engine_is_told_the_mac_address_on_each_network() {
+  void from_api_1_44_on_the_create_request_has_all_networks_with_their_mac_addresses() {
+    answering.speaks("1.44");
+    assertThat(created(MESH, task(5, to(INGRESS, 5), to(APP, 6))))
+        .contains(
+            "'NetworkMode':'ingress'",
+            "'MacAddress':'02:42:0a:09:00:05'",
+            "'app':{'IPAMConfig':{'IPv4Address':'10.9.1.6'},'MacAddress':'02:42:0a:09:01:06'}");
+  }
+
+  @Test
+  void an_older_engine_gets_the_first_network_at_the_create_and_the_others_before_the_start() {
+    answering.speaks("1.43");
     AssignedTask task = task(5, to(INGRESS, 5), to(APP, 6));
     assertThat(created(MESH, task))
         .contains(
