@@ -32,6 +32,9 @@ final class ContainerOutput implements TaskOutput {
   private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES);
   private boolean inBody;
 
+  /** Podman ignores the wish for details, and is known by a header of its own. */
+  private boolean hasDetails = true;
+
   ContainerOutput(ReadableByteChannel engine, boolean terminal) {
     this.engine = engine;
     this.terminal = terminal;
@@ -98,6 +101,7 @@ final class ContainerOutput implements TaskOutput {
     String status = parts.length == 2 ? parts[0].replaceFirst("(?s)\\S+ (\\d+).*", "$1") : "";
     inBody = status.equals("200");
     if (inBody) {
+      hasDetails = !parts[0].toLowerCase(Locale.ROOT).contains("\r\nlibpod-api-version:");
       buffer.position(text.length() - parts[1].length());
     } else if (ended && (status.equals("404") || status.equals("409"))) {
       buffer.position(buffer.limit()); // it is being removed
@@ -141,7 +145,7 @@ final class ContainerOutput implements TaskOutput {
   private void message(String text, int from, int to, boolean stderr, Sink sink)
       throws IOException {
     int time = text.indexOf(' ', from);
-    int details = text.indexOf(' ', time + 1);
+    int details = hasDetails ? text.indexOf(' ', time + 1) : time;
     if (time < 0 || details < 0 || details >= to) {
       throw new IOException("the engine sends a line without time and details");
     }
@@ -154,7 +158,7 @@ final class ContainerOutput implements TaskOutput {
     sink.part(
         stderr,
         nanos,
-        text.substring(time + 1, details),
+        hasDetails ? text.substring(time + 1, details) : "",
         buffer.slice(details + 1, to - details - 1));
     buffer.position(to);
   }

@@ -94,6 +94,15 @@ class TaskOutputTest {
   }
 
   @Test
+  void podman_sends_no_details_so_the_first_word_is_part_of_the_line() throws IOException {
+    String head = "HTTP/1.0 200 OK\r\nApi-Version: 1.41\r\nLibpod-Api-Version: 4.3.1\r\n\r\n";
+    String time = "1970-01-01T01:00:01+01:00";
+    ReadLines read = answered(head + time + " two words\n" + time + " one\n", true);
+    assertThat(read.lines).containsExactly("two words", "one");
+    assertThat(read.times).containsOnly(1_000_000_000L);
+  }
+
+  @Test
   void what_the_engine_refuses_or_breaks_off_is_told() throws IOException {
     assertThatThrownBy(
             () -> answered("HTTP/1.0 501 No\r\n\r\n{\"message\":\"no reading\"}\n", false))
