@@ -15,7 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** A Docker Engine of a test's own: its own data, its own socket, no network of its own. */
+/**
+ * A Docker Engine of a test's own. It gets an empty network namespace: even without bridge and
+ * iptables an engine removes {@code docker0}, turns forwarding on, and from 27 on writes IPv6
+ * rules.
+ */
 final class PrivateEngine implements AutoCloseable {
   private final Path dir;
   private final Path socket;
@@ -37,6 +41,8 @@ final class PrivateEngine implements AutoCloseable {
     Path log = dir.resolve("dockerd.log");
     Process dockerd =
         new ProcessBuilder(
+                "unshare",
+                "--net",
                 "dockerd",
                 "--data-root",
                 dir.resolve("data").toString(),
