@@ -55,6 +55,26 @@ class OverlayStackIT {
     }
   }
 
+  /** Engines 28.0 to 29.2 give the task a random MAC address when it is connected again. */
+  @Test
+  void a_task_that_lost_a_network_is_told_and_is_reached_from_other_machines_once_it_is_back() {
+    String container = swarm.container(2, "shop_web");
+    String ip =
+        swarm
+            .engine(2)
+            .docker("inspect -f '{{.NetworkSettings.Networks.shop_back.IPAddress}}' " + container)
+            .required()
+            .strip();
+    swarm.engine(2).docker("network disconnect shop_back " + container).required();
+    try {
+      soon(() -> assertThat(swarm.status(2)).contains("network shop_back", "unreachable", ip));
+    } finally {
+      swarm.engine(2).docker("network connect --ip " + ip + " shop_back " + container).required();
+    }
+    soon(() -> assertThat(swarm.status(2)).doesNotContain("unreachable"));
+    soon(() -> swarm.ask(1, "shop_web", ip + ":80"));
+  }
+
   @Test
   void with_dnsrr_a_name_is_the_addresses_of_the_tasks() {
     List<String> addresses = addresses("cache");

@@ -12,10 +12,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the engine's network for one overlay network must be like on this machine. */
-record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
+/**
+ * What the engine's network for one overlay network must be like on this machine.
+ *
+ * @param unprotected as {@link #mustBeUnprotected} says
+ */
+record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotected) {
   private static final String MTU = "com.docker.network.driver.mtu";
   private static final String BRIDGE = "com.docker.network.bridge.";
+  private static final String GATEWAY_MODE = BRIDGE + "gateway_mode_ipv4";
+  private static final String UNPROTECTED = "nat-unprotected";
+
+  /**
+   * Engines from 28 on (API 1.48) drop what the mesh forwards to a bridge, unless the bridge is
+   * unprotected. The mesh's own rules close the network again.
+   */
+  static boolean mustBeUnprotected(NetworkForm form, EngineQuestions questions) {
+    return form == NetworkForm.MESH && questions.speaks("1.48");
+  }
+
+  static boolean isUnprotected(EngineNetwork network) {
+    return network.option(GATEWAY_MODE).equals(UNPROTECTED);
+  }
 
   /**
    * An engine before 28 looks for a container's host name in the order of its networks' names.
@@ -26,14 +44,14 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
   }
 
   /** The request that makes it, but for the name. */
-  Map<String, Object> settings(String engineVersion) {
+  Map<String, Object> settings() {
     Map<String, String> pool =
         Map.of("Subnet", row.subnet(), "Gateway", row.gateway(), "IPRange", ranges().get(0));
     return Map.of(
         "Driver", "bridge",
         "Internal", row.internal(),
         "IPAM", Map.of("Driver", "default", "Config", List.of(pool)),
-        "Options", options(engineVersion),
+        "Options", options(),
         "Labels", labels());
   }
 
@@ -43,12 +61,18 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
   }
 
   boolean isMetBy(EngineNetwork network) {
-    return isMetButForMtu(network)
+    return isMetButForOptions(network)
+        && !isBlockedOn(network)
         // Ingress carries connections though no container is on it.
         && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())));
   }
 
-  boolean isMetButForMtu(EngineNetwork network) {
+  /** Whether it is from before the engine's upgrade, so that the engine's firewall guards it. */
+  boolean isBlockedOn(EngineNetwork network) {
+    return unprotected && !isUnprotected(network);
+  }
+
+  boolean isMetButForOptions(EngineNetwork network) {
     return network.standsFor(row.id())
         && isUsable(network)
         && ranges().contains(network.range())
@@ -67,13 +91,12 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form) {
     return slices.isEmpty() ? List.of(row.gateway() + "/32") : slices;
   }
 
-  private Map<String, String> options(String engineVersion) {
+  private Map<String, String> options() {
     Map<String, String> options = new TreeMap<>();
     options.put(BRIDGE + "name", Devices.bridge(row.id()));
     options.put(MTU, Integer.toString(row.mtu()));
-    if (form == NetworkForm.MESH && EngineAnswers.isAtLeast(engineVersion, 28, 0)) {
-      // The engine would drop what the mesh forwards. The mesh's own rules close the network again.
-      options.put(BRIDGE + "gateway_mode_ipv4", "nat-unprotected");
+    if (unprotected) {
+      options.put(GATEWAY_MODE, UNPROTECTED);
     }
     if (form == NetworkForm.LOCAL && row.ingress()) {
       // Else all tasks that publish a port would reach each other.

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.core.network.Audit;
 import dev.waggle.model.net.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,21 @@ record ContainerEndpoint(
     List<String> aliases = new ArrayList<>();
     shown.path("Aliases").forEach(alias -> aliases.add(alias.asText("")));
     return aliases;
+  }
+
+  /** Of an endpoint that the engine shows or lists; empty texts unless its container runs. */
+  static Audit.Endpoint addressesOf(JsonNode shown) {
+    return new Audit.Endpoint(
+        shown.path("IPAddress").asText(""), shown.path("MacAddress").asText(""));
+  }
+
+  /** Whether the engine has given an endpoint other addresses than it was asked for. */
+  static boolean isAmiss(JsonNode shown) {
+    String asked = shown.at("/IPAMConfig/IPv4Address").asText("");
+    Audit.Endpoint given = addressesOf(shown);
+    return Ipv4.parse(asked).isPresent()
+        && !given.ip().isEmpty()
+        && !given.equals(new Audit.Endpoint(asked, Ipv4.mac(asked)));
   }
 
   /** The same for every version of the engine: an older one passes over what it does not know. */

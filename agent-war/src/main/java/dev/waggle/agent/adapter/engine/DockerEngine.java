@@ -126,11 +126,16 @@ public final class DockerEngine
    * @throws IllegalStateException before {@link #networked}
    */
   public Bridges bridges() {
+    TaskNetworks ofTasks =
+        networks.orElseThrow(() -> new IllegalStateException("the engine is not networked"));
+    NetworkWatch watch = new NetworkWatch(patient, owners);
+    ofTasks.whenAmiss(watch::hint);
     return new EngineBridges(
-        networks.orElseThrow(() -> new IllegalStateException("the engine is not networked")).form(),
+        ofTasks.form(),
         questions,
         new NetworkRequests(quick, clients.mapper()),
-        new NetworkWatch(patient, owners));
+        watch,
+        new EngineAudit(questions, owners));
   }
 
   /** The engine's side of names in the small form, a new one with each call. */
@@ -402,7 +407,9 @@ public final class DockerEngine
   }
 
   private Optional<ContainerView> inspect(String id) {
-    return questions.container(id).map(EngineAnswers::view);
+    Optional<JsonNode> shown = questions.container(id);
+    networks.ifPresent(own -> shown.ifPresent(own::check));
+    return shown.map(EngineAnswers::view);
   }
 
   /** Only a list that lacks it says that a container is gone. */

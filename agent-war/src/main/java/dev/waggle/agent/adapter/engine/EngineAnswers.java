@@ -87,7 +87,7 @@ final class EngineAnswers {
   }
 
   /** False for a version that does not begin with numbers. */
-  static boolean isAtLeast(String version, int wantedMajor, int wantedMinor) {
+  private static boolean isAtLeast(String version, int wantedMajor, int wantedMinor) {
     Matcher numbers = VERSION.matcher(version);
     if (!numbers.lookingAt()) {
       return false;

@@ -1,5 +1,6 @@
 package dev.waggle.agent.adapter.engine;
 
+import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.core.network.Site;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -27,28 +29,41 @@ final class EngineBridges implements Bridges {
   private final EngineQuestions questions;
   private final NetworkRequests requests;
   private final NetworkWatch events;
+  private final EngineAudit tasks;
 
   /** When each of the swarm's networks may be removed, in nanoseconds, by the engine's ids. */
   private final Map<String, Long> removableAt = new HashMap<>();
 
   private boolean looked;
 
+  /** The engine's networks after the last {@link #keep}, and what is wrong with them. */
+  private List<EngineNetwork> kept = List.of();
+
+  private List<String> troubles = List.of();
+
   EngineBridges(
-      NetworkForm form, EngineQuestions questions, NetworkRequests requests, NetworkWatch events) {
+      NetworkForm form,
+      EngineQuestions questions,
+      NetworkRequests requests,
+      NetworkWatch events,
+      EngineAudit tasks) {
     this.form = form;
     this.questions = questions;
     this.requests = requests;
     this.events = events;
+    this.tasks = tasks;
   }
 
   @Override
   public Map<NetworkId, String> keep(Site site) {
-    List<BridgeSpec> wanted =
-        site.table().networks().stream().map(row -> new BridgeSpec(site, row, form)).toList();
+    List<NetworkRow> rows = site.table().networks();
     try {
-      if (!wanted.isEmpty()) {
+      if (!rows.isEmpty()) {
         events.resume();
       }
+      boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(form, questions);
+      List<BridgeSpec> wanted =
+          rows.stream().map(row -> new BridgeSpec(site, row, form, unprotected)).toList();
       List<EngineNetwork> all = withoutUnwanted(site, wanted);
       Map<NetworkId, String> refusals = new HashMap<>();
       for (BridgeSpec spec : wanted) {
@@ -58,6 +73,8 @@ final class EngineBridges implements Bridges {
         }
       }
       events.follow(all);
+      kept = all;
+      troubles = blocked(wanted, all);
       return unready(wanted, all, refusals);
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
@@ -68,6 +85,20 @@ final class EngineBridges implements Bridges {
   public List<MemberRow> guests(Site site) {
     try {
       return EngineGuests.of(site, questions);
+    } catch (EngineFailure e) {
+      throw new NetworkFailure(e.text(), e);
+    }
+  }
+
+  @Override
+  public Audit audit(Site site) {
+    Set<String> ids =
+        kept.stream()
+            .filter(network -> network.label(OverlayLabels.SWARM).equals(site.swarm().value()))
+            .map(EngineNetwork::id)
+            .collect(Collectors.toSet());
+    try {
+      return tasks.ofTasks(site, kept).withBridges(ids, troubles);
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -107,13 +138,8 @@ final class EngineBridges implements Bridges {
     return left;
   }
 
-  /** A stopped container knows its network by id, and could not start on one that was made anew. */
   private boolean staysForGuests(BridgeSpec spec, EngineNetwork network) {
-    return spec.row().attachable()
-        && spec.isMetButForMtu(network)
-        && questions.allContainers().stream()
-            .filter(listed -> !ContainerName.isTasks(listed))
-            .anyMatch(listed -> ContainerEndpoint.allOf(listed).has(network.name()));
+    return spec.isMetButForOptions(network) && EngineGuests.dependOn(network, questions);
   }
 
   private boolean isSpared(EngineNetwork network) {
@@ -126,13 +152,27 @@ final class EngineBridges implements Bridges {
   /** Returns the engine's words if it refuses. */
   private Optional<String> make(BridgeSpec spec, List<EngineNetwork> all) {
     try {
-      requests.create(
-          EngineNetwork.freeName(spec.name(), spec.row().id(), all),
-          spec.settings(questions.info().path("ServerVersion").asText("")));
+      requests.create(EngineNetwork.freeName(spec.name(), spec.row().id(), all), spec.settings());
       return Optional.empty();
     } catch (EngineFailure.Fatal refused) {
       return Optional.of(refused.text());
     }
+  }
+
+  /** One line for all: after an engine's upgrade it is true of many networks. */
+  private static List<String> blocked(List<BridgeSpec> wanted, List<EngineNetwork> all) {
+    String names =
+        wanted.stream()
+            .filter(
+                spec ->
+                    EngineNetwork.find(spec.row().id(), all).filter(spec::isBlockedOn).isPresent())
+            .map(spec -> spec.row().name())
+            .collect(Collectors.joining(", "));
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            "the engine's firewall may drop packets of networks that were created before engine 28 (%s): drain this node for a moment and remove other containers from them, so that they are recreated"
+                .formatted(names));
   }
 
   private Map<NetworkId, String> unready(

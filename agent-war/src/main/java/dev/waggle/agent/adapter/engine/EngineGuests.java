@@ -7,6 +7,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +41,14 @@ final class EngineGuests {
         .filter(guest -> !guest.addresses().isEmpty())
         .sorted(Comparator.comparing(MemberRow::id))
         .toList();
+  }
+
+  /** A stopped container knows its network by id, and could not start on a recreated one. */
+  static boolean dependOn(EngineNetwork network, EngineQuestions questions) {
+    return network.label(OverlayLabels.ATTACHABLE).equals("true")
+        && questions.allContainers().stream()
+            .filter(listed -> !ContainerName.isTasks(listed))
+            .anyMatch(listed -> ContainerEndpoint.allOf(listed).has(network.name()));
   }
 
   /** A copy of a task has its labels, and a task may be renamed: then the address tells. */

@@ -80,6 +80,11 @@ final class EngineQuestions {
     return apiVersion().flatMap(ApiVersion::parse);
   }
 
+  /** Whether the engine has this version of the API, or a later one. */
+  boolean speaks(String api) {
+    return highestApi().filter(highest -> !highest.isBelow(api)).isPresent();
+  }
+
   private Optional<String> apiVersion() {
     try (Response pong =
         http.execute(Request.builder().method(Request.Method.GET).path("/_ping").build())) {

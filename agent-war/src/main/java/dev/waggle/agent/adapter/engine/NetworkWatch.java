@@ -33,6 +33,11 @@ final class NetworkWatch {
     listener = Optional.of(changed);
   }
 
+  /** Tells the listener that it is time to look. */
+  void hint() {
+    listener.ifPresent(Runnable::run);
+  }
+
   /** These are the engine's networks now. */
   void follow(List<EngineNetwork> all) {
     attachable =
@@ -66,7 +71,7 @@ final class NetworkWatch {
 
   private void heard(Event event) {
     if (event.getType() == EventType.CONTAINER ? startsGuest(event) : changesNetwork(event)) {
-      listener.ifPresent(Runnable::run);
+      hint();
     }
   }
 

@@ -36,6 +36,7 @@ final class TaskNetworks {
   private final EngineQuestions questions;
   private final NetworkRequests requests;
   private final OnDemandNetworks onDemand;
+  private volatile Runnable amiss = () -> {};
 
   TaskNetworks(NetworkForm form, EngineQuestions questions, NetworkRequests requests) {
     this.form = form;
@@ -86,9 +87,7 @@ final class TaskNetworks {
         allowOtherWayBack(host);
       }
     }
-    boolean takesAll =
-        endpoints.size() == 1
-            || questions.highestApi().filter(api -> !api.isBelow("1.44")).isPresent();
+    boolean takesAll = endpoints.size() == 1 || questions.speaks("1.44");
     return requests.createContainer(request, takesAll ? endpoints : endpoints.subList(0, 1));
   }
 
@@ -112,6 +111,19 @@ final class TaskNetworks {
     wanted.stream()
         .filter(own -> !own.isAmong(held))
         .forEach(own -> requests.connect(container, own));
+  }
+
+  /** Tells, on any thread, when the bridges should be kept and audited without delay. */
+  void whenAmiss(Runnable listener) {
+    amiss = listener;
+  }
+
+  /** Checks a container that the engine shows, as it does after each start. */
+  void check(JsonNode shown) {
+    if (form == NetworkForm.MESH
+        && ContainerEndpoint.allOf(shown).valueStream().anyMatch(ContainerEndpoint::isAmiss)) {
+      amiss.run();
+    }
   }
 
   /** A container has stopped: networks that were made for it alone go. */
@@ -150,9 +162,26 @@ final class TaskNetworks {
       return onDemand.provide(network);
     }
     long address = Ipv4.number(address(attachment).orElseThrow(() -> notYet(network)));
-    return EngineNetwork.find(network.id(), all)
-        .filter(own -> Subnet.parse(own.subnet()).filter(s -> s.contains(address)).isPresent())
-        .orElseThrow(() -> notYet(network));
+    EngineNetwork found =
+        EngineNetwork.find(network.id(), all)
+            .filter(own -> Subnet.parse(own.subnet()).filter(s -> s.contains(address)).isPresent())
+            .orElseThrow(() -> notYet(network));
+    if (removeIfBlocked(found)) {
+      amiss.run();
+      throw notYet(network);
+    }
+    return found;
+  }
+
+  /**
+   * A bridge from before engine 28 must be recreated, and the first task on it would prevent that.
+   * If the engine refuses, it is in use already, and the task may as well join it.
+   */
+  private boolean removeIfBlocked(EngineNetwork bridge) {
+    return !BridgeSpec.isUnprotected(bridge)
+        && BridgeSpec.mustBeUnprotected(form, questions)
+        && !EngineGuests.dependOn(bridge, questions)
+        && requests.remove(bridge);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.waggle.agent.adapter.mesh;
 
+import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Site;
@@ -32,7 +33,7 @@ final class BridgeOrders {
   private final AtomicBoolean devicesChanged = new AtomicBoolean();
   private volatile Optional<Site> ordered = Optional.empty();
   private volatile Delivery delivery =
-      new Delivery(Set.of(), Map.of(), List.of(), Optional.empty());
+      new Delivery(Set.of(), Map.of(), List.of(), Audit.CLEAN, Optional.empty());
   private volatile Runnable changed = () -> {};
 
   /**
@@ -45,6 +46,7 @@ final class BridgeOrders {
       Set<NetworkId> asked,
       Map<NetworkId, String> refused,
       List<MemberRow> guests,
+      Audit audit,
       Optional<String> fault) {}
 
   BridgeOrders(Bridges bridges) {
@@ -108,16 +110,21 @@ final class BridgeOrders {
       Map<NetworkId, String> refused = bridges.keep(site);
       Set<NetworkId> asked =
           site.table().networks().stream().map(NetworkRow::id).collect(Collectors.toSet());
-      delivery = new Delivery(asked, refused, bridges.guests(site), Optional.empty());
+      delivery =
+          new Delivery(asked, refused, bridges.guests(site), bridges.audit(site), Optional.empty());
     } catch (RuntimeException e) {
       delivery =
           new Delivery(
               before.asked(),
               before.refused(),
               before.guests(),
+              before.audit(),
               Optional.of(String.valueOf(e.getMessage())));
     }
-    boolean other = !devices.equals(HostSurvey.devices(Devices.BRIDGES));
+    // A bridge that was recreated has its old name.
+    boolean other =
+        !devices.equals(HostSurvey.devices(Devices.BRIDGES))
+            || !delivery.audit().bridges().equals(before.audit().bridges());
     devicesChanged.compareAndSet(false, other);
     if (other || !delivery.equals(before)) {
       changed.run();

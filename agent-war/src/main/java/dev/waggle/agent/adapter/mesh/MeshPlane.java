@@ -13,6 +13,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -91,8 +92,9 @@ public final class MeshPlane implements DataPlane {
           table.changed(
               NetworkTable.EMPTY.withMembers(guests), told.stream().map(MemberRow::id).toList());
     }
-    Site possible = site.with(table);
-    List<String> troubles = kernel.keep(possible, bridges.takeChange() || repair);
+    Site possible = site.with(delivery.audit().corrected(table));
+    List<String> troubles = new ArrayList<>(kernel.keep(possible, bridges.takeChange() || repair));
+    troubles.addAll(delivery.audit().troubles());
     lock.tell(ids(possible));
     return new Result(unready, troubles, guests);
   }

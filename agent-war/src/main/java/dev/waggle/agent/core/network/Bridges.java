@@ -23,6 +23,11 @@ public interface Bridges {
   /** The running containers on the site's networks that are no tasks, as serving members. */
   List<MemberRow> guests(Site site);
 
+  /** Checks the bridges and the running tasks against the site. Call it after {@link #keep}. */
+  default Audit audit(Site site) {
+    return Audit.CLEAN;
+  }
+
   /** Whether the mesh must let tasks' packets through the host's firewall: an engine does that. */
   boolean needsFirewallRules();
 

@@ -68,15 +68,15 @@ class NetworkRequestsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "20.10.24+dfsg1,MESH,false",
-    "27.5.1,MESH,false",
-    "28.0.0,MESH,true",
-    "29.1.3,MESH,true",
-    "29.1.3,LOCAL,false"
+    "1.41,MESH,false",
+    "1.47,MESH,false",
+    "1.48,MESH,true",
+    "1.52,MESH,true",
+    "1.52,LOCAL,false"
   })
   void only_the_mesh_opens_its_networks_and_only_from_engine_28_on(
-      String version, NetworkForm form, boolean opened) {
-    answers("GET /info", "{'NCPU':1,'ServerVersion':'" + version + "'}");
+      String api, NetworkForm form, boolean opened) {
+    answering.speaks(api);
     answers("GET /networks", "[]");
     engine.networked(form).bridges().keep(site(INGRESS));
     assertThat(lastBody()).contains("bridge.name':'wb-000wwwwwwwww'", "'IPRange':'10.9.0.1/32'");

@@ -22,6 +22,7 @@ import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.spec.PortConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,6 +91,14 @@ class NetworksEngineIT {
     return APP.withAttachable(true).withSlices(Map.of(TestTasks.NODE.value(), slice));
   }
 
+  /** Engines 28.0 to 29.2 draw a MAC address at random when a container is connected again. */
+  private List<String> macsKnownToTheMesh(int task) {
+    Site site = LocalSites.web(List.of(), LocalSites.member(task, MemberRow.Duty.SERVING));
+    return bridges.audit(site).corrected(site.table()).members().get(0).addresses().stream()
+        .map(address -> address.mac().orElse(Ipv4.mac(address.ip())))
+        .toList();
+  }
+
   private ContainerView run(AssignedTask task) {
     engine.accept(task);
     engine.create(task);
@@ -132,6 +141,7 @@ class NetworksEngineIT {
     assertThat(bridges.keep(site(INGRESS, APP))).isEmpty();
     assertThat(addresses(engine.start(task)))
         .contains("10.9.0.5/24", "10.9.1.5/24")
+        .contains(macsKnownToTheMesh(5))
         .doesNotContain("inet 172.");
 
     stop(task);
@@ -173,9 +183,10 @@ class NetworksEngineIT {
     List<MemberRow> guests = bridges.guests(site(OPEN));
     assertThat(guests).extracting(MemberRow::id).containsExactly(id);
     assertThat(guests.get(0).names()).containsExactly("guest", "box", id.substring(0, 12));
+    String mac = docker("exec guest cat /sys/class/net/eth0/address");
+    Optional<String> random = Optional.of(mac).filter(own -> !own.equals("02:42:0a:09:01:f8"));
     assertThat(guests.get(0).addresses())
-        .containsExactly(
-            new MemberRow.Address(APP.id(), "10.9.1.248", Optional.empty(), List.of("db")));
+        .containsExactly(new MemberRow.Address(APP.id(), "10.9.1.248", random, List.of("db")));
   }
 
   @Test
