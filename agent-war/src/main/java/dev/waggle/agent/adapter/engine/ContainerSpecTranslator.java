@@ -78,8 +78,9 @@ final class ContainerSpecTranslator {
    * Fills in a request to make the container.
    *
    * @param files on this host, one for each of {@link #filePlaces()}
+   * @param selinux whether the engine must label them for the container
    */
-  void fill(CreateContainerCmd request, List<Path> files) {
+  void fill(CreateContainerCmd request, List<Path> files, boolean selinux) {
     request.withName(ContainerName.of(assigned)).withLabels(ContainerName.labels(assigned));
     fillCommand(request);
     fillEnvironment(request);
@@ -92,7 +93,7 @@ final class ContainerSpecTranslator {
     container.healthcheck().ifPresent(check -> request.withHealthcheck(healthCheck(check)));
     List<PortBinding> ports = hostPorts();
     request.withExposedPorts(ports.stream().map(PortBinding::getExposedPort).toList());
-    request.withHostConfig(hostConfig(ports, files));
+    request.withHostConfig(hostConfig(ports, files, selinux));
   }
 
   /** What the task was given of the node's generic resources comes after what the spec says. */
@@ -113,7 +114,7 @@ final class ContainerSpecTranslator {
     container.args().filter(args -> !args.isEmpty()).ifPresent(request::withCmd);
   }
 
-  private HostConfig hostConfig(List<PortBinding> ports, List<Path> files) {
+  private HostConfig hostConfig(List<PortBinding> ports, List<Path> files, boolean selinux) {
     HostConfig host = new HostConfig().withPortBindings(ports);
     container.groups().ifPresent(host::withGroupAdd);
     container.init().ifPresent(host::withInit);
@@ -122,10 +123,16 @@ final class ContainerSpecTranslator {
     container.oomScoreAdj().ifPresent(adj -> host.withOomScoreAdj(Math.toIntExact(adj)));
     List<Mount> mounts = new ArrayList<>();
     container.mountsOrEmpty().forEach(mount -> mounts.add(MountTranslator.translate(mount)));
+    List<String> binds = new ArrayList<>();
     for (int place = 0; place < files.size(); place++) {
-      mounts.add(MountTranslator.file(files.get(place), filePlaces().get(place)));
+      if (selinux) {
+        binds.add(MountTranslator.labelledFile(files.get(place), filePlaces().get(place)));
+      } else {
+        mounts.add(MountTranslator.file(files.get(place), filePlaces().get(place)));
+      }
     }
     host.withMounts(mounts);
+    MountTranslator.raw(host, "Binds", Optional.of(binds).filter(some -> !some.isEmpty()));
     host.withUlimits(
         container.ulimits().orElse(List.of()).stream()
             .map(u -> new Ulimit(u.name().orElse(""), u.soft().orElse(0L), u.hard().orElse(0L)))

@@ -183,7 +183,7 @@ public final class DockerEngine
     if (found.phase() != Phase.CREATED) {
       return found;
     }
-    files.write(ref, contents);
+    files.write(ref, contents, confinement(contents.size()));
     starting.add(ref.task());
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));
@@ -402,8 +402,13 @@ public final class DockerEngine
 
   private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> mounted) {
     CreateContainerCmd request = patient.createContainerCmd(translator.image().name());
-    translator.fill(request, mounted);
+    translator.fill(request, mounted, confinement(mounted.size()).selinux());
     return request;
+  }
+
+  /** Asked anew for each task with files: the engine may have been restarted with other options. */
+  private Confinement confinement(int files) {
+    return files == 0 ? Confinement.NONE : Confinement.of(questions.info());
   }
 
   private Optional<ContainerView> inspect(String id) {

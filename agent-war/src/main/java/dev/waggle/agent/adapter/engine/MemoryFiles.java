@@ -26,6 +26,7 @@ import java.util.TreeSet;
  * bytes before it is started; they go when it has ended. Nobody else can read the directory.
  */
 final class MemoryFiles {
+  private static final int OTHERS_READ = 0b100;
   private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
   private static final FileAttribute<Set<PosixFilePermission>> OWNERS =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -87,14 +88,14 @@ final class MemoryFiles {
   }
 
   /** Fills them; what was in them is replaced. */
-  void write(TaskRef task, List<ContainerFile> files) {
+  void write(TaskRef task, List<ContainerFile> files, Confinement confinement) {
     List<Path> paths = reserve(task, files.size());
     for (ContainerFile file : files) {
       Path path = paths.get(file.place());
       try {
         Files.deleteIfExists(path);
         Files.write(Files.createFile(path, OWNERS_FILE), file.bytes().bytes());
-        own(path, file);
+        own(path, file, confinement);
         Files.setAttribute(path, "unix:mode", file.mode());
       } catch (IOException e) {
         throw failure(path, e);
@@ -102,14 +103,18 @@ final class MemoryFiles {
     }
   }
 
-  private void own(Path path, ContainerFile file) throws IOException {
+  private void own(Path path, ContainerFile file, Confinement confinement) throws IOException {
     if (mayGive) {
-      Files.setAttribute(path, "unix:uid", file.uid());
-      Files.setAttribute(path, "unix:gid", file.gid());
+      Files.setAttribute(path, "unix:uid", confinement.rootUid() + file.uid());
+      Files.setAttribute(path, "unix:gid", confinement.rootGid() + file.gid());
     } else if (file.uid() != 0 || file.gid() != 0) {
       throw EngineFailure.fatal(
           "files of secrets and configs can have no owner but root: the agent does not run as"
               + " root");
+    } else if (confinement.remapsUsers() && (file.mode() & OTHERS_READ) == 0) {
+      throw EngineFailure.fatal(
+          "the engine remaps users, so the task could not read a secret or config of mode %04o: use mode 0444, or run the node as root"
+              .formatted(file.mode()));
     }
   }
 

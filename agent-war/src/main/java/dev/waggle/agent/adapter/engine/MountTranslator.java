@@ -70,6 +70,18 @@ final class MountTranslator {
         .withReadOnly(true);
   }
 
+  /**
+   * The same as a bind that the engine gives the container's own SELinux label at each start. Only
+   * the old form with colons can ask for that.
+   */
+  static String labelledFile(Path source, String target) {
+    if (target.contains(":")) {
+      throw invalid(
+          "with SELinux the target of a secret or config cannot contain a colon: rename " + target);
+    }
+    return source + ":" + target + ":ro,Z";
+  }
+
   /** Values for which docker-java has no type, or not the whole of it. */
   static void raw(
       com.github.dockerjava.api.model.DockerObject object, String name, Optional<?> value) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.transport.DockerHttpClient;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;
@@ -350,6 +351,65 @@ class DockerEngineIT extends EngineContractTest {
             "hunter2");
     assertThat(ended(task).exitCode()).isZero();
     assertThat(FILES.tasksOf(TestTasks.NODE)).as("files of ended tasks").doesNotContain(task.id());
+  }
+
+  /** Runs a script that uses the files to its end, on another engine than the one of this class. */
+  private ContainerView endedOn(DockerEngine other, String script) {
+    AssignedTask task = task(shellWith(script, USES));
+    other.create(task);
+    other.start(task, List.of(file(0, 0, 0, 0400, "hunter2"), file(1, 100, 101, 0400, "listen")));
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> other.inspect(TaskRef.of(task)).orElseThrow(), v -> v.phase() == Phase.EXITED);
+  }
+
+  @Test
+  void with_remapped_users_secrets_and_configs_have_the_owner_of_the_spec()
+      throws IOException, InterruptedException {
+    LocalDockerd remapped = LocalDockerd.startRemapped();
+    try (DockerEngine other = new DockerEngine(remapped.address(), remapped.directory(), FILES)) {
+      String script =
+          "set -e; grep -q 300000 /proc/self/uid_map;"
+              + " test \"$(cat /run/secrets/db)\" = hunter2;"
+              + " test \"$(stat -c '%u %g %a' /etc/sub/app.conf)\" = '100 101 400'";
+      assertThat(endedOn(other, script).exitCode()).isZero();
+    } finally {
+      remapped.close();
+    }
+  }
+
+  /** The engine is real, and only said to have SELinux: it takes the binds, and labels nothing. */
+  @Test
+  void with_selinux_secrets_and_configs_are_binds_that_the_engine_labels() throws IOException {
+    EngineClients real =
+        EngineClients.of(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory());
+    DockerHttpClient http = real.connection(Optional.empty());
+    DockerHttpClient claiming =
+        new DockerHttpClient() {
+          @Override
+          public Response execute(Request request) {
+            return request.path().equals("/info")
+                ? new PlayedEngine.Answer(
+                    200, "{\"NCPU\":1,\"SecurityOptions\":[\"name=selinux\"]}")
+                : http.execute(request);
+          }
+
+          @Override
+          public void close() throws IOException {
+            http.close();
+          }
+        };
+    try (DockerEngine other = new DockerEngine(real.answeredBy(claiming), FILES);
+        DockerClient client = dockerd.orElseThrow().client()) {
+      ContainerView ended =
+          endedOn(
+              other,
+              "test \"$(cat /run/secrets/db)\" = hunter2 && ! touch /run/secrets/db 2>/dev/null");
+      assertThat(ended.exitCode()).isZero();
+      assertThat(client.inspectContainerCmd(ended.id()).exec().getMounts())
+          .extracting(InspectContainerResponse.Mount::getMode)
+          .containsExactly("ro,Z", "ro,Z");
+    }
   }
 
   @Test

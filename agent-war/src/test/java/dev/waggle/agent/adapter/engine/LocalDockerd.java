@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,10 +28,15 @@ final class LocalDockerd {
 
   private final Path directory;
   private final List<String> options;
+
+  /** What starts the engine's command line. */
+  private final List<String> wrapper;
+
   private Process process;
 
-  private LocalDockerd(Path directory, List<String> options) {
+  private LocalDockerd(Path directory, List<String> wrapper, List<String> options) {
     this.directory = directory;
+    this.wrapper = wrapper;
     this.options = options;
   }
 
@@ -47,8 +53,23 @@ final class LocalDockerd {
 
   /** Starts one below {@code /tmp}: the path of a socket must be short. */
   static LocalDockerd start(String... options) throws IOException, InterruptedException {
-    LocalDockerd dockerd =
-        new LocalDockerd(Files.createTempDirectory("waggle-dockerd"), List.of(options));
+    Path directory = Files.createTempDirectory("waggle-dockerd");
+    return started(new LocalDockerd(directory, List.of(), List.of(options)));
+  }
+
+  /** One with {@code userns-remap}. Only it sees the ranges of ids: the machine's files stay. */
+  static LocalDockerd startRemapped() throws IOException, InterruptedException {
+    Path directory = Files.createTempDirectory("waggle-dockerd");
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+    Files.writeString(directory.resolve("subuid"), "daemon:300000:65536\n");
+    Files.writeString(directory.resolve("subgid"), "daemon:400000:65536\n");
+    String script = "for f in subuid subgid; do mount --bind \"$0/$f\" /etc/$f; done; exec \"$@\"";
+    List<String> wrapper = List.of("unshare", "--mount", "sh", "-ec", script, directory.toString());
+    return started(new LocalDockerd(directory, wrapper, List.of("--userns-remap", "daemon")));
+  }
+
+  private static LocalDockerd started(LocalDockerd dockerd)
+      throws IOException, InterruptedException {
     try {
       dockerd.launch();
       dockerd.importImage();
@@ -106,6 +127,7 @@ final class LocalDockerd {
                 "ip link set lo up; exec dockerd --data-root \"$0/data\" --exec-root \"$0/exec\""
                     + " --pidfile \"$0/docker.pid\" -H \"unix://$0/docker.sock\" \"$@\"",
                 directory.toString()));
+    command.addAll(0, wrapper);
     command.addAll(options);
     process =
         new ProcessBuilder(command)
