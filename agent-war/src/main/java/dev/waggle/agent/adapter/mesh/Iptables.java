@@ -1,19 +1,15 @@
 package dev.waggle.agent.adapter.mesh;
 
-import dev.waggle.agent.core.network.Devices;
-import java.util.ArrayList;
+import dev.waggle.agent.core.mesh.FirewallLines;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Lets the mesh through the rules of the engine and of a firewall such as ufw. What one table
- * drops, no other one can accept, so these lines must stand in theirs.
+ * drops, no other one can accept, so the {@link FirewallLines} must stand in theirs.
  */
 final class Iptables {
-  private static final String ENGINE = "DOCKER-USER";
-  private static final String OURS = " -m comment --comment waggle -j ACCEPT";
-  private static final String BRIDGES = Devices.BRIDGES + "+";
-
   private boolean engineHadRules;
 
   /**
@@ -21,25 +17,9 @@ final class Iptables {
    * @return what the operator has to do
    */
   Optional<String> keep(boolean withoutEngine) {
-    List<String> found = list();
-    boolean engineHasRules = found.contains("-N " + ENGINE);
+    boolean engineHasRules =
+        change(lines -> lines.keep(withoutEngine)).filter(FirewallLines::hasEngine).isPresent();
     engineHadRules |= engineHasRules;
-    List<String> wanted = new ArrayList<>();
-    if (!found.isEmpty()) {
-      String forward = engineHasRules ? ENGINE : "FORWARD";
-      // As iptables prints them.
-      wanted.add(forward + " -o " + BRIDGES + " -m conntrack --ctstate RELATED,ESTABLISHED,DNAT");
-      wanted.add(
-          forward
-              + " -i "
-              + BRIDGES
-              + (withoutEngine || !engineHasRules
-                  ? ""
-                  : " -m conntrack --ctstate RELATED,ESTABLISHED"));
-      wanted.add("INPUT -i " + BRIDGES + " -m conntrack --ctstate DNAT");
-      wanted.add("INPUT -i " + Devices.TUNNELS + "+ -m conntrack --ctstate UNTRACKED");
-    }
-    change(found, wanted);
     return engineHadRules && !engineHasRules && !withoutEngine
         ? Optional.of(
             "the engine's own firewall rules are gone, so it can make no network and publish no host port: systemctl restart docker")
@@ -47,26 +27,31 @@ final class Iptables {
   }
 
   void remove() {
-    change(list(), List.of());
+    change(FirewallLines::remove);
   }
 
-  private static void change(List<String> found, List<String> wanted) {
-    List<String> ours =
-        found.stream()
-            .filter(line -> line.endsWith(OURS))
-            .map(line -> line.substring("-A ".length(), line.length() - OURS.length()))
-            .toList();
-    wanted.stream()
-        .filter(rule -> !ours.contains(rule))
-        .forEach(rule -> Programs.run("iptables -w 5 -I " + rule + OURS).orThrow());
-    ours.stream()
-        .filter(rule -> !wanted.contains(rule))
-        .forEach(rule -> Programs.run("iptables -w 5 -D " + rule + OURS).orThrow());
+  /** Returns what was found; empty on a host without iptables. */
+  private static Optional<FirewallLines> change(Function<FirewallLines, List<String>> commands) {
+    if (Programs.find("iptables").isEmpty()) {
+      return Optional.empty();
+    }
+    FirewallLines found = list();
+    List<String> first = commands.apply(found);
+    if (!first.isEmpty() && !commit(first).isWell()) {
+      found = list(); // the engine or the operator has changed a chain meanwhile
+      commit(commands.apply(found)).orThrow();
+    }
+    return Optional.of(found);
   }
 
-  private static List<String> list() {
-    return Programs.find("iptables").isEmpty()
-        ? List.of()
-        : Programs.run("iptables -w 5 -S").orThrow().lines().toList();
+  /** One transaction: a rule that moves is never missing. */
+  private static Programs.Ended commit(List<String> commands) {
+    return Programs.run(
+        "iptables-restore -w 5 --noflush",
+        "*filter\n" + String.join("\n", commands) + "\nCOMMIT\n");
+  }
+
+  private static FirewallLines list() {
+    return new FirewallLines(Programs.run("iptables -w 5 -S").orThrow().lines().toList());
   }
 }

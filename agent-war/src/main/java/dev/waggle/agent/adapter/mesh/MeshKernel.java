@@ -78,7 +78,8 @@ final class MeshKernel {
     views.forEach(
         (asker, view) ->
             Optional.ofNullable(listeners.get(view)).ifPresent(one -> answered.put(asker, one)));
-    if (looks || !serving(before.orElseThrow()).containsAll(serving(plan))) {
+    boolean newTask = looks || !serving(before.orElseThrow()).containsAll(serving(plan));
+    if (newTask) {
       Links.hairpin();
     }
     // Rules before devices: none is open unguarded. A task has its neighbours long before it
@@ -87,7 +88,8 @@ final class MeshKernel {
     if (rewires) {
       settings(plan);
     }
-    if (looks || rewritten) {
+    // A new task may be the first after a restart of the engine, which empties its chains.
+    if (newTask || rewritten) {
       firewallTroubles = new ArrayList<>();
       despite(
           firewallTroubles, () -> firewall.keep(withoutEngine).ifPresent(firewallTroubles::add));

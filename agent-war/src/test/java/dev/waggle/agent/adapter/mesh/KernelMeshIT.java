@@ -2,7 +2,6 @@ package dev.waggle.agent.adapter.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.mesh.MeshContract;
 import dev.waggle.agent.core.network.Devices;
@@ -19,10 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,46 +31,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The contract on three real kernels' namespaces, and what only a kernel can show. */
 class KernelMeshIT extends MeshContract {
   private static final Duration BUDGET = Duration.ofSeconds(60);
-  private static final Map<Integer, MeshHost> HOSTS = new TreeMap<>();
+  private static ShopMachines machines;
   private static Namespaces world;
-  @TempDir private static Path directory;
 
   @BeforeAll
-  static void three_machines_and_a_client() throws IOException {
-    assumeTrue(
-        Stream.of(
-                    "nft",
-                    "conntrack",
-                    "dnsmasq",
-                    "wg",
-                    "wireguard-go",
-                    "iptables",
-                    "python3",
-                    "unshare")
-                .allMatch(one -> Programs.find(one).isPresent())
-            && Programs.run("unshare --net true").isWell(),
-        "needs root, nftables, conntrack, dnsmasq-base, wireguard-tools, wireguard-go, iptables, python3");
-    world = new Namespaces();
-    List.of(1, 2, 3, 9).forEach(world::machine);
-    world.sh("host3", "sysctl -qw net.ipv4.conf.all.arp_ignore=1");
-    world.sh(
-        "host9",
-        "dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --pid-file= --address=/#/10.71.0.9");
-    for (int machine = 1; machine <= 3; machine++) {
-      start(machine);
-    }
-    HOSTS.keySet().forEach(KernelMeshIT::boot);
+  static void three_machines_and_a_client(@TempDir Path directory) throws IOException {
+    machines = new ShopMachines(directory);
+    world = machines.world();
+    machines.powerOn();
   }
 
   @AfterAll
   static void nothing_stays() {
-    HOSTS.values().forEach(MeshHost::close);
-    Optional.ofNullable(world).ifPresent(Namespaces::close);
+    Optional.ofNullable(machines).ifPresent(ShopMachines::close);
   }
 
   @Override
   protected void tell(NetworkTable table) {
-    HOSTS.keySet().forEach(machine -> assertThat(apply(machine, table, false)).isEmpty());
+    ShopMachines.ALL.forEach(
+        machine -> assertThat(machines.apply(machine, table, false)).isEmpty());
   }
 
   @Override
@@ -85,20 +61,20 @@ class KernelMeshIT extends MeshContract {
 
   @Override
   protected List<String> resolve(String task, String name) {
-    String answer = dig(task, name + " A");
+    String answer = machines.dig(task, name + " A");
     assertThat(answer).matches("(NOERROR|NXDOMAIN).*");
     return Stream.of(answer.split(" ")).skip(1).toList();
   }
 
   @Test
   void known_names_and_single_words_are_never_asked_outside() {
-    assertThat(dig("shopdb", "web A tcp")).isEqualTo("NOERROR 10.200.1.2");
+    assertThat(machines.dig("shopdb", "web A tcp")).isEqualTo("NOERROR 10.200.1.2");
     for (String question : List.of("web AAAA", "web MX", "tasks.web AAAA", "bank.example MX")) {
-      assertThat(dig("shopdb", question)).as(question).isEqualTo("NOERROR");
+      assertThat(machines.dig("shopdb", question)).as(question).isEqualTo("NOERROR");
     }
-    assertThat(dig("shopdb", "nobody A")).isEqualTo("NXDOMAIN");
-    assertThat(dig("shopdb", "12.1.200.10.in-addr.arpa PTR")).isEqualTo("NOERROR web2");
-    assertThat(dig("shopdb", "99.1.200.10.in-addr.arpa PTR")).isEqualTo("NXDOMAIN");
+    assertThat(machines.dig("shopdb", "nobody A")).isEqualTo("NXDOMAIN");
+    assertThat(machines.dig("shopdb", "12.1.200.10.in-addr.arpa PTR")).isEqualTo("NOERROR web2");
+    assertThat(machines.dig("shopdb", "99.1.200.10.in-addr.arpa PTR")).isEqualTo("NXDOMAIN");
   }
 
   @Test
@@ -107,7 +83,7 @@ class KernelMeshIT extends MeshContract {
       assertThat(resolve("shopdb", name)).as(name).containsOnly("10.71.0.9");
     }
     assertThat(ask("web2", "10.71.0.9", 80)).containsOnly("host9 sees 10.71.0.2");
-    assertThat(dig("vault1", "far.example A")).isEqualTo("REFUSED");
+    assertThat(machines.dig("vault1", "far.example A")).isEqualTo("REFUSED");
     assertThat(ask("vault1", "10.71.0.9", 80)).containsOnly(SILENCE);
   }
 
@@ -136,20 +112,18 @@ class KernelMeshIT extends MeshContract {
   @Test
   void an_open_connection_outlasts_the_hosts_idle_limit_its_tasks_leaving_and_the_node()
       throws Exception {
-    HOSTS
-        .keySet()
-        .forEach(
-            machine ->
-                world.sh(
-                    "host" + machine,
-                    "sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_established=1"));
+    ShopMachines.ALL.forEach(
+        machine ->
+            world.sh(
+                "host" + machine,
+                "sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_established=1"));
     tell(Shop.with("web1", Duty.LEAVING));
     assertThat(world.peer("host9", "open kept tcp 10.71.0.3 8080")).startsWith("web2");
     assertThat(world.peer("blogdb", "open kept tcp 10.200.1.2 80")).startsWith("web2");
 
-    HOSTS.get(3).close();
+    machines.host(3).close();
     assertThat(resolve("blogdb", "web")).containsOnly("10.200.1.2");
-    start(3);
+    machines.start(3);
     tell(Shop.with("web2", Duty.LEAVING));
     assertThat(world.peer("host9", "again kept")).startsWith("web2");
     Thread.sleep(2_000);
@@ -180,7 +154,7 @@ class KernelMeshIT extends MeshContract {
         Shop.TABLE.services().get(0).withPorts(List.of(new MeshPort(PortProtocol.TCP, 80, 80)));
 
     assertThat(
-            apply(
+            machines.apply(
                 1,
                 Shop.TABLE.changed(NetworkTable.EMPTY.withServices(List.of(greedy)), List.of()),
                 false))
@@ -211,7 +185,7 @@ class KernelMeshIT extends MeshContract {
     world.plug(guest, "host3");
 
     assertThat(
-            apply(
+            machines.apply(
                 3,
                 Shop.with(beside)
                     .changed(NetworkTable.EMPTY.withMembers(List.of(guest)), List.of()),
@@ -239,7 +213,7 @@ class KernelMeshIT extends MeshContract {
     assertThat(world.sh("host1", "nft list chain ip waggle nobody")).contains("counter packets 1 ");
 
     world.sh("host3", "ip route del default; ip address del 198.19.0.3/32 dev lo");
-    apply(3, Shop.TABLE, true);
+    machines.apply(3, Shop.TABLE, true);
     allWorks();
   }
 
@@ -247,10 +221,10 @@ class KernelMeshIT extends MeshContract {
   void a_look_at_a_sound_host_changes_nothing() {
     String all =
         "nft -a -s list table ip waggle; ip -o link | cut -d : -f 1,2; ip rule; iptables -S";
-    for (int machine : HOSTS.keySet()) {
+    for (int machine : ShopMachines.ALL) {
       String before = world.sh("host" + machine, all);
 
-      assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
+      assertThat(machines.apply(machine, Shop.TABLE, true)).isEmpty();
       assertThat(world.sh("host" + machine, all)).isEqualTo(before);
     }
   }
@@ -272,7 +246,7 @@ class KernelMeshIT extends MeshContract {
   void what_somebody_took_away_is_back_after_a_look(String damage) {
     world.sh("host1", damage);
 
-    apply(1, Shop.TABLE, true);
+    machines.apply(1, Shop.TABLE, true);
 
     allWorks();
   }
@@ -280,7 +254,7 @@ class KernelMeshIT extends MeshContract {
   @Test
   void a_leave_takes_everything_away_and_after_a_reboot_all_is_made_anew() throws IOException {
     world.sh("host2", "for one in web2i web2f vpn1i vault1b; do ip link del $one; done");
-    assertThat(apply(2, NetworkTable.EMPTY, true)).isEmpty();
+    assertThat(machines.apply(2, NetworkTable.EMPTY, true)).isEmpty();
     await()
         .atMost(BUDGET)
         .untilAsserted(
@@ -290,9 +264,9 @@ class KernelMeshIT extends MeshContract {
                             "host2", "ip link; ip rule; nft list tables; iptables -S; ss -lnup"))
                     .doesNotContain("wb-", "wx-", "wt-", "lookup 187", "waggle", "dnsmasq"));
 
-    HOSTS.get(2).close();
-    start(2);
-    boot(2);
+    machines.host(2).close();
+    machines.start(2);
+    machines.boot(2);
 
     allWorks();
   }
@@ -305,7 +279,7 @@ class KernelMeshIT extends MeshContract {
         .atMost(BUDGET)
         .untilAsserted(
             () -> {
-              apply(3, Shop.TABLE, true);
+              machines.apply(3, Shop.TABLE, true);
               names_stand_for_virtual_addresses_and_tasks();
             });
   }
@@ -332,36 +306,5 @@ class KernelMeshIT extends MeshContract {
         List.of(name),
         List.of(),
         List.of());
-  }
-
-  private static String dig(String task, String question) {
-    return world.peer(
-        task,
-        "dig "
-            + Namespaces.gateway(Shop.member(Shop.TABLE, task).addresses().get(0))
-            + " "
-            + question);
-  }
-
-  private static void start(int machine) throws IOException {
-    HOSTS.put(
-        machine, new MeshHost(world.name("host" + machine), directory.resolve("host" + machine)));
-    assertThat(HOSTS.get(machine).tunnelKey()).hasSize(44);
-  }
-
-  private static void boot(int machine) {
-    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
-    Shop.TABLE.members().stream()
-        .filter(member -> member.node().equals(Shop.node(machine)))
-        .forEach(member -> world.plug(member, "host" + machine));
-    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
-  }
-
-  private static String apply(int machine, NetworkTable table, boolean repair) {
-    List<NodeRow> keyed =
-        table.nodes().stream()
-            .map(node -> node.withTunnelKey(Optional.of(HOSTS.get(node.number()).tunnelKey())))
-            .toList();
-    return HOSTS.get(machine).apply(Shop.site(machine, table.withNodes(keyed)), repair);
   }
 }

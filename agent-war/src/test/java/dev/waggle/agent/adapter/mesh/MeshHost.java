@@ -11,10 +11,22 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.stream.Collectors;
 
-/** A {@link MeshPlane} in a JVM of its own, which runs in the network namespace of a machine. */
+/**
+ * A {@link MeshPlane} in a JVM of its own, which runs in the network namespace of a machine. It has
+ * a {@code /dev/null} of its own, and a directory for stand-ins at the head of its PATH.
+ */
 final class MeshHost implements AutoCloseable {
+  private static final String ISOLATED =
+      """
+      mount -t tmpfs none "$0/dev"; mknod -m 666 "$0/dev/null" c 1 3
+      mount --bind "$0/dev/null" /dev/null; PATH=$0/bin:$PATH; exec "$@"
+      """;
+
+  private final Path programs;
   private final Process process;
   private final BufferedReader answers;
   private final String key;
@@ -23,17 +35,25 @@ final class MeshHost implements AutoCloseable {
   record Asked(Site site, boolean repair) {}
 
   MeshHost(String namespace, Path directory) throws IOException {
+    programs = Files.createDirectories(directory.resolve("bin"));
+    Files.createDirectories(directory.resolve("dev"));
     process =
         new ProcessBuilder(
                 "nsenter",
                 "--net=/run/netns/" + namespace,
+                "unshare",
+                "--mount",
+                "sh",
+                "-ec",
+                ISOLATED,
+                directory.toString(),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 MeshHost.class.getName(),
-                Files.createDirectories(directory).toString())
+                directory.toString())
             .redirectErrorStream(true)
             .start();
     answers = process.inputReader(StandardCharsets.UTF_8);
@@ -42,6 +62,24 @@ final class MeshHost implements AutoCloseable {
 
   String tunnelKey() {
     return key;
+  }
+
+  /** Puts a script of {@code /mesh} in place of a program, which it finds in {@code $real}. */
+  void standIn(String program, String script) throws IOException {
+    Path file = programs.resolve(program);
+    Files.writeString(
+        file, "#!/bin/sh\nreal=" + Programs.path(program) + "\n" + Namespaces.resource(script));
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  /** Runs a script that sees the network and the files of this JVM. */
+  String sh(String script) {
+    return Programs.run(
+            List.of(
+                "nsenter", "-m", "-n", "-t", String.valueOf(process.pid()), "sh", "-ec", script),
+            "")
+        .orThrow()
+        .strip();
   }
 
   /** What it has to complain of, in its log too; empty if all is well. */

@@ -82,6 +82,12 @@ final class Namespaces implements AutoCloseable {
     return address.ip().replaceFirst("[0-9]+$", "1");
   }
 
+  static String resource(String name) throws IOException {
+    try (InputStream file = Namespaces.class.getResourceAsStream("/mesh/" + name)) {
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   String sh(String in, String script) {
     return Programs.run(List.of("nsenter", "--net=/run/netns/" + name(in), "sh", "-ec", script), "")
         .orThrow()
@@ -124,7 +130,7 @@ final class Namespaces implements AutoCloseable {
   }
 
   private void startPeer(String in) {
-    try (InputStream script = Namespaces.class.getResourceAsStream("/mesh/peer.py")) {
+    try {
       peers.put(
           in,
           new ProcessBuilder(
@@ -132,7 +138,7 @@ final class Namespaces implements AutoCloseable {
                   "--net=/run/netns/" + name(in),
                   "python3",
                   "-uc",
-                  new String(script.readAllBytes(), StandardCharsets.UTF_8),
+                  resource("peer.py"),
                   in)
               .redirectErrorStream(true)
               .start());

@@ -1,0 +1,123 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.network.Devices;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The rules of iptables that let the mesh through. They must beat the engine's isolation of bridges
+ * and a policy DROP, and no rule of the operator: so none is in {@code DOCKER-USER}, and those in
+ * {@code FORWARD} come last.
+ *
+ * @param found the table {@code filter}, as {@code iptables -S} prints it
+ */
+public record FirewallLines(List<String> found) {
+  private static final String OURS = " -m comment --comment waggle -j ACCEPT";
+  private static final String FORWARD = "FORWARD";
+  private static final String INPUT = "INPUT";
+
+  /** Each engine has some of them, behind {@code DOCKER-USER}. It empties them when it starts. */
+  private static final List<String> ENGINE =
+      List.of("DOCKER-FORWARD", "DOCKER-ISOLATION-STAGE-1", "DOCKER-ISOLATION-STAGE-2");
+
+  // Spelled as iptables prints them.
+  private static final String FROM_BRIDGES = "-i " + Devices.BRIDGES + "+";
+  private static final String INTO =
+      "-o " + Devices.BRIDGES + "+ -m conntrack --ctstate RELATED,ESTABLISHED,DNAT";
+  private static final String ANSWERS =
+      FROM_BRIDGES + " -m conntrack --ctstate RELATED,ESTABLISHED";
+  private static final String NAMES =
+      FROM_BRIDGES + " -m conntrack --ctstate DNAT --ctorigdstport 53";
+  private static final String TUNNELLED =
+      "-i " + Devices.TUNNELS + "+ -m conntrack --ctstate UNTRACKED";
+
+  /** A rule that refuses everything stands for the policy. */
+  private static final Pattern CATCH_ALL =
+      Pattern.compile("-A FORWARD -j (DROP|REJECT( --reject-with \\S+)?)");
+
+  /** Whether an engine's rules are in effect. */
+  public boolean hasEngine() {
+    return ENGINE.stream().anyMatch(chain -> found.contains("-A FORWARD -j " + chain));
+  }
+
+  /**
+   * Commands for {@code iptables-restore --noflush}; none if all is in place.
+   *
+   * @param withoutEngine whether no engine lets the tasks' own packets pass
+   */
+  public List<String> keep(boolean withoutEngine) {
+    List<String> commands = new ArrayList<>();
+    List<String> engine = ENGINE.stream().filter(chain -> found.contains("-N " + chain)).toList();
+    for (String chain : engine) {
+      // The engine inserts the rules of each new network at the head.
+      commands.addAll(place(chain, 0, INTO, ANSWERS));
+    }
+    long beforePolicy =
+        foreign(FORWARD).stream().takeWhile(line -> !CATCH_ALL.matcher(line).matches()).count();
+    commands.addAll(
+        place(
+            FORWARD,
+            (int) beforePolicy,
+            INTO,
+            withoutEngine || !hasEngine() ? FROM_BRIDGES : ANSWERS));
+    // Under Docker no such packet meets INPUT. Still, what the operator inserts later stays ahead.
+    if (!ours(INPUT).equals(lines(INPUT, NAMES, TUNNELLED))) {
+      commands.addAll(place(INPUT, 0, NAMES, TUNNELLED));
+    }
+    found.stream()
+        .filter(line -> line.endsWith(OURS))
+        .filter(line -> !List.of(INPUT, FORWARD).contains(chainOf(line)))
+        .filter(line -> !engine.contains(chainOf(line)))
+        .forEach(line -> commands.add(deletion(line)));
+    return commands;
+  }
+
+  /** Commands that delete all of ours. */
+  public List<String> remove() {
+    return found.stream().filter(line -> line.endsWith(OURS)).map(FirewallLines::deletion).toList();
+  }
+
+  /** Makes these our only rules of a chain, behind so many foreign ones. */
+  private List<String> place(String chain, int behind, String... matches) {
+    List<String> wanted = new ArrayList<>(foreign(chain));
+    wanted.addAll(behind, lines(chain, matches));
+    if (wanted.equals(rules(chain).toList())) {
+      return List.of();
+    }
+    List<String> commands = new ArrayList<>();
+    ours(chain).forEach(line -> commands.add(deletion(line)));
+    // A number may be out of date when it is used: it is the last resort.
+    boolean last = behind == foreign(chain).size();
+    for (int i = 0; i < matches.length; i++) {
+      String where = last ? "-A " + chain : "-I " + chain + " " + (behind + i + 1);
+      commands.add(where + " " + matches[i] + OURS);
+    }
+    return commands;
+  }
+
+  private Stream<String> rules(String chain) {
+    return found.stream().filter(line -> line.startsWith("-A " + chain + " "));
+  }
+
+  private List<String> ours(String chain) {
+    return rules(chain).filter(line -> line.endsWith(OURS)).toList();
+  }
+
+  private List<String> foreign(String chain) {
+    return rules(chain).filter(line -> !line.endsWith(OURS)).toList();
+  }
+
+  private static List<String> lines(String chain, String... matches) {
+    return Stream.of(matches).map(match -> "-A " + chain + " " + match + OURS).toList();
+  }
+
+  private static String chainOf(String line) {
+    return line.split(" ", 3)[1];
+  }
+
+  private static String deletion(String line) {
+    return "-D" + line.substring("-A".length());
+  }
+}

@@ -1,0 +1,104 @@
+package dev.waggle.agent.adapter.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.waggle.agent.core.network.Shop;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The three machines of the {@link Shop}, and {@code host9}: a client and their nameserver. */
+final class ShopMachines implements AutoCloseable {
+  static final List<Integer> ALL = List.of(1, 2, 3);
+
+  private final Map<Integer, MeshHost> hosts = new TreeMap<>();
+  private final Path directory;
+  private final Namespaces world;
+
+  ShopMachines(Path directory) {
+    assumeTrue(
+        Stream.of(
+                    "nft",
+                    "conntrack",
+                    "dnsmasq",
+                    "wg",
+                    "wireguard-go",
+                    "iptables",
+                    "python3",
+                    "unshare")
+                .allMatch(one -> Programs.find(one).isPresent())
+            && Programs.run("unshare --net true").isWell(),
+        "needs root, nftables, conntrack, dnsmasq-base, wireguard-tools, wireguard-go, iptables, python3");
+    this.directory = directory;
+    this.world = new Namespaces();
+  }
+
+  void powerOn() throws IOException {
+    List.of(1, 2, 3, 9).forEach(world::machine);
+    world.sh("host3", "sysctl -qw net.ipv4.conf.all.arp_ignore=1");
+    world.sh(
+        "host9",
+        "dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --pid-file= --address=/#/10.71.0.9"
+            + " --bind-interfaces --listen-address=10.71.0.9");
+    for (int machine : ALL) {
+      start(machine);
+    }
+    ALL.forEach(this::boot);
+  }
+
+  Namespaces world() {
+    return world;
+  }
+
+  MeshHost host(int machine) {
+    return hosts.get(machine);
+  }
+
+  /** Starts the mesh of a machine in a new JVM. */
+  void start(int machine) throws IOException {
+    hosts.put(
+        machine, new MeshHost(world.name("host" + machine), directory.resolve("host" + machine)));
+    assertThat(host(machine).tunnelKey()).hasSize(44);
+  }
+
+  /** Makes the networks of a machine, and plugs its tasks in. */
+  void boot(int machine) {
+    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
+    Shop.TABLE.members().stream()
+        .filter(member -> member.node().equals(Shop.node(machine)))
+        .forEach(member -> world.plug(member, "host" + machine));
+    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
+  }
+
+  /** Returns what the machine complains of. */
+  String apply(int machine, NetworkTable table, boolean repair) {
+    List<NodeRow> keyed =
+        table.nodes().stream()
+            .map(node -> node.withTunnelKey(Optional.of(host(node.number()).tunnelKey())))
+            .toList();
+    return host(machine).apply(Shop.site(machine, table.withNodes(keyed)), repair);
+  }
+
+  /** Has a task ask its gateway for a name. */
+  String dig(String task, String question) {
+    return world.peer(
+        task,
+        "dig "
+            + Namespaces.gateway(Shop.member(Shop.TABLE, task).addresses().get(0))
+            + " "
+            + question);
+  }
+
+  @Override
+  public void close() {
+    hosts.values().forEach(MeshHost::close);
+    world.close();
+  }
+}

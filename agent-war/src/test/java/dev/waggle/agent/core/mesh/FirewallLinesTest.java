@@ -1,0 +1,64 @@
+package dev.waggle.agent.core.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FirewallLinesTest {
+  private static final String OURS = " -m comment --comment waggle -j ACCEPT";
+  private static final String INTO =
+      " -o wb-+ -m conntrack --ctstate RELATED,ESTABLISHED,DNAT" + OURS;
+  private static final String ANSWERS =
+      " -i wb-+ -m conntrack --ctstate RELATED,ESTABLISHED" + OURS;
+
+  private static List<String> keep(String... found) {
+    return new FirewallLines(List.of(found)).keep(false);
+  }
+
+  @Test
+  void the_rules_of_the_released_version_leave_docker_user_and_none_comes_there() {
+    assertThat(keep("-N DOCKER-USER", "-A FORWARD -j DOCKER-USER", "-A DOCKER-USER" + INTO))
+        .filteredOn(command -> command.contains("DOCKER-USER"))
+        .containsExactly("-D DOCKER-USER" + INTO);
+  }
+
+  @Test
+  void they_return_to_the_head_of_the_engines_chain_after_a_new_network() {
+    String chain = "DOCKER-ISOLATION-STAGE-2";
+
+    assertThat(
+            keep(
+                "-N " + chain,
+                "-A " + chain + " -o br-new -j DROP",
+                "-A " + chain + INTO,
+                "-A " + chain + ANSWERS))
+        .containsSequence(
+            "-D " + chain + INTO,
+            "-D " + chain + ANSWERS,
+            "-I " + chain + " 1" + INTO,
+            "-I " + chain + " 2" + ANSWERS);
+  }
+
+  @Test
+  void an_engine_without_chains_of_isolation_gets_them_in_docker_forward() {
+    assertThat(
+            keep("-N DOCKER-FORWARD", "-A FORWARD -j DOCKER-USER", "-A FORWARD -j DOCKER-FORWARD"))
+        .contains("-A DOCKER-FORWARD" + INTO, "-A FORWARD" + INTO, "-A FORWARD" + ANSWERS);
+  }
+
+  @Test
+  void where_a_flush_has_left_only_the_engines_empty_chains_tasks_get_out_all_the_same() {
+    assertThat(keep("-N DOCKER-USER", "-N DOCKER-FORWARD")).contains("-A FORWARD -i wb-+" + OURS);
+  }
+
+  @Test
+  void a_rule_that_the_operator_has_inserted_into_input_stays_ahead() {
+    assertThat(
+            keep(
+                "-A INPUT -s 10.200.1.11/32 -j DROP",
+                "-A INPUT -i wb-+ -m conntrack --ctstate DNAT --ctorigdstport 53" + OURS,
+                "-A INPUT -i wt-+ -m conntrack --ctstate UNTRACKED" + OURS))
+        .noneMatch(command -> command.contains("INPUT"));
+  }
+}
