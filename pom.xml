@@ -23,20 +23,21 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The last one for Java 17. From Java 21 on the profile payara-7 replaces it. -->
     <payara.version>6.2025.10</payara.version>
     <jakartaee.version>10.0.0</jakartaee.version>
     <microprofile.version>6.1</microprofile.version>
     <jgroups.version>5.4.13.Final</jgroups.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <netty.version>4.1.136.Final</netty.version>
-    <jackson.version>2.20.1</jackson.version>
+    <netty.version>4.1.141.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
     <pcollections.version>4.0.2</pcollections.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <docker-java.version>3.7.1</docker-java.version>
     <immutables.version>2.12.2</immutables.version>
     <slf4j.version>2.0.17</slf4j.version>
     <eclipselink.version>4.0.7</eclipselink.version>
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -45,7 +46,6 @@
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.6</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.1</arquillian-payara.version>
@@ -63,7 +63,12 @@
     <!-- Test classes that run at once, each in a JVM of its own. With more than two swarms on two cores nodes take
          longer to join than Docker's commands wait. -->
     <waggle.test.jvms>2</waggle.test.jvms>
+    <skipTests>false</skipTests>
+    <waggle.skip.units>${skipTests}</waggle.skip.units>
     <waggle.skip.its>false</waggle.skip.its>
+    <waggle.cluster.tests>**/*ContainerIT.java</waggle.cluster.tests>
+    <waggle.it.reports>failsafe-reports</waggle.it.reports>
+    <waggle.warnings>-Werror</waggle.warnings>
   </properties>
 
   <dependencyManagement>
@@ -267,12 +272,6 @@
         <scope>test</scope>
       </dependency>
       <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
@@ -399,7 +398,7 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-serial</arg>
-              <arg>-Werror</arg>
+              <arg>${waggle.warnings}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -420,6 +419,7 @@
             <!-- In every clone the same, with long classes among the first: none runs alone at the end. -->
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
+            <skipTests>${waggle.skip.units}</skipTests>
             <includes>
               <include>**/*Test.java</include>
             </includes>
@@ -436,6 +436,12 @@
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <skipITs>${waggle.skip.its}</skipITs>
+            <reportsDirectory>${project.build.directory}/${waggle.it.reports}</reportsDirectory>
+            <!-- The Arquillian cluster needs only a JDK. All other ITs run in the lanes of -Pfull
+                 (integration-tests), or by name: -Dit.test=NAME. -->
+            <includes>
+              <include>${waggle.cluster.tests}</include>
+            </includes>
           </configuration>
           <executions>
             <execution>
@@ -478,7 +484,7 @@
                   <version>[3.8.6,4)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,26)</version>
+                  <version>[17,)</version>
                 </requireJavaVersion>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
@@ -512,10 +518,42 @@
   </build>
 
   <profiles>
+    <!-- Payara 6 gets no security fixes any more, and 7 needs Java 21. bin/waggle has the same rule. -->
+    <profile>
+      <id>payara-7</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <payara.version>7.2026.11</payara.version>
+      </properties>
+    </profile>
+    <!-- A JDK that is newer than the formatter and the linters builds without them: they use javac's
+         internals, and a new javac has new warnings. -->
+    <profile>
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <waggle.warnings>-nowarn</waggle.warnings>
+      </properties>
+    </profile>
+    <!-- Leaves out the tests of a plain verify: -Pfull,rest runs what -Pfull adds to them. -->
+    <profile>
+      <id>rest</id>
+      <properties>
+        <waggle.skip.units>true</waggle.skip.units>
+        <waggle.cluster.tests>none</waggle.cluster.tests>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
     <!-- Switched off by -Dfast: compile without Error Prone and NullAway, for the inner loop only. -->
     <profile>
       <id>checked</id>
       <activation>
+        <jdk>[17,26)</jdk>
         <property>
           <name>!fast</name>
         </property>

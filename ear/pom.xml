@@ -103,6 +103,8 @@
                   <groupId>fish.payara.extras</groupId>
                   <artifactId>payara-micro</artifactId>
                   <destFileName>payara-micro.jar</destFileName>
+                  <!-- Another JDK may have left another version. -->
+                  <overWrite>true</overWrite>
                 </artifactItem>
                 <artifactItem>
                   <groupId>dev.waggle</groupId>
@@ -168,10 +170,14 @@
             <configuration>
               <exportAntProperties>true</exportAntProperties>
               <target>
-                <uptodate property="server.unpacked" targetfile="${node.dir}/server/domain.ready">
-                  <srcfiles file="${node.dir}/payara-micro.jar"/>
-                  <srcfiles file="${project.basedir}/src/node/pre.asadmin"/>
-                </uptodate>
+                <condition property="server.unpacked">
+                  <and>
+                    <uptodate srcfile="${project.basedir}/src/node/pre.asadmin"
+                              targetfile="${node.dir}/server/domain.ready"/>
+                    <resourcecontains resource="${node.dir}/server/domain.ready"
+                                      substring="${payara.version}"/>
+                  </and>
+                </condition>
               </target>
             </configuration>
           </execution>
@@ -184,14 +190,21 @@
             <configuration>
               <target unless="server.unpacked">
                 <delete dir="${node.dir}/server"/>
+                <!-- Payara gives up if the machine's name does not resolve. -->
+                <exec executable="uname" outputproperty="machine" failonerror="true">
+                  <arg value="-n"/>
+                </exec>
+                <echo file="${project.build.directory}/hosts" message="127.0.0.1 localhost ${machine}"/>
                 <java jar="${node.dir}/payara-micro.jar" fork="true" failonerror="true"
                       output="${project.build.directory}/server.log">
+                  <jvmarg value="-Djdk.net.hosts.file=${project.build.directory}/hosts"/>
                   <arg value="--rootdir"/>
                   <arg value="${node.dir}/server"/>
                   <arg value="--outputlauncher"/>
                 </java>
                 <java jar="${node.dir}/server/launch-micro.jar" fork="true" failonerror="true"
                       output="${project.build.directory}/server.log" append="true">
+                  <jvmarg value="-Djdk.net.hosts.file=${project.build.directory}/hosts"/>
                   <jvmarg value="-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS"/>
                   <arg value="--nohazelcast"/>
                   <arg value="--disablephonehome"/>
@@ -213,7 +226,8 @@
                     <include name="domain.xml.bak"/>
                   </fileset>
                 </delete>
-                <touch file="${node.dir}/server/domain.ready"/>
+                <!-- bin/waggle reads the version. -->
+                <echo file="${node.dir}/server/domain.ready" message="${payara.version}${line.separator}"/>
               </target>
             </configuration>
           </execution>

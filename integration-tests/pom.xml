@@ -12,8 +12,6 @@
   <packaging>jar</packaging>
 
   <properties>
-    <!-- Only `make faults`, `make golden`, `make networks` and `make upgrade` run these. -->
-    <waggle.excluded.tests>broad</waggle.excluded.tests>
     <!-- This module has tests only. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -52,16 +50,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
@@ -92,41 +87,82 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${waggle.excluded.tests}</excludedGroups>
           <systemPropertyVariables>
             <waggle.node.dir>${project.basedir}/../ear/target/node</waggle.node.dir>
             <waggle.root>${project.basedir}/..</waggle.root>
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- Nodes start as they do for people. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>unscanned</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>prepare</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${waggle.skip.its}</skip>
-              <target>
-                <exec executable="${project.basedir}/../bin/waggle" failonerror="true">
-                  <env key="WAGGLE_HOME" value="${project.basedir}/../ear/target/node"/>
-                  <env key="JAVA_HOME" value="${java.home}"/>
-                  <arg value="prepare"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Adds the ITs that need root, an engine or much time: those of all modules, in two lanes. -->
+    <profile>
+      <id>full</id>
+      <!-- What the server gives to the WARs, for their ITs. -->
+      <dependencies>
+        <dependency>
+          <groupId>jakarta.platform</groupId>
+          <artifactId>jakarta.jakartaee-api</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.eclipse.microprofile</groupId>
+          <artifactId>microprofile</artifactId>
+          <type>pom</type>
+        </dependency>
+        <dependency>
+          <groupId>org.eclipse.persistence</groupId>
+          <artifactId>org.eclipse.persistence.jpa</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>${waggle.cluster.tests}</include>
+                <include>**/*Lane.java</include>
+              </includes>
+              <additionalClasspathElements>
+                <element>${project.basedir}/../manager-war/target/test-classes</element>
+                <element>${project.basedir}/../agent-war/target/test-classes</element>
+              </additionalClasspathElements>
+            </configuration>
+          </plugin>
+          <!-- Nodes start as they do for people, from a class archive; not with -Dfast. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unscanned</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>prepare</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${waggle.skip.its}</skip>
+                  <target unless="fast">
+                    <exec executable="${project.basedir}/../bin/waggle" failonerror="true">
+                      <env key="WAGGLE_HOME" value="${project.basedir}/../ear/target/node"/>
+                      <env key="JAVA_HOME" value="${java.home}"/>
+                      <arg value="prepare"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

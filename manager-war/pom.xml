@@ -100,10 +100,6 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
     </dependency>
@@ -126,9 +122,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <runOrder>reversealphabetical</runOrder>
-        </configuration>
       </plugin>
       <!-- What bin/waggle runs beside the server is in a jar of its own. -->
       <plugin>

@@ -42,12 +42,17 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -68,6 +73,7 @@
                 <include>dev/waggle/arch/Layering*.class</include>
                 <include>dev/waggle/arch/Verdict.class</include>
                 <include>dev/waggle/testing/*.class</include>
+                <include>META-INF/services/*</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

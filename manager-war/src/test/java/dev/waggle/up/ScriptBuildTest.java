@@ -9,6 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +24,8 @@ class ScriptBuildTest {
       echo built >>builds
       mkdir -p ear/target/node/server ear/target/node/lib
       cd ear/target/node
-      touch server/domain.ready manager.war agent.war lib/up.jar logging.properties
+      if grep -q '"17' "$JAVA_HOME/release"; then echo 6.1.1; else echo 7.1.1; fi >server/domain.ready
+      touch manager.war agent.war lib/up.jar logging.properties
       """;
 
   @TempDir Path project;
@@ -36,7 +40,32 @@ class ScriptBuildTest {
     Files.createFile(project.resolve("module/pom.xml"));
     executable("mvnw", BUILD);
     executable("jdk/bin/java", "");
-    Files.writeString(project.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+    useJava(17);
+  }
+
+  private void useJava(int version) throws IOException {
+    Files.writeString(project.resolve("jdk/release"), "JAVA_VERSION=\"" + version + ".0.1\"\n");
+  }
+
+  @Test
+  void a_java_that_has_another_payara_builds_again() throws Exception {
+    List<Integer> builds = new ArrayList<>();
+    for (int java : List.of(17, 21, 27, 17)) {
+      useJava(java);
+      node();
+      builds.add(builds());
+    }
+    assertThat(builds).containsExactly(1, 2, 2, 3);
+  }
+
+  @Test
+  void a_node_built_on_payara_7_says_which_java_it_needs() throws Exception {
+    useJava(25);
+    node();
+    useJava(17);
+    assertThat(node(Map.of("WAGGLE_HOME", project.resolve("ear/target/node").toString())))
+        .isEqualTo(1);
+    assertThat(project.resolve("said")).content().contains("needs Java 21 or newer", "JAVA_HOME");
   }
 
   @Test
@@ -93,14 +122,19 @@ class ScriptBuildTest {
 
   /** A node whose Java ends at once. */
   private void node() throws Exception {
+    assertThat(node(Map.of())).as(Files.readString(project.resolve("said"))).isZero();
+  }
+
+  private int node(Map<String, String> environment) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
             script().toString(), "node", "--data-dir", project.resolve("d").toString());
     builder.environment().keySet().removeIf(name -> name.startsWith("WAGGLE_"));
     builder.environment().put("JAVA_HOME", project.resolve("jdk").toString());
+    builder.environment().putAll(environment);
     Path said = project.resolve("said");
     Process process = builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).as(Files.readString(said)).isZero();
+    return process.exitValue();
   }
 }

@@ -69,6 +69,9 @@ final class MicroNode {
     Trees.delete(temp);
     try {
       Files.createDirectories(temp);
+      // Payara gives up if the machine's name does not resolve.
+      String machine = Files.readString(Path.of("/proc/sys/kernel/hostname"));
+      Files.writeString(temp.resolve("hosts"), "127.0.0.1 localhost " + machine);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -106,6 +109,7 @@ final class MicroNode {
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS",
                 "-Djava.io.tmpdir=" + temp,
+                "-Djdk.net.hosts.file=" + temp.resolve("hosts"),
                 "-Dwaggle.exit.on.failure=true",
                 "-Dwaggle.data.dir=" + dataDir,
                 "-Dwaggle.listen=" + clusterAddress(),

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class Clients {
   private static final Path TOOL = Path.of("tools/replay.py").toAbsolutePath();
 
-  private final Path docker28 = find("docker", "version 28.2.", "--version");
+  private final Path docker28 = find("docker", "version 28.", "--version");
   private final Path docker20 = find("docker", "version 20.10.", "--version");
   private final String python =
       Command.of("python3", "-c", "import sys; print(sys.executable)").run().required().strip();

@@ -3,6 +3,7 @@ package dev.waggle.it.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.container.Trees;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -55,7 +55,7 @@ final class Golden {
           if (sections.contains("15")) {
             clients.assumeDockerPy();
           }
-          long seed = Long.getLong("waggle.golden.seed", new SplittableRandom().nextInt(1_000_000));
+          long seed = Long.getLong("waggle.golden.seed", seedOfCommit());
           Trees.delete(transcript.directory());
           Judge judge = new Judge();
           new Replay(
@@ -66,6 +66,12 @@ final class Golden {
                   pair -> judge.on(pair).unlisted().isEmpty())
               .play(Walk.through(sections));
         });
+  }
+
+  /** The same in every build of one commit. Without git it is always the same. */
+  private static long seedOfCommit() {
+    String commit = Command.of("sh", "-c", "git rev-parse HEAD").run().output();
+    return Math.floorMod(commit.hashCode(), 1_000_000);
   }
 
   long holding() {

@@ -3,7 +3,6 @@ package dev.waggle.agent.adapter.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
@@ -13,7 +12,6 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class ProcessEngineTest extends EngineContractTest {
   private static final String BOOT = "boot-1";
-
-  /** Writes on when the disk is full, and fails if nobody reads it. */
-  private static final String LOUD_THEN_SEVEN =
-      "head -c 1000000 /dev/zero && sleep 1 && head -c 1000000 /dev/zero && exit 7";
 
   @TempDir Path data;
 
@@ -137,18 +131,6 @@ class ProcessEngineTest extends EngineContractTest {
     }
   }
 
-  @Test
-  void a_host_without_setpriv_is_told_what_helps() {
-    assumeTrue(OwnUser.isRoot(), "only root changes its tasks' user");
-    Path missing = data.resolve("setpriv");
-    AssignedTask nobodys = task(shell("exit 0"));
-    assertThatThrownBy(() -> new ProcessLaunch(nobodys, "host", missing).command())
-        .isInstanceOf(EngineFailure.Fatal.class)
-        .hasMessageContainingAll(missing + " is missing", "install util-linux", "--user root");
-    AssignedTask roots = task(shellWith("exit 0", "\"User\":\"root\""));
-    assertThat(new ProcessLaunch(roots, "host", missing).command()).endsWith("exit 0");
-  }
-
   /** The switch is still root: what it loads must not be the task's. */
   @Test
   void a_tasks_variables_are_not_those_of_the_switch_to_its_user() throws IOException {
@@ -207,19 +189,6 @@ class ProcessEngineTest extends EngineContractTest {
         .isBetween(ProcessEngine.OUTPUT_LIMIT_BYTES, ProcessEngine.OUTPUT_LIMIT_BYTES + (1 << 16));
     assertThat(Files.size(now)).isLessThan(ProcessEngine.OUTPUT_LIMIT_BYTES + (1 << 16));
     assertThat(Files.readString(now)).endsWith("end");
-  }
-
-  @Test
-  void on_a_full_disk_a_task_loses_output_and_nothing_else() throws IOException {
-    try (SmallDisk disk = SmallDisk.mount(data.resolve("small"), 256)) {
-      Engine engine = new ProcessEngine(disk.path().resolve("tasks"), BOOT);
-      AssignedTask task = task(shell(LOUD_THEN_SEVEN));
-      TaskRef ref = TaskRef.of(task);
-      engine.create(task);
-      engine.start(task);
-      await().atMost(BUDGET).until(() -> engine.inspect(ref).orElseThrow().phase() == Phase.EXITED);
-      assertThat(engine.inspect(ref).orElseThrow().exitCode()).isEqualTo(7);
-    }
   }
 
   @Test

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processes on bridges. The host is a network namespace that ends with the test. */
 @EnabledOnOs(OS.LINUX)
-class ProcessNetworksTest {
+class ProcessNetworksIT {
   private static final NetworkRow INNER = row("i", 1, true);
   private static final NetworkRow OUTER = row("o", 2, false);
 
@@ -203,7 +203,7 @@ class ProcessNetworksTest {
     return task.withTask(
         task.task()
             .withNetworksAttachments(
-                Optional.of(Stream.of(networks).map(ProcessNetworksTest::attachment).toList())));
+                Optional.of(Stream.of(networks).map(ProcessNetworksIT::attachment).toList())));
   }
 
   private static NetworkAttachment attachment(NetworkRow row) {

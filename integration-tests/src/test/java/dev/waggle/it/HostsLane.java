@@ -1,0 +1,21 @@
+package dev.waggle.it;
+
+import org.junit.platform.suite.api.ExcludeTags;
+import org.junit.platform.suite.api.IncludeClassNamePatterns;
+import org.junit.platform.suite.api.SelectPackages;
+import org.junit.platform.suite.api.Suite;
+
+/**
+ * The swarms of real hosts, one after the other: two of them at once starve each other on two
+ * cores. {@link OthersLane} runs beside it. Tests that are tagged {@code broad} run only by name.
+ */
+@Suite
+@SelectPackages({HostsLane.CHAOS, HostsLane.CLIENTS, HostsLane.COMPAT, HostsLane.GOLDEN})
+@IncludeClassNamePatterns(".*IT")
+@ExcludeTags("broad")
+class HostsLane {
+  static final String CHAOS = "dev.waggle.it.chaos";
+  static final String CLIENTS = "dev.waggle.it.clients";
+  static final String COMPAT = "dev.waggle.it.compat";
+  static final String GOLDEN = "dev.waggle.it.golden";
+}

@@ -1,0 +1,20 @@
+package dev.waggle.it;
+
+import org.junit.platform.suite.api.ExcludeClassNamePatterns;
+import org.junit.platform.suite.api.ExcludePackages;
+import org.junit.platform.suite.api.ExcludeTags;
+import org.junit.platform.suite.api.IncludeClassNamePatterns;
+import org.junit.platform.suite.api.SelectPackages;
+import org.junit.platform.suite.api.Suite;
+
+/**
+ * The ITs of all modules that {@link HostsLane} leaves, in one queue. The Arquillian cluster is not
+ * among them: every build runs it.
+ */
+@Suite
+@SelectPackages("dev.waggle")
+@ExcludePackages({HostsLane.CHAOS, HostsLane.CLIENTS, HostsLane.COMPAT, HostsLane.GOLDEN})
+@IncludeClassNamePatterns(".*IT")
+@ExcludeClassNamePatterns(".*ContainerIT")
+@ExcludeTags("broad")
+class OthersLane {}
