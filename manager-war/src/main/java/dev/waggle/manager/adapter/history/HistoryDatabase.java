@@ -90,6 +90,7 @@ final class HistoryDatabase implements AutoCloseable {
     try {
       opened.change(store::requireFit);
       opened.change(em -> TABLES.forEach(table -> em.createNativeQuery(table).executeUpdate()));
+      opened.change(store::adjustTables);
       opened.requireColumns();
       return opened;
     } catch (RuntimeException e) {

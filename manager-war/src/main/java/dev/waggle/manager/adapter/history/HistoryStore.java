@@ -19,6 +19,9 @@ sealed interface HistoryStore {
   /** Throws if this database cannot hold a history. */
   default void requireFit(EntityManager em) {}
 
+  /** Runs when the tables are there, whichever version has made them. */
+  default void adjustTables(EntityManager em) {}
+
   /** Keeps other writers out until the transaction ends. */
   default void lock(EntityManager em) {}
 
@@ -61,6 +64,11 @@ sealed interface HistoryStore {
           set_config('lock_timeout', '45s', true) as waiting,
           pg_advisory_xact_lock(hashtext('waggle history ' || current_schema()))""";
 
+    private static final String LACKS_IDENTITY =
+        """
+        select 1 from pg_class where oid = to_regclass('history_deleted')
+          and relreplident = 'd' and pg_has_role(relowner, 'usage')""";
+
     @Override
     public Map<String, Object> connection() {
       return Map.of(
@@ -74,6 +82,18 @@ sealed interface HistoryStore {
       if (!"UTF8".equals(encoding)) {
         throw new IllegalStateException(
             "its encoding is " + encoding + ": create the database with ENCODING 'UTF8'");
+      }
+    }
+
+    /**
+     * Under a publication (logical replication) no row of a table without a key can be deleted. A
+     * key it cannot get: older managers write the same row twice.
+     */
+    @Override
+    public void adjustTables(EntityManager em) {
+      // Asked first, since altering takes an exclusive lock. Only the table's owner may.
+      if (!em.createNativeQuery(LACKS_IDENTITY).getResultList().isEmpty()) {
+        em.createNativeQuery("alter table history_deleted replica identity full").executeUpdate();
       }
     }
 

@@ -9,6 +9,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.history.EntryLog;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.history.HistoryRows;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.StoredObject;
@@ -217,6 +218,27 @@ class SharedHistoryIT {
     awaitShared("a", "entries 2 to 3", "d", "e");
     nanos.addAndGet(Pruning.EVERY.toNanos());
     awaitShared("entries 2 to 3", "e");
+  }
+
+  @Test
+  void a_published_database_is_pruned_also_if_an_older_version_made_its_tables()
+      throws IOException {
+    postgres.sql(database, "create publication everything for all tables");
+    for (int opening = 0; opening < 2; opening++) {
+      try (HistoryDatabase shared =
+          HistoryDatabase.open(new HistoryStore.Postgres(address(database)))) {
+        shared.write(
+            HistoryRows.of(LINE, entry("s" + opening), EntryLog.START),
+            LINE,
+            opening + 1,
+            EntryLog.START);
+        shared.prune(100, EntryLog.START.plusSeconds(3_600));
+
+        assertThat(shared.oldest()).isEmpty();
+        assertThat(shared.deletedThrough(LINE)).isEqualTo(opening + 1);
+      }
+      postgres.sql(database, "alter table history_deleted replica identity default");
+    }
   }
 
   @Test
