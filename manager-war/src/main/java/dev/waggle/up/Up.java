@@ -71,7 +71,7 @@ public final class Up {
     start(plan, setup);
     setup.gather();
     setup.runService();
-    sayHowToGoOn(planned.get(0).api().socket(), plan.runtime().equals("docker"));
+    sayHowToGoOn(planned.get(0).api(), plan.runtime().equals("docker"));
     attend();
   }
 
@@ -140,23 +140,23 @@ public final class Up {
     }
   }
 
-  private static void sayHowToGoOn(Path socket, boolean containers) throws InterruptedException {
+  private void sayHowToGoOn(SwarmApi api, boolean containers) throws InterruptedException {
+    Path socket = api.socket();
     String host = "unix://" + socket;
-    System.out.println(
-        String.join(
-            System.lineSeparator(),
-            "",
-            "  export DOCKER_HOST=" + host,
-            "  docker node ls",
-            "  docker service ls",
-            "  docker service scale " + SwarmSetup.SERVICE + "=10",
-            ""));
-    if (containers) {
-      System.out.println("  docker service create --name web --publish 8080:80 nginx");
-      System.out.println("  curl localhost:8080");
-      System.out.println("  docker stack deploy -c compose.yml shop");
-      System.out.println();
+    if (!containers) {
+      Console.say(
+          "tasks are plain processes: a service runs its command, not its image. For containers,"
+              + " start a Docker Engine that you may use, remove the services, stop the nodes and"
+              + " delete "
+              + home);
     }
+    List<String> lines = new ArrayList<>(NextSteps.basics(socket));
+    if (lacksOwnService(api)) {
+      lines.addAll(NextSteps.ownService(containers, Up::isFree));
+    }
+    System.out.println();
+    lines.forEach(line -> System.out.println("  " + line));
+    System.out.println();
     try {
       Process docker =
           new ProcessBuilder("docker", "--host", host, "service", "ls").inheritIO().start();
@@ -171,6 +171,14 @@ public final class Up {
         "Ctrl-C stops the nodes"
             + (containers ? " and their published ports" : "")
             + ", not the tasks; bin/waggle up goes on where they stopped");
+  }
+
+  private static boolean lacksOwnService(SwarmApi api) {
+    try {
+      return !api.hasService(NextSteps.SERVICE);
+    } catch (SwarmApi.Refused e) {
+      return false;
+    }
   }
 
   /** Stays until every node that was started here has ended, and tells of each that ends. */

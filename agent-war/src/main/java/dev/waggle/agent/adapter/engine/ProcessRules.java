@@ -40,7 +40,9 @@ final class ProcessRules {
       throw EngineFailure.fatal("process runtime runs containers only");
     }
     if (command(task).isEmpty()) {
-      throw EngineFailure.fatal("process runtime needs a command");
+      throw EngineFailure.fatal(
+          "process runtime needs a command: add one after the image's name. To run the image"
+              + " itself, start the node beside a Docker Engine (--runtime docker)");
     }
     List<String> refused = refused(task);
     if (!refused.isEmpty()) {

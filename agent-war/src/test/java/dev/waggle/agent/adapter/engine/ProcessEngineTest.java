@@ -48,7 +48,8 @@ class ProcessEngineTest extends EngineContractTest {
     AssignedTask task = TestTasks.assigned(1, TaskState.RUNNING, ContainerSpec.of("alpine"));
     assertThatThrownBy(() -> engine().accept(task))
         .isInstanceOf(EngineFailure.class)
-        .hasMessage("process runtime needs a command");
+        .hasMessageStartingWith("process runtime needs a command: add one after the image")
+        .hasMessageContaining("Docker Engine");
   }
 
   @Test
