@@ -67,6 +67,11 @@ record GateLimits(
     return Math.toIntExact(Math.max(2_000, heapBytes / (128 << 10)));
   }
 
+  /** How long a request waits for a manager that is starting: 20 s, as dockerd does. */
+  Duration startWait() {
+    return leaderWait.multipliedBy(4);
+  }
+
   /** At most 256 KB at once: so much a connection holds while the other side takes nothing. */
   static RecvByteBufAllocator readSizes() {
     return new AdaptiveRecvByteBufAllocator(512, 4096, 64 * 1024).maxMessagesPerRead(4);

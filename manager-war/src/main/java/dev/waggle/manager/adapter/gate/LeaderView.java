@@ -15,6 +15,15 @@ public interface LeaderView {
   /** Whether this node is a manager that takes part in the swarm's log. */
   boolean isManager();
 
+  /**
+   * Whether this node is a manager that does not know the swarm's state yet: its log is being
+   * opened, or has not caught up with a leader since. Not if it is locked or shows an error.
+   * Changes of this are not told.
+   */
+  default boolean isStarting() {
+    return false;
+  }
+
   /** A stage that completes at the next change of any answer above, on any thread. */
   CompletionStage<Void> changed();
 

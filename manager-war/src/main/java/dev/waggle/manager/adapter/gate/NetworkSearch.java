@@ -70,8 +70,21 @@ record NetworkSearch(NetworkSources sources, String version) {
               }
               long begun = own.stream().filter(n -> n.id().startsWith(reference)).count();
               return inSwarm(reference, standIns(all), verbose)
-                  .thenApply(meant -> beside(meant, reference, begun));
+                  .thenApply(meant -> certain(beside(meant, reference, begun), reference));
             });
+  }
+
+  /** A manager that has not caught up must not say of a network that it does not exist. */
+  private Meant certain(Meant meant, String reference) {
+    if (meant instanceof Unknown && sources.isStarting()) {
+      throw new Onward.Stop(
+          503,
+          "cannot look up network "
+              + reference
+              + ": this manager has not reached a leader since its start. Try again, or see \"docker"
+              + " info\"");
+    }
+    return meant;
   }
 
   /** Weighs what the swarm has against so many of the host's ids that begin with the reference. */

@@ -15,6 +15,9 @@ interface NetworkSources {
 
   boolean isManager();
 
+  /** As {@link LeaderView#isStarting}. */
+  boolean isStarting();
+
   boolean hasEngine();
 
   CompletableFuture<DockerAnswer> engine(HttpMethod method, String target);

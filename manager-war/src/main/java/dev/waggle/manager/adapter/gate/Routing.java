@@ -30,6 +30,7 @@ final class Routing {
   private final AnswerRelay answer;
   private final Delivery delivery;
   private EventOutlet.@Nullable Source events;
+  private boolean hasBody;
 
   Routing(
       Exchange exchange,
@@ -51,6 +52,7 @@ final class Routing {
   }
 
   void start() {
+    hasBody = !body.hasEnded();
     Optional<String> fault = body.admission().framingFault();
     if (fault.isPresent()) {
       exchange.refuse(400, fault.get());
@@ -68,7 +70,23 @@ final class Routing {
       exchange.refuse(refused.status(), refused.message());
     } else if (tooNew.isPresent() && hops == 0) {
       exchange.refuse(400, tooNew.get());
-    } else if (route instanceof Route.AtEngine) {
+    } else if (StartHold.concerns(request, caller, shared.config().leaders())) {
+      new StartHold(shared, front.loop(), exchange).then(() -> resume(route));
+    } else {
+      follow(route);
+    }
+  }
+
+  /** While it was held, no more of the body was read than had come with its head. */
+  private void resume(Route route) {
+    follow(route);
+    if (!exchange.isFinished() && !body.hasEnded()) {
+      body.flushAndRead();
+    }
+  }
+
+  private void follow(Route route) {
+    if (route instanceof Route.AtEngine) {
       startAtEngine();
     } else if (NodeCall.isOffered(request) && body.hasEnded()) {
       keepForCall();
@@ -104,7 +122,7 @@ final class Routing {
         || (shared.containers().get() != null
                 || socket.isPresent() && sources().swarm().isPresent())
             && ContainerRequest.isOne(request)
-            && !body.hasEnded()) {
+            && hasBody) {
       body.gather(() -> send(new Route.AtEngine())); // its whole body is looked at first
       return;
     }

@@ -47,6 +47,11 @@ record SideCalls(Shared shared, EventLoop loop, Caller caller) implements Networ
   }
 
   @Override
+  public boolean isStarting() {
+    return shared.config().leaders().isStarting();
+  }
+
+  @Override
   public boolean hasEngine() {
     return shared.config().engine().socket().isPresent();
   }

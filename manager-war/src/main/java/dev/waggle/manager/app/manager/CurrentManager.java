@@ -36,6 +36,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,6 +49,8 @@ public final class CurrentManager
     implements RequestProposals.Manager, ManagerView, LeaderView, Managers, AgentDesk {
   private static final long ANSWER_SECONDS = 6;
   private final Supplier<LocalSwarm> local;
+  private final BooleanSupplier failed;
+  private volatile boolean expected;
   private volatile Optional<ManagerRuntime> part = Optional.empty();
 
   /** A forced new cluster may still fail, and then nothing of it has happened. */
@@ -57,9 +60,16 @@ public final class CurrentManager
 
   /**
    * @param local what this node is, for the words of a refusal
+   * @param failed whether it shows an error; must not block
    */
-  public CurrentManager(Supplier<LocalSwarm> local) {
+  public CurrentManager(Supplier<LocalSwarm> local, BooleanSupplier failed) {
     this.local = local;
+    this.failed = failed;
+  }
+
+  /** Whether the node is about to open the log that it has on its disk. */
+  public void expect(boolean opening) {
+    expected = opening;
   }
 
   /**
@@ -229,6 +239,12 @@ public final class CurrentManager
   @Override
   public boolean isManager() {
     return part.isPresent();
+  }
+
+  @Override
+  public boolean isStarting() {
+    return (expected || part.filter(open -> !open.hasCaughtUp()).isPresent())
+        && !failed.getAsBoolean();
   }
 
   @Override

@@ -148,6 +148,11 @@ public final class ManagerRuntime implements AutoCloseable {
     return leadership instanceof Leadership.Leading;
   }
 
+  /** Whether it has had all that a leader had committed, at any time since it was opened. */
+  boolean hasCaughtUp() {
+    return leads() || group.status().informedAt().isPresent();
+  }
+
   Optional<NodeId> leader() {
     if (leads()) {
       return Optional.of(self);

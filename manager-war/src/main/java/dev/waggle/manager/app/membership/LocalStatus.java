@@ -81,6 +81,10 @@ final class LocalStatus {
     error = why;
   }
 
+  boolean hasError() {
+    return !error.isEmpty();
+  }
+
   /** Nothing keeps the node from its part any more. */
   void forgetError() {
     error = "";

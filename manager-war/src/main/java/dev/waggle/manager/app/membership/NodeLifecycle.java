@@ -84,6 +84,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
    * @param join to be carried out if it holds nothing of that
    */
   void resume(Optional<SwarmJoinRequest> join) {
+    runtime.resuming();
     thread.execute(
         () -> {
           try {
@@ -92,6 +93,8 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
             runtime.status().failed(e);
           } catch (Error fault) {
             runtime.status().failed(new IllegalStateException(fault.toString(), fault));
+          } finally {
+            runtime.resumed();
           }
         });
   }

@@ -52,7 +52,8 @@ final class NodeRuntime implements AutoCloseable {
 
   private final NodeHome home;
   private final Supplier<Gate> gate;
-  private final CurrentManager current = new CurrentManager(this::local);
+  private final LocalStatus status = new LocalStatus();
+  private final CurrentManager current = new CurrentManager(this::local, status::hasError);
   private final Executor thread;
   private final HistoryProjector history;
   private final Optional<String> acceptCut;
@@ -65,13 +66,15 @@ final class NodeRuntime implements AutoCloseable {
   /** What a node shows as itself while it is closed, to be opened again or in another role. */
   private volatile Optional<NodeIdentity> becoming = Optional.empty();
 
+  /** What it shows as itself from its start until it has taken up what is on the disk. */
+  private volatile Optional<NodeIdentity> resuming = Optional.empty();
+
   private final ExpiredCertificates known = new ExpiredCertificates();
   private volatile Optional<ReloadableTls> tls = Optional.empty();
   private volatile Optional<SSLContext> serverTls = Optional.empty();
   private volatile Optional<SSLContext> clientTls = Optional.empty();
   private final PeerHttp peers = new PeerHttp(this::clientTls);
   private final MachineProbes probes = new MachineProbes(peers);
-  private final LocalStatus status = new LocalStatus();
 
   /** They are told what happens here. */
   record Observers(HistoryProjector history, Steps steps) {}
@@ -154,6 +157,22 @@ final class NodeRuntime implements AutoCloseable {
     return lock;
   }
 
+  /** Any thread, before the lifecycle's gets to it: a member must never look like a stranger. */
+  void resuming() {
+    try {
+      resuming = home.identity();
+    } catch (RuntimeException e) {
+      return; // the lifecycle's thread reads it again, and shows the error
+    }
+    current.expect(resuming.flatMap(NodeIdentity::seat).isPresent() && !home.isLocked());
+  }
+
+  /** What was on the disk is taken up, or has failed. */
+  void resumed() {
+    resuming = Optional.empty();
+    current.expect(false);
+  }
+
   /** Opens nothing: the node is in its swarm, and waits for the unlock key. */
   void awaitKey(NodeIdentity self) {
     becoming = Optional.of(self);
@@ -180,7 +199,7 @@ final class NodeRuntime implements AutoCloseable {
 
   /** Stays the same while the node is closed to change its role. */
   Optional<ClusterId> swarm() {
-    return identity.or(() -> becoming).map(NodeIdentity::clusterId);
+    return identity.or(() -> becoming).or(() -> resuming).map(NodeIdentity::clusterId);
   }
 
   /** For connections to other managers. */
@@ -338,7 +357,7 @@ final class NodeRuntime implements AutoCloseable {
   }
 
   LocalSwarm local() {
-    return lock.shown(status.describe(becoming.or(() -> identity), current));
+    return lock.shown(status.describe(becoming.or(() -> identity).or(() -> resuming), current));
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 /** A view of the leadership that a test sets. */
 final class FakeLeaders implements LeaderView {
   private Optional<Leader> leader = Optional.empty();
+  volatile boolean starting;
   private boolean leads = true;
   private boolean manager = true;
   private CompletableFuture<Void> change = new CompletableFuture<>();
@@ -24,6 +25,11 @@ final class FakeLeaders implements LeaderView {
   @Override
   public synchronized boolean isManager() {
     return manager;
+  }
+
+  @Override
+  public boolean isStarting() {
+    return starting;
   }
 
   @Override

@@ -146,4 +146,15 @@ class NetworkRequestTest {
         .startsWith("400");
     assertThat(node.asked).isEmpty();
   }
+
+  @Test
+  void a_manager_that_has_not_caught_up_does_not_say_that_a_network_is_not_found() {
+    node.starting = true;
+    node.leaderAnswers = false;
+    node.inSwarm.clear();
+
+    assertThat(List.of(ask("DELETE", "/idle", ""), ask("GET", "/ov", "")))
+        .allMatch(answer -> answer.startsWith("503 {'message':'cannot look up network"));
+    assertThat(ask("DELETE", "/mine", "")).startsWith("engine");
+  }
 }

@@ -22,6 +22,7 @@ final class PlayedSources implements NetworkSources {
   final List<NetworkInspect> inSwarm = new ArrayList<>();
   final List<String> asked = new ArrayList<>();
   boolean manager = true;
+  boolean starting;
   boolean leaderAnswers = true;
   boolean engineAnswers = true;
   boolean engine = true;
@@ -94,6 +95,11 @@ final class PlayedSources implements NetworkSources {
   @Override
   public boolean isManager() {
     return manager;
+  }
+
+  @Override
+  public boolean isStarting() {
+    return starting;
   }
 
   @Override
