@@ -42,6 +42,7 @@ class ChaosSimTest {
     for (int i = 0; i < TROUBLES; i++) {
       work.worstTrouble();
     }
+    work.slowStart();
     work.healAndSettle();
     work.settleOthers();
     return world;

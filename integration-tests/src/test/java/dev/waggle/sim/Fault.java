@@ -43,6 +43,8 @@ enum Fault {
   PROCESS_RESTARTED,
   /** It is told to stop, says so, and is away for a while. */
   PROCESS_STOPPED,
+  /** It is killed and started again, which takes long. */
+  SLOW_START,
   /** An agent that starts cannot read what it had kept of a task. */
   FILE_DAMAGED,
   /** Between two things that the agent's core has asked for. */

@@ -176,6 +176,43 @@ class PromisesSimTest {
         });
   }
 
+  @Test
+  void a_node_that_was_killed_keeps_its_tasks_however_slowly_it_starts() {
+    Seeds.tryAll(
+        RUNS,
+        seed -> {
+          Workload work = quiet(seed);
+          Simulation world = world(work);
+          Map<String, List<TaskId>> before = running(world);
+
+          for (SimHost host : List.of(world.leader().orElseThrow().host(), work.workers().get(0))) {
+            world.trouble().startSlowly(host, GRACE - 5_000, 3 * GRACE);
+            staysUp(world, 2 * GRACE);
+            world.log().stepDown(world.leader().orElseThrow().host(), "the test wants another");
+            staysUp(world, 2 * GRACE);
+            work.operator().awaitSessions(host);
+          }
+
+          assertThat(running(world)).isEqualTo(before);
+        });
+  }
+
+  @Test
+  void a_node_that_dies_in_each_start_loses_its_tasks_after_ten_times_grace() {
+    Workload work = quiet(1);
+    Simulation world = world(work);
+    SimHost host = busiest(work.workers());
+
+    for (int attempt = 0; attempt < 10; attempt++) {
+      world.trouble().startSlowly(host, 5_000, 2 * GRACE);
+      staysUp(world, GRACE);
+    }
+    world.trouble().startSlowly(host, BEAT, 2 * GRACE);
+
+    world.await("Down", MOVED, () -> stateOf(world, host) == NodeState.DOWN);
+    world.await("replacements", MOVED, () -> runningWithout(work, host) == 12);
+  }
+
   /** It may have written the farewell or not: the next one is told again. */
   @Test
   void a_leader_that_dies_of_a_farewell_costs_the_node_nothing() {

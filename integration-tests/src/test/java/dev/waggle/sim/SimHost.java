@@ -28,6 +28,7 @@ final class SimHost {
   private Optional<SimManager> manager = Optional.empty();
   private boolean powered;
   private boolean up;
+  private boolean starting;
   private boolean votes;
   private boolean joined;
   private SimLog log;
@@ -69,6 +70,11 @@ final class SimHost {
   /** Whether its process is there. */
   boolean isUp() {
     return up;
+  }
+
+  /** Whether its launcher tells probes that the process is on its way. */
+  boolean isStarting() {
+    return starting;
   }
 
   /** Grows with each start of the process. */
@@ -242,6 +248,23 @@ final class SimHost {
             });
   }
 
+  /** The process that is gone is started, and needs so long unless it is killed before. */
+  void launch(long takes) {
+    world.trace().line(name, "process starting");
+    starting = true;
+    long then = life;
+    world
+        .queue()
+        .after(
+            takes,
+            () -> {
+              if (life == then) {
+                up = true;
+                startProcess();
+              }
+            });
+  }
+
   /** The process dies and does not start again; containers run on, and the kernel answers. */
   void killProcess() {
     world.trace().line(name, "process killed");
@@ -320,6 +343,7 @@ final class SimHost {
 
   private void startProcess() {
     life++;
+    starting = false;
     pausedUntil = 0;
     processSince = world.now();
     troubled();
@@ -380,6 +404,7 @@ final class SimHost {
   }
 
   private void endProcess() {
+    starting = false;
     manager = Optional.empty();
     agent = Optional.empty();
   }

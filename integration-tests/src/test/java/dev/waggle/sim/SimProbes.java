@@ -40,8 +40,10 @@ final class SimProbes {
   private void ask(SimHost judge, SimHost target, ProbeRequest request) {
     boolean answers = world.network().answersProbe(judge, target);
     long takes = (answers ? 2 : TIME_OUT) + world.network().delay();
-    ProbeResult result =
+    ProbeResult found =
         new ProbeResult(request.node(), judge.id(), answers, request.sentAtMillis());
+    boolean greeted = answers && judge == leader && target.isStarting();
+    ProbeResult result = greeted ? found.starting(target.bootId()) : found;
     world
         .queue()
         .after(

@@ -58,6 +58,22 @@ final class Trouble {
     host.stopProcess(away);
   }
 
+  /** Kills the process, and starts it after {@code away}. */
+  void startSlowly(SimHost host, long away, long takes) {
+    world.faults().happened(Fault.SLOW_START);
+    host.killProcess();
+    long killed = host.life();
+    world
+        .queue()
+        .after(
+            away,
+            () -> {
+              if (host.life() == killed && host.isPowered()) {
+                host.launch(takes);
+              }
+            });
+  }
+
   void pause(SimHost host, long millis) {
     world.faults().happened(Fault.PROCESS_PAUSED);
     host.pause(millis);

@@ -115,6 +115,15 @@ final class Workload {
     }
   }
 
+  /** A process is killed, and its next start may take twice as long as grace. */
+  void slowStart() {
+    Dice dice = world.workDice();
+    long away = dice.between(100, 10_000);
+    long takes = dice.between(1_000, 60_000);
+    world.trouble().startSlowly(dice.oneOf(world.hosts()), away, takes);
+    world.pass(away + takes);
+  }
+
   /** One thing goes wrong with one machine, for a while; never with two managers at once. */
   void trouble() {
     Dice dice = world.workDice();

@@ -54,6 +54,7 @@ public final class NodeLauncher {
     try {
       RunDirectory.take(data, temporary);
       new Preflight(settings).check();
+      StartAnnouncer announcer = StartAnnouncer.open(data);
       Console.say(
           "starting a node in " + data + " (log: " + data.resolve("log/server.0.log") + ")");
       if (settings.containsKey("archive")) {
@@ -68,6 +69,7 @@ public final class NodeLauncher {
       System.setProperty(BOOT_JAR, server.resolve("launch-micro.jar").toFile().toURI().toString());
       start(root, Arrays.copyOfRange(arguments, mark + 1, arguments.length));
       TimeUnit.SECONDS.sleep(COMPILED_SECONDS);
+      announcer.close(); // a leader has heard it by now, or there is none: the next one gives grace
       CompilerThreads.giveWay(COMPILERS_NICE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

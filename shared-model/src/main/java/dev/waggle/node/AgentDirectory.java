@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads what of {@code <data>/agent/} the other half of the node has to know. Each file has a
+ * Reads what of {@code <data>/agent/} the other half of the node has to know. Each JSON file has a
  * checksum, so that one half written is not believed. Thread-safe.
  */
 public final class AgentDirectory {
@@ -23,6 +23,12 @@ public final class AgentDirectory {
 
   /** The same again: whoever has no fence may obey a leader that was deposed long ago. */
   public static final String FENCE_COPY = "fence.copy.json";
+
+  /**
+   * One line of text, {@code <node id> <host>:<port>}: where the managers probe this node. The next
+   * start announces itself there, before it has a JSON parser. Damage costs only that announcement.
+   */
+  public static final String PROBE = "probe";
 
   private final Path directory;
 

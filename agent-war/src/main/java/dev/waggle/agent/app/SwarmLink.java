@@ -59,6 +59,7 @@ final class SwarmLink implements AutoCloseable {
   private Optional<ManagerClient.Session> current = Optional.empty();
   private Optional<Hello> introduced = Optional.empty();
   private Optional<ToldRole> unwritten = Optional.empty();
+  private Optional<String> probe = Optional.empty();
   private StatusReporter reporter = new StatusReporter();
   private volatile Optional<Hello> hello = Optional.empty();
   private volatile OptionalLong follows = OptionalLong.empty();
@@ -150,6 +151,8 @@ final class SwarmLink implements AutoCloseable {
     own = Optional.empty();
     remember(Optional.empty());
     try {
+      probe = Optional.empty();
+      store.forgetProbe();
       store.putManagers(List.of());
     } catch (UncheckedIOException e) {
       LOG.log(Level.WARNING, "the old managers stay on disk: {0}", e.getMessage());
@@ -295,6 +298,7 @@ final class SwarmLink implements AutoCloseable {
     introduced = said.map(introduction -> introduction.following(OptionalLong.empty()));
     reporter.opened(listener.nowMillis());
     remember(started.managers());
+    said.ifPresent(this::rememberProbe);
     standBy();
     listener.sessionOpened();
   }
@@ -338,6 +342,19 @@ final class SwarmLink implements AutoCloseable {
 
   void removed() {
     listener.removed();
+  }
+
+  /** Not before a session is open: until then the managers probe the port of the last process. */
+  private void rememberProbe(Hello said) {
+    if (said.probeAddress().equals(probe)) {
+      return;
+    }
+    try {
+      said.probeAddress().ifPresent(address -> store.putProbe(said.nodeId(), address));
+      probe = said.probeAddress();
+    } catch (UncheckedIOException e) {
+      LOG.log(Level.WARNING, "the next start cannot be announced: {0}", e.getMessage());
+    }
   }
 
   private void remember(Optional<ToldRole> role) {

@@ -327,6 +327,18 @@ class AgentLoopTest {
   }
 
   @Test
+  void where_it_is_probed_is_kept_for_the_next_start_until_the_node_leaves() throws IOException {
+    Path probe = data.resolve("agent/probe");
+    join();
+    await().atMost(BUDGET).until(() -> Files.exists(probe));
+    assertThat(Files.readString(probe))
+        .isEqualTo(NODE + " " + manager.hellos.get(0).probeAddress().orElseThrow() + "\n");
+
+    leave();
+    await().atMost(BUDGET).until(() -> Files.notExists(probe));
+  }
+
+  @Test
   void a_node_that_leaves_stops_and_removes_all_its_tasks() throws IOException {
     join();
     awaitSession(1);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -189,6 +190,16 @@ public final class LocalTaskStore {
       byte[] json = EngineJson.log().toJsonBytes(role.get());
       write(directory, Map.of(ToldRole.NAME, json));
     }
+  }
+
+  /** Notes for the next start where the managers probe this node. */
+  public void putProbe(NodeId self, String address) {
+    byte[] line = (self + " " + address + "\n").getBytes(StandardCharsets.UTF_8);
+    write(directory, Map.of(AgentDirectory.PROBE, line));
+  }
+
+  public void forgetProbe() {
+    delete(directory.resolve(AgentDirectory.PROBE));
   }
 
   /** The runtime that the tasks of this node were begun with; empty on a new node. */

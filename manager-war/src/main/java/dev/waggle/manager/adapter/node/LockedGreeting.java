@@ -1,11 +1,7 @@
 package dev.waggle.manager.adapter.node;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.NodeId;
-import java.io.IOException;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,7 +14,6 @@ import java.util.Optional;
  */
 public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   private static final Duration PATIENCE = Duration.ofMillis(500);
-  private static final int MOST_BYTES = 256;
 
   /** The greeting of that node on this machine. */
   public static String of(NodeId node, Optional<Epoch> epoch) {
@@ -52,17 +47,9 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
 
   /** The same, but waits so long for the connection, and again for the greeting. */
   public static Optional<LockedGreeting> hear(NodeId node, String address, Duration patience) {
-    int millis = Math.toIntExact(patience.toMillis());
-    try (Socket socket = new Socket()) {
-      socket.connect(Addressing.socketAddress(address), millis);
-      socket.setSoTimeout(millis);
-      byte[] said = new byte[MOST_BYTES];
-      // It comes in one packet. More reads would let a slow speaker keep this thread.
-      int length = Math.max(0, socket.getInputStream().read(said));
-      return Optional.of(new String(said, 0, length, US_ASCII))
-          .filter(text -> text.startsWith(prefix(node)))
-          .map(text -> parse(text.substring(prefix(node).length())));
-    } catch (IOException | IllegalArgumentException e) {
+    try {
+      return Greetings.after(prefix(node), address, patience).map(LockedGreeting::parse);
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }

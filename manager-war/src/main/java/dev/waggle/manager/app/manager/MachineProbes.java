@@ -7,9 +7,11 @@ import dev.waggle.dispatch.ProbeAnswer;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.agentlink.Prober;
+import dev.waggle.manager.adapter.node.Greetings;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -49,17 +51,20 @@ public final class MachineProbes implements AutoCloseable {
   }
 
   public void probe(NodeIdentity self, ProbeRequest request, Consumer<ProbeResult> result) {
-    threads.execute(
-        () ->
-            result.accept(
-                new ProbeResult(
-                    request.node(),
-                    self.nodeId(),
-                    Prober.answers(request.address()),
-                    request.sentAtMillis())));
+    threads.execute(() -> askHere(self.nodeId(), request, result));
     self.otherManagers().stream()
         .filter(manager -> !manager.nodeId().equals(request.node()))
         .forEach(manager -> threads.execute(() -> ask(manager, request, result)));
+  }
+
+  private static void askHere(NodeId self, ProbeRequest request, Consumer<ProbeResult> result) {
+    ProbeResult found =
+        new ProbeResult(
+            request.node(), self, Prober.answers(request.address()), request.sentAtMillis());
+    result.accept(found);
+    if (found.answered()) {
+      Greetings.starting(request.node(), request.address()).map(found::starting).ifPresent(result);
+    }
   }
 
   /** Gives a result only if the node, a manager at that address, says that it is locked. */
@@ -75,14 +80,7 @@ public final class MachineProbes implements AutoCloseable {
       NodeIdentity self, ManagerAddress manager, ProbeRequest request) {
     return LockedGreeting.hear(manager.nodeId(), manager.addr())
         .map(LockedGreeting::bootId)
-        .map(
-            boot ->
-                new ProbeResult(
-                    request.node(),
-                    self.nodeId(),
-                    true,
-                    request.sentAtMillis(),
-                    Optional.of(boot)));
+        .map(new ProbeResult(request.node(), self.nodeId(), true, request.sentAtMillis())::locked);
   }
 
   /** A manager that does not answer gives no result: it judges nobody. */

@@ -291,6 +291,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return readinessChanged
         || reports.wantsRound()
         || !liveness.gone().isEmpty()
+        || !liveness.starting().isEmpty()
         || !liveness.learned().isEmpty();
   }
 
@@ -309,14 +310,16 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * Writes transitions only: nodes that are gone, that a node's probe was answered once, and what
-   * is new in reports on networks.
+   * Writes transitions only: nodes that are gone or starting, that a node's probe was answered
+   * once, and what is new in reports on networks.
    */
   @Override
   public void decide(Draft draft, DecisionContext context) {
     readinessChanged = false;
     liveness.gone().forEach((id, reason) -> NodeDeparture.down(draft, id, reason, context));
     liveness.gone().clear();
+    liveness.starting().forEach(id -> NodeDeparture.starting(draft, id, context));
+    liveness.starting().clear();
     liveness.learned().stream()
         .flatMap(id -> draft.state().nodes().get(id).stream())
         .forEach(node -> learned(draft, node, context));

@@ -57,7 +57,9 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
     return periodMillis;
   }
 
-  /** So long one that was stopped is waited for, while its machine answers: 5 min. */
+  /**
+   * So long one that was stopped or is starting is waited for, while its machine answers: 5 min.
+   */
   long stoppedMillis() {
     return Math.max(periodMillis, STOPPED_GRACES * graceMillis);
   }

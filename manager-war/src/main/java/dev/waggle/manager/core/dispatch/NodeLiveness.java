@@ -24,7 +24,7 @@ import java.util.TreeSet;
  *   <li>heard → late: three beats without a heartbeat; its kernel is asked
  *   <li>late → Down: nothing answers for one heartbeat period, and the managers agree
  *   <li>late → Down: the kernel answers, and grace is over without a heartbeat; ten times grace if
- *       the agent said that it stops
+ *       the agent said that it stops, or the node that it is starting
  *   <li>late → Down: probes never told anything, and three heartbeat periods are over
  *   <li>late → late: a manager says that it is locked, which begins its grace anew
  *   <li>late → heard: a heartbeat
@@ -43,6 +43,7 @@ final class NodeLiveness {
   private final List<ProbeRequest> requests = new ArrayList<>();
   private final SortedMap<NodeId, String> gone = new TreeMap<>();
   private final SortedSet<NodeId> learned = new TreeSet<>();
+  private final SortedSet<NodeId> starting = new TreeSet<>();
   private Optional<NodeId> me = Optional.empty();
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
@@ -56,6 +57,7 @@ final class NodeLiveness {
     requests.clear();
     gone.clear();
     learned.clear();
+    starting.clear();
     expectedMillis = OptionalLong.empty();
     doubted = false;
     unanswering = Set.of();
@@ -66,6 +68,7 @@ final class NodeLiveness {
   void heard(NodeId node, long nowMillis) {
     watches.computeIfAbsent(node, id -> new Watch(nowMillis)).beat(nowMillis);
     gone.remove(node);
+    starting.remove(node);
   }
 
   void heardByLog(NodeId node, long atMillis) {
@@ -108,6 +111,7 @@ final class NodeLiveness {
         .forEach(node -> watches.computeIfAbsent(node.id(), id -> new Watch(nowMillis)));
     gone.keySet().retainAll(watches.keySet());
     learned.clear();
+    starting.clear();
   }
 
   private static boolean isUp(Node node) {
@@ -126,13 +130,25 @@ final class NodeLiveness {
           found.add(node.id());
         }
         boolean isLate = nowMillis - watch.beatMillis() >= timeouts.late();
-        if (isLate) {
+        if (isLate && beginsToStart(node, watch)) {
+          starting.add(node.id());
+        } else if (isLate) {
           verdict(node, watch, quorum, suspicious, nowMillis)
               .ifPresent(reason -> gone.put(node.id(), reason));
         }
       }
     }
     unanswering = found;
+  }
+
+  /**
+   * Only the first word since its last session counts, or since it was last locked: a start that
+   * hangs, or fails again and again, must not keep the tasks for ever.
+   */
+  private boolean beginsToStart(Node node, Watch watch) {
+    long locked = watch.lockedMillis(node);
+    return watch.startingMillis(node) > Math.max(watch.beatMillis(), locked + timeouts.late())
+        && (!NodeDeparture.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
   }
 
   private static boolean probesTell(Node node, Watch watch) {
@@ -172,7 +188,8 @@ final class NodeLiveness {
                 + seconds(unheard));
       }
       if (away >= timeouts.stoppedMillis()) {
-        return Optional.of("the node was stopped " + seconds(away) + " ago and has not come back");
+        String what = NodeDeparture.isStarting(node) ? "began to start " : "was stopped ";
+        return Optional.of("the node " + what + seconds(away) + " ago and has not come back");
       }
     }
     boolean agreed =
@@ -231,6 +248,11 @@ final class NodeLiveness {
   /** Nodes to be written as Down, with the reason. */
   SortedMap<NodeId, String> gone() {
     return gone;
+  }
+
+  /** Nodes to be written as starting. */
+  SortedSet<NodeId> starting() {
+    return starting;
   }
 
   /** Nodes whose kernel has answered for the first time. */

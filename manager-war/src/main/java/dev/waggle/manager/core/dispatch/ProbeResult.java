@@ -10,12 +10,29 @@ import java.util.Optional;
  * @param answered accepted or refused; not answered is a time-out, or no route
  * @param sentAtMillis of the {@link ProbeRequest}
  * @param lockedInBoot if the node itself answered that it is locked: the boot id of its kernel
+ * @param startingInBoot the same if it answered that it is starting
  */
 public record ProbeResult(
-    NodeId node, NodeId judge, boolean answered, long sentAtMillis, Optional<String> lockedInBoot) {
+    NodeId node,
+    NodeId judge,
+    boolean answered,
+    long sentAtMillis,
+    Optional<String> lockedInBoot,
+    Optional<String> startingInBoot) {
 
   /** Of the kernel alone. */
   public ProbeResult(NodeId node, NodeId judge, boolean answered, long sentAtMillis) {
-    this(node, judge, answered, sentAtMillis, Optional.empty());
+    this(node, judge, answered, sentAtMillis, Optional.empty(), Optional.empty());
+  }
+
+  /** With the node's own word that it is locked. */
+  public ProbeResult locked(String bootId) {
+    return new ProbeResult(
+        node, judge, answered, sentAtMillis, Optional.of(bootId), startingInBoot);
+  }
+
+  /** With the node's own word that it is starting. */
+  public ProbeResult starting(String bootId) {
+    return new ProbeResult(node, judge, answered, sentAtMillis, lockedInBoot, Optional.of(bootId));
   }
 }

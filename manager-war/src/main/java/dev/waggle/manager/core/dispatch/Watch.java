@@ -18,8 +18,8 @@ final class Watch {
   private long answerMillis = NEVER;
   private long answerToMeMillis = NEVER;
   private long vainMillis = NEVER;
-  private long lockedMillis = NEVER;
-  private String lockedInBoot = "";
+  private final Word locked = new Word();
+  private final Word starting = new Word();
   private boolean heard;
   private OptionalLong probedMillis = OptionalLong.empty();
   private boolean answersNew;
@@ -53,10 +53,8 @@ final class Watch {
   }
 
   void result(ProbeResult result, boolean mine) {
-    if (result.lockedInBoot().isPresent()) {
-      lockedMillis = Math.max(lockedMillis, result.sentAtMillis());
-      lockedInBoot = result.lockedInBoot().get();
-    }
+    result.lockedInBoot().ifPresent(boot -> locked.said(boot, result.sentAtMillis()));
+    result.startingInBoot().ifPresent(boot -> starting.said(boot, result.sentAtMillis()));
     if (result.answered()) {
       answersNew |= result.lockedInBoot().isEmpty(); // that comes from another port
       answerMillis = Math.max(answerMillis, result.sentAtMillis());
@@ -76,13 +74,14 @@ final class Watch {
     vain.clear();
   }
 
-  /**
-   * When it last said that it is locked; not after a restart of its machine, which ends all tasks.
-   */
+  /** When it last said that it is locked. */
   long lockedMillis(Node node) {
-    return node.bookkeeping().bootId().orElse(lockedInBoot).equals(lockedInBoot)
-        ? lockedMillis
-        : NEVER;
+    return locked.millis(node);
+  }
+
+  /** When it last said that it is starting. */
+  long startingMillis(Node node) {
+    return starting.millis(node);
   }
 
   long beatMillis() {
@@ -128,5 +127,20 @@ final class Watch {
 
   boolean hasAnswered() {
     return answersNew;
+  }
+
+  /** What a node says to a probe. It does not count after a reboot, which has ended all tasks. */
+  private static final class Word {
+    private long millis = NEVER;
+    private String bootId = "";
+
+    void said(String inBoot, long atMillis) {
+      millis = Math.max(millis, atMillis);
+      bootId = inBoot;
+    }
+
+    long millis(Node node) {
+      return node.bookkeeping().bootId().orElse(bootId).equals(bootId) ? millis : NEVER;
+    }
   }
 }

@@ -19,7 +19,7 @@ class LockedManagerTest {
     for (int i = 0; i < seconds; i++) {
       world.passWithProbes(1_000, true, "m1");
       world.dispatcher.probeResult(
-          new ProbeResult(node("m2"), World.M1, true, world.now, Optional.of(boot)));
+          new ProbeResult(node("m2"), World.M1, true, world.now).locked(boot));
     }
   }
 

@@ -1,0 +1,48 @@
+package dev.waggle.manager.adapter.node;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.waggle.model.id.NodeId;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Hears what a node says in plain text while it cannot speak TLS. None of it is authenticated. */
+public final class Greetings {
+
+  private static final Duration STARTING_PATIENCE = Duration.ofSeconds(1);
+  private static final int MOST_BYTES = 256;
+
+  private Greetings() {}
+
+  /**
+   * The boot id of a node that says that it is starting; blocks for two seconds at most.
+   *
+   * @param address host and port at which it is probed
+   */
+  public static Optional<String> starting(NodeId node, String address) {
+    return after("starting " + node.value() + " ", address, STARTING_PATIENCE);
+  }
+
+  /**
+   * What follows the prefix; empty if something else is said there, or nothing.
+   *
+   * @param patience for the connection, and again for the greeting
+   */
+  static Optional<String> after(String prefix, String address, Duration patience) {
+    int millis = Math.toIntExact(patience.toMillis());
+    try (Socket socket = new Socket()) {
+      socket.connect(Addressing.socketAddress(address), millis);
+      socket.setSoTimeout(millis);
+      byte[] said = new byte[MOST_BYTES];
+      // It comes in one packet. More reads would let a slow speaker keep this thread.
+      int length = Math.max(0, socket.getInputStream().read(said));
+      return Optional.of(new String(said, 0, length, US_ASCII))
+          .filter(text -> text.startsWith(prefix))
+          .map(text -> text.substring(prefix.length()));
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}

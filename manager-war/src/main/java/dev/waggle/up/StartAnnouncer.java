@@ -1,0 +1,105 @@
+package dev.waggle.up;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.waggle.node.AgentDirectory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tells the leader that this node is starting, long before its server is up. The managers still
+ * probe the port of the last process; this listens there and says {@code starting <node id> <boot
+ * id>} to whoever connects. It needs no key, so it also works on a locked manager.
+ */
+final class StartAnnouncer implements AutoCloseable {
+
+  private static final Pattern LINE = Pattern.compile("([0-9a-z]+) (\\S+):([0-9]{4,5})\n");
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+  /** A full queue drops probes, and a process that stands still would look like a dead machine. */
+  private static final int BACKLOG = 4096;
+
+  private final Optional<ServerSocket> listener;
+
+  private StartAnnouncer(Optional<ServerSocket> listener) {
+    this.listener = listener;
+  }
+
+  /** Says nothing for a node that has had no session. Never keeps a node from starting. */
+  static StartAnnouncer open(Path data) {
+    Matcher probe =
+        LINE.matcher(read(data.resolve(AgentDirectory.NAME).resolve(AgentDirectory.PROBE)));
+    if (!probe.matches()) {
+      return new StartAnnouncer(Optional.empty());
+    }
+    try {
+      ServerSocket listener = listen(probe.group(2), Integer.parseInt(probe.group(3)));
+      String greeting = "starting " + probe.group(1) + " " + read(BOOT_ID).strip();
+      Thread thread = new Thread(() -> greet(listener, greeting), "start-announcer");
+      thread.setDaemon(true);
+      thread.start();
+      return new StartAnnouncer(Optional.of(listener));
+    } catch (IOException | IllegalArgumentException e) {
+      Console.say(
+          "cannot announce this start on port "
+              + probe.group(3)
+              + " ("
+              + e.getMessage()
+              + "): if it takes longer than the swarm's Grace, this node's tasks are replaced");
+      return new StartAnnouncer(Optional.empty());
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  /** On all addresses, since the advertised one may be a router's; a loopback swarm stays there. */
+  private static ServerSocket listen(String host, int port) throws IOException {
+    InetSocketAddress at =
+        host.startsWith("127.") || host.equals("[::1]")
+            ? new InetSocketAddress(host, port)
+            : new InetSocketAddress(port);
+    ServerSocket listener = new ServerSocket();
+    try {
+      listener.setReuseAddress(true);
+      listener.bind(at, BACKLOG);
+      return listener;
+    } catch (IOException e) {
+      listener.close();
+      throw e;
+    }
+  }
+
+  private static void greet(ServerSocket listener, String greeting) {
+    while (!listener.isClosed()) {
+      try (Socket guest = listener.accept()) {
+        guest.getOutputStream().write(greeting.getBytes(US_ASCII));
+      } catch (IOException e) {
+        // A bare probe hangs up without reading.
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      if (listener.isPresent()) {
+        listener.get().close();
+      }
+    } catch (IOException e) {
+      Console.say("the port that announced this start stays open: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dev.waggle.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.manager.adapter.node.Greetings;
+import dev.waggle.manager.app.Identities;
+import dev.waggle.manager.app.manager.MachineProbes;
+import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.manager.core.dispatch.ProbeRequest;
+import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.model.id.NodeId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StartAnnouncerTest {
+
+  private static final NodeId NODE = new NodeId("ddddddddddddddddddddddddd");
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @TempDir private Path data;
+
+  private void kept(String line) throws IOException {
+    Files.writeString(Files.createDirectories(data.resolve("agent")).resolve("probe"), line);
+  }
+
+  private static ServerSocket anyPort() throws IOException {
+    return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+  }
+
+  @Test
+  void the_leaders_probe_hears_which_node_is_starting_in_which_boot() throws IOException {
+    String address;
+    try (ServerSocket last = anyPort()) {
+      address = "127.0.0.1:" + last.getLocalPort();
+    }
+    kept(NODE + " " + address + "\n");
+    String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    ProbeResult heard = new ProbeResult(NODE, Identities.SELF, true, 1).starting(boot);
+    List<ProbeResult> results = new CopyOnWriteArrayList<>();
+
+    StartAnnouncer announcer = StartAnnouncer.open(data);
+    try (announcer;
+        MachineProbes probes = new MachineProbes(new PeerHttp(Optional::empty))) {
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                probes.probe(Identities.MANAGER, new ProbeRequest(NODE, address, 1), results::add);
+                return results.contains(heard);
+              });
+      assertThat(Greetings.starting(Identities.SELF, address)).as("of another node").isEmpty();
+    }
+
+    await().atMost(PATIENCE).until(() -> Greetings.starting(NODE, address).isEmpty());
+  }
+
+  @Test
+  void no_file_a_damaged_one_or_a_port_in_use_does_not_stop_the_start() throws IOException {
+    StartAnnouncer.open(data).close();
+    try (ServerSocket taken = anyPort()) {
+      for (String rest :
+          List.of("", "\0", "127.0.0.1:99999", "127.0.0.1:" + taken.getLocalPort())) {
+        kept(NODE + " " + rest + "\n");
+        StartAnnouncer.open(data).close();
+      }
+    }
+  }
+}
