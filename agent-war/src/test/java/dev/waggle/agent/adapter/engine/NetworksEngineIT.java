@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.AliasPlan;
 import dev.waggle.agent.core.localnet.LocalSites;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -164,6 +166,29 @@ class NetworksEngineIT {
     stop(old);
     assertThat(bridges.keep(next)).isEmpty();
     assertThat(addresses(run(task))).contains("10.9.3.6/24");
+  }
+
+  @Test
+  void from_engine_28_on_an_older_bridge_is_told_while_in_use_and_recreated_when_idle()
+      throws IOException {
+    Site site = site(APP);
+    boolean upgraded = docker("version -f {{.Server.APIVersion}}").compareTo("1.48") >= 0;
+    Map<String, Object> old =
+        new TreeMap<>(new BridgeSpec(site, APP, NetworkForm.MESH, false).settings());
+    old.put("Name", "app");
+    EngineSocket.of(dockerd.orElseThrow().address())
+        .post("/networks/create", new ObjectMapper().writeValueAsString(old));
+    docker(GUEST.formatted("--ip 10.9.1.4"));
+    assertThat(bridges.keep(site)).isEmpty();
+    assertThat(bridges.audit(site).troubles()).hasSize(upgraded ? 1 : 0);
+    AssignedTask task = task(5, to(APP, 5));
+    assertThat(addresses(run(task))).contains("10.9.1.5/24");
+
+    docker("rm -f guest");
+    stop(task);
+    assertThat(bridges.keep(site)).isEmpty();
+    assertThat(bridges.audit(site).troubles()).isEmpty();
+    assertThat(docker("network inspect app").contains("nat-unprotected")).isEqualTo(upgraded);
   }
 
   @Test
