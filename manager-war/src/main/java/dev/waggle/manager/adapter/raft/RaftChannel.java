@@ -26,7 +26,10 @@ final class RaftChannel implements AutoCloseable {
   /** A manager is there and has no time for us. */
   private static final Duration BUSY_LIMIT = Duration.ofMinutes(2);
 
-  /** Each attempt waits twice as long for answers as the one before, up to eight times. */
+  /**
+   * Each attempt waits twice as long for answers as the one before, up to eight times. The first
+   * answer of the coordinator ends the wait.
+   */
   private static final int MOST_DOUBLED = 3;
 
   private final RaftConfig config;
@@ -61,8 +64,9 @@ final class RaftChannel implements AutoCloseable {
     long refusedAt = 0;
     boolean answered = false;
     for (int attempt = 0; ; attempt++) {
-      Duration joining =
-          config.tuning().joinTimeout().multipliedBy(1L << Math.min(attempt, MOST_DOUBLED));
+      // A learner can do nothing alone, and each new attempt repeats all TLS handshakes.
+      int doubled = config.isLearner() ? MOST_DOUBLED : Math.min(attempt, MOST_DOUBLED);
+      Duration joining = config.tuning().joinTimeout().multipliedBy(1L << doubled);
       try {
         RaftStack tried =
             connectOnce(config.withTuning(config.tuning().withJoinTimeout(joining)), loop);
@@ -101,8 +105,7 @@ final class RaftChannel implements AutoCloseable {
   }
 
   private boolean isAloneInVain(RaftStack tried) {
-    boolean learner = !config.voters().contains(config.raftId());
-    return learner && !tried.hasCompany();
+    return config.isLearner() && !tried.hasCompany();
   }
 
   private RaftStack connectOnce(RaftConfig patient, RaftLoop loop) {

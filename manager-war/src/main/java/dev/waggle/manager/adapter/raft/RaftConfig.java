@@ -79,6 +79,10 @@ public record RaftConfig(
     return withTls(Optional.of(context));
   }
 
+  boolean isLearner() {
+    return !voters.contains(raftId);
+  }
+
   boolean isAlone() {
     return voters.equals(List.of(raftId));
   }

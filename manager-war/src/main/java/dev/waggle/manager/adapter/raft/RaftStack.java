@@ -33,6 +33,9 @@ final class RaftStack implements AutoCloseable {
 
   private static final Logger LIBRARY = Logger.getLogger("org.jgroups");
 
+  /** A learner waits long for an answer, and asks so often meanwhile: a request may be lost. */
+  private static final int LEARNER_DISCOVERIES = 8;
+
   static {
     LogFactory.useJdkLogger(true); // before any other class of JGroups: slf4j may be around
     CONNECTIONS.forEach(logger -> logger.setLevel(Level.SEVERE));
@@ -57,6 +60,9 @@ final class RaftStack implements AutoCloseable {
     tcp.managers(managers);
     TCPPING discovery = new TCPPING();
     discovery.portRange(0).setInitialHosts(hosts(config, managers)).returnEntireCache(true);
+    if (config.isLearner()) {
+      discovery.setValue("num_discovery_runs", LEARNER_DISCOVERIES);
+    }
     RaftProtocol raft = new RaftProtocol(loop, config.raftId());
     ElectionProtocol election = new ElectionProtocol(raft);
     raft.election(election);

@@ -4,8 +4,6 @@ import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.state.ClusterState;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,8 +17,10 @@ import java.util.stream.Stream;
  * any more.
  */
 final class LearnerPromotion {
-  private static final Logger LOG = System.getLogger(LearnerPromotion.class.getName());
   private static final long PAUSE_MILLIS = 300;
+
+  /** While the open log is being filled: such a look asks nobody and writes nothing. */
+  private static final long POLL_MILLIS = 25;
 
   private final NodeRuntime runtime;
   private final LogRecovery recovery;
@@ -59,24 +59,23 @@ final class LearnerPromotion {
       done.complete(null);
       return;
     }
+    long pause = PAUSE_MILLIS;
     try {
       boolean open = runtime.current().isManager();
-      if (isSeated(open ? identity.get() : recovery.open(identity.get()))) {
+      NodeIdentity opened = open ? identity.get() : recovery.open(identity.get());
+      if (runtime.current().known().flatMap(ClusterState::cluster).isEmpty()) {
+        pause = runtime.current().isManager() ? POLL_MILLIS : PAUSE_MILLIS;
+      } else if (isSeated(opened)) {
         done.complete(null);
         return;
       }
     } catch (RuntimeException e) {
       runtime.status().failed(e);
     }
-    LOG.log(Level.DEBUG, "no seat among the managers yet");
-    thread.schedule(() -> attempt(done), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    thread.schedule(() -> attempt(done), pause, TimeUnit.MILLISECONDS);
   }
 
   private boolean isSeated(NodeIdentity identity) {
-    boolean holdsLog = runtime.current().known().flatMap(ClusterState::cluster).isPresent();
-    if (!holdsLog) {
-      return false;
-    }
     NodeIdentity seated = identity.withSeat(withSelf(identity));
     runtime.replaced(seated);
     runtime.done(Step.VOTERS_KEPT);
