@@ -267,6 +267,12 @@ final class NodeLiveness {
         && watch.lockedMillis(node) > Math.max(watch.beatMillis(), nowMillis - timeouts.late());
   }
 
+  /** Whether its machine was probed and has never answered: a firewall is in the way. */
+  boolean ignoresProbes(Node node) {
+    Watch watch = watches.get(node.id());
+    return watch != null && watch.missedProbes() && !probesTell(node, watch);
+  }
+
   /** Since when there was no heartbeat. */
   OptionalLong silentSince(NodeId node) {
     Watch watch = watches.get(node);

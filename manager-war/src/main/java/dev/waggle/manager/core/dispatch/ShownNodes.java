@@ -3,11 +3,13 @@ package dev.waggle.manager.core.dispatch;
 import dev.waggle.manager.core.overlay.NodeReports;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,13 +58,22 @@ record ShownNodes(
         sessions
             .remark(node)
             .or(() -> ShownStatus.beside(state, sessions.beside(node)).map(ShownStatus::message));
+    Node stored = state.nodes().get(node).orElseThrow();
     String all =
-        Stream.concat(
-                own.stream(),
-                reports.remarks(state, state.nodes().get(node).orElseThrow()).stream())
+        Stream.of(own.stream(), reports.remarks(state, stored).stream(), unprobed(stored).stream())
+            .flatMap(Function.identity())
             .distinct()
             .collect(Collectors.joining("; "));
     return all.isEmpty() ? Optional.empty() : Optional.of(new ShownStatus(NodeState.READY, all));
+  }
+
+  private Optional<String> unprobed(Node node) {
+    return liveness.ignoresProbes(node)
+        ? Optional.of(
+            "its machine has never answered a probe, so its tasks move "
+                + liveness.timeouts().blind() / 1_000
+                + " s after the node stops: let its firewall reject the managers with a TCP reset")
+        : Optional.empty();
   }
 
   private Optional<ShownStatus> cloned(long claimedMillis) {

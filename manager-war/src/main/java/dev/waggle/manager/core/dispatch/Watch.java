@@ -24,6 +24,7 @@ final class Watch {
   private OptionalLong probedMillis = OptionalLong.empty();
   private boolean answersNew;
   private int probesNeeded = PROBES;
+  private int unanswered;
 
   /** As if it had been heard at {@code sinceMillis}: silence is counted from then. */
   Watch(long sinceMillis) {
@@ -55,6 +56,9 @@ final class Watch {
   void result(ProbeResult result, boolean mine) {
     result.lockedInBoot().ifPresent(boot -> locked.said(boot, result.sentAtMillis()));
     result.startingInBoot().ifPresent(boot -> starting.said(boot, result.sentAtMillis()));
+    if (mine && !result.answered()) {
+      unanswered = Math.min(PROBES, unanswered + 1);
+    }
     if (result.answered()) {
       answersNew |= result.lockedInBoot().isEmpty(); // that comes from another port
       answerMillis = Math.max(answerMillis, result.sentAtMillis());
@@ -123,6 +127,11 @@ final class Watch {
 
   long nextProbeMillis(long everyMillis) {
     return probedMillis.isEmpty() ? NEVER : probedMillis.getAsLong() + everyMillis;
+  }
+
+  /** Whether the leader has asked in vain more than once, between heartbeats too. */
+  boolean missedProbes() {
+    return unanswered == PROBES;
   }
 
   boolean hasAnswered() {

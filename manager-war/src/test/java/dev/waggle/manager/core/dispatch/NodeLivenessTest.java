@@ -217,6 +217,24 @@ class NodeLivenessTest {
   }
 
   @Test
+  void a_machine_that_ignores_probes_is_shown_with_that_until_it_answers_one() {
+    SessionId session = world.open(node("w1"));
+    world.step();
+    world.silent("w1", "m1");
+    assertThat(world.dispatcher.shown(world.state)).as("one may be lost").isEmpty();
+
+    world.beat(node("w1"), session);
+    world.silent("w1", "m1");
+    ShownStatus shown = world.dispatcher.shown(world.state).get(node("w1"));
+    assertThat(shown).isNotNull();
+    assertThat(shown.state()).isEqualTo(NodeState.READY);
+    assertThat(shown.message()).contains("never answered a probe", "move 15 s after", "TCP reset");
+
+    world.answers("w1", "m1");
+    assertThat(world.dispatcher.shown(world.state)).isEmpty();
+  }
+
+  @Test
   void that_a_kernel_answers_is_learned_once_and_known_to_the_next_leader() {
     world.ready("w1");
 
