@@ -4,6 +4,7 @@ import socket
 import struct
 import sys
 import threading
+import time
 
 KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 TYPES = {"A": 1, "PTR": 12, "MX": 15, "AAAA": 28}
@@ -80,7 +81,24 @@ def dig(server, name, kind, protocol="udp"):
     return " ".join(said)
 
 
-COMMANDS = {"ask": lambda *where: keep("", "tcp", *where), "open": keep, "again": again, "dig": dig, "serve": serve}
+def slow_dns(address: str) -> None:
+    """A nameserver that is further away: it answers each question with its own address, after 50 ms."""
+
+    def answer() -> None:
+        record = struct.pack("!HHHIH", 0xC00C, 1, 1, 0, 4) + socket.inet_aton(address)
+        while True:
+            question, client = udp.recvfrom(512)
+            time.sleep(0.05)
+            asked = question[12:question.index(0, 12) + 5]
+            udp.sendto(question[:2] + struct.pack("!5H", 0x8180, 1, 1, 0, 0) + asked + record, client)
+
+    udp = socket.socket(type=socket.SOCK_DGRAM)
+    udp.bind((address, 53))
+    beside(answer)
+
+
+COMMANDS = {"ask": lambda *where: keep("", "tcp", *where), "open": keep, "again": again, "dig": dig, "serve": serve,
+            "slowdns": slow_dns}
 serve(80)
 for order in sys.stdin:
     command, *words = order.split()

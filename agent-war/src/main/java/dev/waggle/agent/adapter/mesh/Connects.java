@@ -5,6 +5,8 @@ import dev.waggle.agent.core.network.NetworkFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -78,9 +80,16 @@ public final class Connects {
       socket.bind(new InetSocketAddress(check.from().get(), 0));
     }
     int colon = check.to().lastIndexOf(':');
+    String host = check.to().substring(0, Math.max(0, colon));
+    if (check.vxlanPort().isPresent()) {
+      try (DatagramChannel datagram = DatagramChannel.open()) {
+        datagram.configureBlocking(false);
+        datagram.bind(new InetSocketAddress(check.from().orElseThrow(), 0));
+        datagram.send(
+            ByteBuffer.allocate(0), new InetSocketAddress(host, check.vxlanPort().getAsInt()));
+      }
+    }
     return socket.connect(
-        new InetSocketAddress(
-            check.to().substring(0, Math.max(0, colon)),
-            Integer.parseInt(check.to().substring(colon + 1))));
+        new InetSocketAddress(host, Integer.parseInt(check.to().substring(colon + 1))));
   }
 }

@@ -52,7 +52,7 @@ final class HostNeeds {
                 refusal("nft", "-f -", SampleRules.script())
                     .map(
                         why ->
-                            "overlay networks need nftables 1.0.6 and its modules in the kernel ("
+                            "overlay networks need the modules of nftables in the kernel ("
                                 + why
                                 + "): modprobe nf_tables"));
   }
@@ -79,6 +79,11 @@ final class HostNeeds {
 
   static boolean kernelHasWireGuard() {
     return refusal("ip", "link add trial type wireguard", "").isEmpty();
+  }
+
+  /** The kernel is asked, and nothing is committed. */
+  static boolean kernelHasTimeouts() {
+    return Programs.run("nft --check -f -", SampleRules.timeout()).isWell();
   }
 
   /**

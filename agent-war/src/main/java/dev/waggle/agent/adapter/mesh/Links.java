@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Keeps the devices, neighbours and routes of the mesh in the kernel. */
 final class Links {
+  private static final String KERNEL = "kernel";
+
   private Optional<Wiring> made = Optional.empty();
   private boolean strictArp;
 
@@ -80,32 +82,43 @@ final class Links {
     return ended.isWell() ? Optional.empty() : Optional.of(ended.complaint() + step);
   }
 
+  /** With the protocol "kernel": systemd-networkd deletes all other rules when it restarts. */
   private static void keepRule(boolean wanted) {
-    if (Programs.run("ip rule show " + Rewiring.rule()).orThrow().isBlank() == wanted) {
-      Programs.run("ip rule " + (wanted ? "add " : "del ") + Rewiring.rule()).orThrow();
+    List<String> found =
+        Programs.run("ip -j -d rule show " + Rewiring.rule())
+            .json()
+            .valueStream()
+            .map(rule -> rule.path("protocol").asText())
+            .toList();
+    if (wanted && !found.contains(KERNEL)) {
+      Programs.run("ip rule add " + Rewiring.rule() + " protocol " + KERNEL).orThrow();
     }
+    // The oldest goes first: the rule of an older version, whose place the new one has taken.
+    found.stream()
+        .filter(protocol -> !wanted || !protocol.equals(KERNEL))
+        .forEach(protocol -> Programs.run("ip rule del " + Rewiring.rule()).orThrow());
   }
 
   private Wiring look() {
     Map<String, String> bridges = new HashMap<>();
-    Map<String, Wiring.Vxlan> vxlans = new HashMap<>();
-    for (JsonNode link : Programs.run("ip -j -d link show").json()) {
+    for (JsonNode link : Programs.run("ip -j -d link show type bridge").json()) {
       String name = link.path("ifname").asText();
-      JsonNode data = link.at("/linkinfo/info_data");
-      boolean up = link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"));
-      if (Devices.is(Devices.BRIDGES, name) && up && data.path("nf_call_iptables").asInt() == 1) {
+      if (Devices.is(Devices.BRIDGES, name)
+          && isUp(link)
+          && link.at("/linkinfo/info_data/nf_call_iptables").asInt() == 1) {
         bridges.put(name, link.path("address").asText());
-      } else if (Devices.is(Devices.VXLANS, name)) {
-        Wiring.Shape shape =
-            new Wiring.Shape(
-                data.path("id").asInt(),
-                data.path("port").asInt(),
-                text(data, "local"),
-                text(data, "link"));
+      }
+    }
+    Map<String, Wiring.Vxlan> vxlans = new HashMap<>();
+    for (JsonNode link : Programs.run("ip -j link show").json()) { // never -d: see Wiring.Shape
+      String name = link.path("ifname").asText();
+      if (Devices.is(Devices.VXLANS, name)) {
         vxlans.put(
             name,
             new Wiring.Vxlan(
-                shape, link.path("mtu").asInt(), text(link, "master").filter(bridge -> up)));
+                text(link, "ifalias").flatMap(Wiring.Shape::ofAlias),
+                link.path("mtu").asInt(),
+                text(link, "master").filter(bridge -> isUp(link))));
       }
     }
     Map<At, String> arp = entries("ip -j -4 neigh show nud permanent", "dev", "dst", "lladdr");
@@ -130,6 +143,10 @@ final class Links {
       }
     }
     return new Wiring(bridges, vxlans, arp, fdb, strictArp ? singleAddresses() : locals, wayBack);
+  }
+
+  private static boolean isUp(JsonNode link) {
+    return link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"));
   }
 
   private static Set<At> singleAddresses() {

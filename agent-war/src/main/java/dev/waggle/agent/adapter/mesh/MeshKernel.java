@@ -4,6 +4,7 @@ import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.NameView;
+import dev.waggle.agent.core.mesh.TunnelIntake;
 import dev.waggle.agent.core.mesh.UdpFlows;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.Devices;
@@ -34,6 +35,8 @@ final class MeshKernel {
   private final HeldPorts ports = new HeldPorts();
   private final Iptables firewall = new Iptables();
   private final Conntrack flows = new Conntrack();
+  private final TunnelIntake intake = new TunnelIntake();
+  private boolean hasTimeouts;
   private HostAddresses host = HostAddresses.NONE;
   private List<String> firewallTroubles = List.of();
 
@@ -43,7 +46,7 @@ final class MeshKernel {
   MeshKernel(Path directory, WireGuard tunnel, boolean withoutEngine) {
     this.withoutEngine = withoutEngine;
     this.tunnel = tunnel;
-    this.rules = new Nftables(directory);
+    this.rules = new Nftables(directory, intake);
     this.resolvers = new Resolvers(directory);
   }
 
@@ -57,6 +60,10 @@ final class MeshKernel {
     inEffect = Optional.empty();
     boolean looks = repair || before.isEmpty();
     boolean rewires = looks || !before.orElseThrow().networks().equals(asked.networks());
+    if (before.isEmpty()) {
+      hasTimeouts = hasTimeouts || HostNeeds.kernelHasTimeouts();
+      NeighbourTable.raise(NeighbourTable.SETTINGS);
+    }
     if (looks) {
       HostNeeds.loadBridgeFilter();
       host = HostSurvey.look();
@@ -84,7 +91,9 @@ final class MeshKernel {
     }
     // Rules before devices: none is open unguarded. A task has its neighbours long before it
     // serves.
-    boolean rewritten = rules.keep(MeshRules.of(plan, answered, ownsAddress), looks);
+    boolean rewritten =
+        rules.keep(
+            MeshRules.of(plan, answered, new MeshRules.Host(ownsAddress, hasTimeouts)), looks);
     if (rewires) {
       settings(plan);
     }
@@ -95,6 +104,7 @@ final class MeshKernel {
           firewallTroubles, () -> firewall.keep(withoutEngine).ifPresent(firewallTroubles::add));
     }
     troubles.addAll(firewallTroubles);
+    intake.trouble(plan).ifPresent(troubles::add);
     despite(troubles, () -> tunnel.keep(plan, looks));
     links
         .keep(Wiring.of(plan, ownsAddress, tunnel.device()), rewires)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RuleTable;
 import dev.waggle.agent.core.mesh.RuleTable.Found;
+import dev.waggle.agent.core.mesh.TunnelIntake;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -18,9 +19,14 @@ final class Nftables {
   private static final Logger LOG = System.getLogger(Nftables.class.getName());
 
   private final Path script;
+  private final TunnelIntake intake;
   private final Map<String, RuleTable> written = new HashMap<>();
 
-  Nftables(Path directory) {
+  /**
+   * @param intake is told the counters at each look
+   */
+  Nftables(Path directory, TunnelIntake intake) {
+    this.intake = intake;
     script = directory.resolve("change.nft");
   }
 
@@ -79,13 +85,14 @@ final class Nftables {
     return Programs.run("nft -f " + script);
   }
 
-  private static Found look(String family) {
+  private Found look(String family) {
     Programs.Ended listed = Programs.run("nft -j list table " + family + " " + RuleTable.NAME);
     if (!listed.isWell() && listed.err().contains("No such file")) {
       return Found.NOTHING;
     }
     Map<String, Integer> rules = new HashMap<>();
     Map<String, Integer> elements = new HashMap<>();
+    Map<String, Long> packets = new HashMap<>();
     String stamp = "";
     for (JsonNode item : listed.json().path("nftables")) {
       if (item.has("chain")) {
@@ -96,7 +103,12 @@ final class Nftables {
       } else if (item.has("set") || item.has("map")) {
         JsonNode set = item.path(item.has("set") ? "set" : "map");
         elements.put(set.path("name").asText(), set.path("elem").size());
+      } else if (item.has("counter")) {
+        packets.put(item.at("/counter/name").asText(), item.at("/counter/packets").asLong());
       }
+    }
+    if (!packets.isEmpty()) {
+      intake.counted(packets);
     }
     return new Found(rules, elements, stamp);
   }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -98,7 +97,7 @@ final class Resolvers {
     told.keySet().retainAll(views);
     unused.forEach(
         (name, resolver) -> {
-          resolver.process().destroyForcibly();
+          Dnsmasq.end(resolver.process());
           running.remove(name);
           forget(name, resolver.pidFile());
         });
@@ -114,31 +113,10 @@ final class Resolvers {
     String name = name(source.view());
     int port = freePort(source.view().address());
     Path pidFile = directory.resolve(name + "-" + port + ".pid");
-    // Not as nobody where that can be helped: plain processes run as that user.
-    String user =
-        HostFiles.read(Path.of("/etc/passwd")).contains("\ndnsmasq:") ? "dnsmasq" : "nobody";
-    Programs.run(
-            List.of(
-                "dnsmasq",
-                "--conf-file=/dev/null",
-                "--no-resolv",
-                "--no-hosts",
-                "--bind-interfaces",
-                "--listen-address=" + source.view().address(),
-                "--port=" + port,
-                "--addn-hosts=" + hosts(name),
-                "--servers-file=" + servers(name),
-                "--local-ttl=1",
-                "--cache-size=10000",
-                "--dns-forward-max=1000",
-                "--log-facility=/dev/null",
-                "--user=" + user,
-                "--pid-file=" + pidFile),
-            "")
-        .orThrow();
+    Dnsmasq.start(new Listener(source.view().address(), port), hosts(name), servers(name), pidFile);
     told.put(source.view(), source);
     return new Running(
-        process(pidFile).orElseThrow(() -> new NetworkFailure("dnsmasq has ended at once")),
+        Dnsmasq.find(pidFile).orElseThrow(() -> new NetworkFailure("dnsmasq has ended at once")),
         port,
         pidFile);
   }
@@ -174,7 +152,7 @@ final class Resolvers {
       for (Path file : files.toList()) {
         Matcher parts = PID_FILE.matcher(String.valueOf(file.getFileName()));
         if (parts.matches()) {
-          process(file)
+          Dnsmasq.find(file)
               .ifPresentOrElse(
                   process ->
                       running.put(
@@ -186,16 +164,6 @@ final class Resolvers {
     } catch (IOException e) {
       throw new NetworkFailure("cannot read " + directory + ": " + e, e);
     }
-  }
-
-  /** A number may be another program's by now: the command line tells. */
-  private static Optional<ProcessHandle> process(Path pidFile) {
-    return Optional.of(HostFiles.read(pidFile).strip())
-        .filter(pid -> pid.matches("[0-9]{1,9}"))
-        .filter(
-            pid ->
-                HostFiles.read(Path.of("/proc", pid, "cmdline")).contains("--pid-file=" + pidFile))
-        .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)));
   }
 
   private void forget(String name, Path pidFile) {
@@ -210,7 +178,10 @@ final class Resolvers {
     return directory.resolve(name + ".servers");
   }
 
+  /** Other options make another name, so the resolvers of an older version are replaced. */
   private static String name(NameView view) {
-    return "names-" + UUID.nameUUIDFromBytes(view.toString().getBytes(StandardCharsets.UTF_8));
+    return "names-"
+        + UUID.nameUUIDFromBytes(
+            (view.toString() + Dnsmasq.OPTIONS).getBytes(StandardCharsets.UTF_8));
   }
 }

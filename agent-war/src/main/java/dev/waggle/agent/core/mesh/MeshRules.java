@@ -10,6 +10,7 @@ import dev.waggle.model.net.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -19,7 +20,10 @@ public final class MeshRules {
   /** The families that have a table. */
   public static final List<String> FAMILIES = List.of("ip", "ip6", "bridge");
 
-  static final String LONG_LIVED = "meta l4proto tcp ct timeout set \"long\"";
+  /** Five days, which is also the kernel's default. */
+  static final String TIMEOUT =
+      "ct timeout long { protocol tcp; l3proto ip; policy = { established : 432000 }; }";
+
   static final String ANY_BRIDGE = quoted(Devices.BRIDGES + "*");
   static final String ANY_VXLAN = quoted(Devices.VXLANS + "*");
   private static final String ANY_TUNNEL = quoted(Devices.TUNNELS + "*");
@@ -28,6 +32,10 @@ public final class MeshRules {
   private static final int TCP_HEADERS = 40;
 
   private final MeshPlan plan;
+
+  /** What lets a connection be idle for long, whatever the host's limit is. */
+  private final Optional<String> longLived;
+
   private final RuleTable ip = new RuleTable("ip");
   private final RuleTable ip6 = new RuleTable("ip6");
   private final RuleTable bridge = new RuleTable("bridge");
@@ -35,24 +43,31 @@ public final class MeshRules {
   /** Where a resolver listens. */
   public record Listener(String address, int port) {}
 
-  private MeshRules(MeshPlan plan) {
+  /**
+   * What the rules depend on in a host.
+   *
+   * @param ownsAddress whether one of its devices has the address of its data path
+   * @param hasTimeouts whether its kernel has {@code ct timeout}; Raspberry Pi's has not
+   */
+  public record Host(boolean ownsAddress, boolean hasTimeouts) {}
+
+  private MeshRules(MeshPlan plan, Host host) {
     this.plan = plan;
+    this.longLived =
+        Optional.of("meta l4proto tcp ct timeout set \"long\"").filter(rule -> host.hasTimeouts());
   }
 
-  /**
-   * The tables, in the order of {@link #FAMILIES}.
-   *
-   * @param ownsAddress whether a device of this host has the address of its data path
-   */
+  /** The tables, in the order of {@link #FAMILIES}. */
   public static List<RuleTable> of(
-      MeshPlan plan, Map<NameView.Asker, Listener> resolvers, boolean ownsAddress) {
-    MeshRules rules = new MeshRules(plan);
+      MeshPlan plan, Map<NameView.Asker, Listener> resolvers, Host host) {
+    MeshRules rules = new MeshRules(plan, host);
     rules.hooks();
     rules.dataPath();
     rules.names(resolvers);
     rules.virtuals();
     rules.ownMembers();
-    new PortRules(plan, rules.ip, rules.ip6, rules.bridge).write(ownsAddress);
+    new PortRules(plan, rules.ip, rules.ip6, rules.bridge, rules.longLived)
+        .write(host.ownsAddress());
     rules.segments();
     rules.borders();
     return List.of(rules.ip, rules.ip6, rules.bridge);
@@ -60,7 +75,7 @@ public final class MeshRules {
 
   /** Each comes just before the engine's own rules. */
   private void hooks() {
-    ip.object("ct timeout long { protocol tcp; l3proto ip; policy = { established : 432000 }; }");
+    longLived.ifPresent(rule -> ip.object(TIMEOUT));
     ip.hook("first", "type filter hook prerouting priority -300");
     ip.hook("firstout", "type filter hook output priority -300");
     ip.hook("remember", "type filter hook prerouting priority -150");
@@ -91,8 +106,13 @@ public final class MeshRules {
           "udp dport " + port + " fib daddr type local notrack");
       ip.rules("firstout", "udp dport " + port + " ip daddr @machines notrack");
     }
+    ip.object("counter " + TunnelIntake.ARRIVED + " { }");
+    ip.object("counter " + TunnelIntake.PASSED + " { }");
+    ip.hook("last", "type filter hook input priority 100000"); // behind all firewalls
     for (int port : ports(true)) {
-      ip.rules("first", "udp dport " + port + " iifname " + ANY_TUNNEL + " notrack");
+      String tunnelled = "udp dport " + port + " iifname " + ANY_TUNNEL;
+      ip.rules("first", tunnelled + " counter name " + TunnelIntake.ARRIVED + " notrack");
+      ip.rules("last", tunnelled + " counter name " + TunnelIntake.PASSED);
       ip.rules("firstout", "udp dport " + port + " oifname " + ANY_TUNNEL + " notrack");
       ip.rules("nobody", "udp dport " + port + " iifname != " + ANY_TUNNEL + " counter drop");
     }
@@ -141,9 +161,9 @@ public final class MeshRules {
       if (!one.targets().isEmpty()) {
         String chain = "v-" + one.ip();
         vips.accept(device(one.network()) + " . " + one.ip(), "goto " + chain);
+        longLived.ifPresent(rule -> ip.rules(chain, rule));
         ip.rules(
             chain,
-            LONG_LIVED,
             "dnat to "
                 + (one.targets().size() == 1 ? one.targets().get(0) : inTurn(one.targets())));
       }

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -34,6 +35,9 @@ public final class PeerChecks {
   /** Any port will do: the rules of the other machine refuse them all. */
   private static final String ANY_PORT = ":9";
 
+  /** VXLAN bypasses connection tracking, so a rule for the state NEW never matches it. */
+  private static final String UNTRACKED = " (whatever its conntrack state)";
+
   private final Map<Check, Integer> misses = new LinkedHashMap<>();
   private Set<String> reachable = Set.of();
   private boolean led;
@@ -46,13 +50,20 @@ public final class PeerChecks {
    * @param to host and port
    * @param decides whether silence takes the machine's tasks out of the balancers
    * @param trouble what silence means while the machine lives; empty if nothing
+   * @param vxlanPort where an empty datagram goes with each connect, for the machine's {@link
+   *     TunnelIntake}
    */
   public record Check(
       String machine,
       Optional<String> from,
       String to,
       boolean decides,
-      Optional<String> trouble) {}
+      Optional<String> trouble,
+      OptionalInt vxlanPort) {
+    Check(String machine, Optional<String> from, String to, Optional<String> trouble) {
+      this(machine, from, to, true, trouble, OptionalInt.empty());
+    }
+  }
 
   /**
    * The checks of the next round.
@@ -158,8 +169,7 @@ public final class PeerChecks {
                                       other.address(),
                                       own,
                                       ip + ANY_PORT,
-                                      true,
-                                      closed(other, "the overlay", network.port()))))
+                                      closed(other, "the overlay", network.port(), UNTRACKED))))
               .or(
                   () ->
                       other
@@ -168,11 +178,7 @@ public final class PeerChecks {
                           .map(
                               probe ->
                                   new Check(
-                                      other.address(),
-                                      Optional.empty(),
-                                      probe,
-                                      true,
-                                      Optional.empty())))
+                                      other.address(), Optional.empty(), probe, Optional.empty())))
               .ifPresent(all::add);
           if (hasTunnel) {
             all.add(
@@ -181,14 +187,18 @@ public final class PeerChecks {
                     Optional.of(Machines.tunnelAddress(machines.here())),
                     Machines.tunnelAddress(other) + ANY_PORT,
                     false,
-                    closed(other, "encrypted networks", TUNNEL_PORT)));
+                    closed(other, "encrypted networks", TUNNEL_PORT, ""),
+                    table.networks().stream()
+                        .filter(NetworkRow::encrypted)
+                        .mapToInt(Wiring::port)
+                        .findFirst()));
           }
         });
     return all;
   }
 
-  private static Optional<String> closed(NodeRow other, String over, int port) {
+  private static Optional<String> closed(NodeRow other, String over, int port, String hint) {
     return Optional.of(
-        "no way to " + other.hostname() + " over " + over + ": is " + port + "/udp open?");
+        "no way to " + other.hostname() + " over " + over + ": is " + port + "/udp open?" + hint);
   }
 }

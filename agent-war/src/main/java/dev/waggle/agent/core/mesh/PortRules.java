@@ -32,12 +32,15 @@ final class PortRules {
   private final RuleTable ip;
   private final RuleTable ip6;
   private final RuleTable bridge;
+  private final Optional<String> longLived;
 
-  PortRules(MeshPlan plan, RuleTable ip, RuleTable ip6, RuleTable bridge) {
+  PortRules(
+      MeshPlan plan, RuleTable ip, RuleTable ip6, RuleTable bridge, Optional<String> longLived) {
     this.plan = plan;
     this.ip = ip;
     this.ip6 = ip6;
     this.bridge = bridge;
+    this.longLived = longLived;
   }
 
   void write(boolean ownsAddress) {
@@ -68,10 +71,8 @@ final class PortRules {
         if (!one.keepsClientAddress()) {
           ip.rules(chain, "ct mark set " + HIDDEN);
         }
-        ip.rules(
-            chain,
-            MeshRules.LONG_LIVED,
-            "meta l4proto " + protocol + " " + translation(one.backends()));
+        longLived.ifPresent(rule -> ip.rules(chain, rule));
+        ip.rules(chain, "meta l4proto " + protocol + " " + translation(one.backends()));
       }
     }
     String balance = "fib daddr type local meta l4proto . th dport vmap @ports";
@@ -158,9 +159,9 @@ final class PortRules {
     // A client may use one source port towards two machines, which may pick the same task. In zones
     // of their own these are two connections, and the kernel gives one another port.
     ip.rules("first", from + " ct original zone set ether saddr map @zones");
+    longLived.ifPresent(rule -> ip.rules("remember", from + " ct state new " + rule));
     ip.rules(
         "remember",
-        from + " ct state new " + MeshRules.LONG_LIVED,
         from + " ct state new ct mark set ether saddr map @asked",
         "ip saddr "
             + ingress.subnet()

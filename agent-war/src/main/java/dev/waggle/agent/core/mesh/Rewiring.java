@@ -70,7 +70,7 @@ public final class Rewiring {
             (name, device) -> {
               Vxlan next = wanted.vxlans().get(name);
               if (next != null
-                  && next.shape().equals(device.shape())
+                  && (device.shape().isEmpty() || next.shape().equals(device.shape()))
                   && device.bridge().isPresent()) {
                 kept.add(name);
               } else {
@@ -90,10 +90,10 @@ public final class Rewiring {
         .vxlans()
         .forEach(
             (name, device) -> {
-              if (!kept.contains(name)) {
-                ip.add("link add " + name + " type vxlan " + options(device.shape()));
-              }
               Vxlan held = kept.contains(name) ? found.vxlans().get(name) : null;
+              if (held == null || held.shape().isEmpty()) {
+                shape(name, device.shape().orElseThrow(), held != null);
+              }
               // The MTU of a device in use only grows: its containers keep theirs.
               if (held == null
                   || held.mtu() < device.mtu()
@@ -110,14 +110,16 @@ public final class Rewiring {
             });
   }
 
-  private static String options(Shape shape) {
-    return "id "
-        + shape.vni()
-        + " dstport "
-        + shape.port()
-        + shape.local().map(" local "::concat).orElse("")
-        + shape.tunnel().map(" dev "::concat).orElse("")
-        + " nolearning proxy";
+  /**
+   * A device of an older version is adopted, with its traffic. Its name stands for its VNI and
+   * port, and it ends with its tunnel: only the machine's address may have changed.
+   */
+  private void shape(String name, Shape shape, boolean exists) {
+    ip.add(
+        exists
+            ? "link set " + name + " type vxlan local " + shape.local().orElse("0.0.0.0")
+            : "link add " + name + " type vxlan " + shape.options() + " nolearning proxy");
+    ip.add("link set " + name + " alias \"" + shape.options() + "\"");
   }
 
   private void entries(

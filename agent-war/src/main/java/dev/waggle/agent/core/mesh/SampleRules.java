@@ -21,7 +21,12 @@ import java.util.stream.Collectors;
 public final class SampleRules {
   private SampleRules() {}
 
-  /** For {@code nft -f}. */
+  /** For {@code nft -f}: the one thing that the rules can do without. */
+  public static String timeout() {
+    return "table ip " + RuleTable.NAME + "-trial {\n" + MeshRules.TIMEOUT + "\n}\n";
+  }
+
+  /** For {@code nft -f}: all that they need. */
   public static String script() {
     String id = "0".repeat(Ids.LENGTH);
     NodeId self = new NodeId(id);
@@ -58,7 +63,7 @@ public final class SampleRules {
                 new MeshPlan.Published(
                     new MeshPlan.HostPort(PortProtocol.TCP, 80), true, List.of(task, task))),
             List.of());
-    return MeshRules.of(plan, Map.of(), true).stream()
+    return MeshRules.of(plan, Map.of(), new MeshRules.Host(true, false)).stream()
         .map(table -> table.over(RuleTable.Found.NOTHING))
         .collect(Collectors.joining());
   }

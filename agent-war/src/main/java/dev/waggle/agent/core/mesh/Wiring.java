@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Devices, neighbours and routes of the mesh on one host: as they should be, or as they were found.
@@ -52,12 +54,42 @@ public record Wiring(
    * @param local the source of its packets; empty for the kernel's choice
    * @param tunnel the device with which it ends
    */
-  public record Shape(int vni, int port, Optional<String> local, Optional<String> tunnel) {}
+  public record Shape(int vni, int port, Optional<String> local, Optional<String> tunnel) {
+    private static final Pattern OPTIONS =
+        Pattern.compile("id ([0-9]{1,8}) dstport ([0-9]{1,5})(?: local (\\S+))?(?: dev (\\S+))?");
+
+    /**
+     * As {@code ip link add} takes it. The device keeps this text as its alias: Ubuntu's {@code ip}
+     * crashes when it is asked for the details of a VXLAN device.
+     */
+    String options() {
+      return "id "
+          + vni
+          + " dstport "
+          + port
+          + local.map(" local "::concat).orElse("")
+          + tunnel.map(" dev "::concat).orElse("");
+    }
+
+    /** Empty if the alias tells none. */
+    public static Optional<Shape> ofAlias(String alias) {
+      return Optional.of(OPTIONS.matcher(alias))
+          .filter(Matcher::matches)
+          .map(
+              parts ->
+                  new Shape(
+                      Integer.parseInt(parts.group(1)),
+                      Integer.parseInt(parts.group(2)),
+                      Optional.ofNullable(parts.group(3)),
+                      Optional.ofNullable(parts.group(4))));
+    }
+  }
 
   /**
+   * @param shape empty for a device that an older version has made
    * @param bridge the one that it is in; empty if it is in none, or down
    */
-  public record Vxlan(Shape shape, int mtu, Optional<String> bridge) {}
+  public record Vxlan(Optional<Shape> shape, int mtu, Optional<String> bridge) {}
 
   /**
    * What a plan needs.
@@ -90,7 +122,8 @@ public record Wiring(
         shape.tunnel().ifPresent(only -> ways.put(network.id(), " via " + only));
         devices.put(network.id(), Devices.vxlan(network.id()));
         vxlans.put(
-            Devices.vxlan(network.id()), new Vxlan(shape, network.mtu(), Optional.of(bridge)));
+            Devices.vxlan(network.id()),
+            new Vxlan(Optional.of(shape), network.mtu(), Optional.of(bridge)));
       }
     }
     Map<At, String> arp = new HashMap<>();

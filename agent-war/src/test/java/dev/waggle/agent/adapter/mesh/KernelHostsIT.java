@@ -1,11 +1,14 @@
 package dev.waggle.agent.adapter.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.core.network.Shop;
+import dev.waggle.dispatch.network.NetworkTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +66,127 @@ class KernelHostsIT {
     world.sh("host1", "iptables -A FORWARD" + STRANGER + "; iptables -A FORWARD -j REJECT");
 
     onlyTheStrangerIsKeptOut();
+  }
+
+  @Test
+  void a_firewall_that_rejects_the_vxlan_inside_the_tunnel_is_named_until_it_is_opened() {
+    // As firewalld: a table of its own, behind iptables.
+    world.sh(
+        "host1",
+        """
+        nft 'add table inet own; add chain inet own in { type filter hook input priority 10; }
+        add rule inet own in iifname "wt-*" meta l4proto udp reject with icmpx admin-prohibited'
+        """);
+    complaintAfterChecks(
+        "this machine's firewall blocks encrypted networks: let 4790/udp in from the devices wt-*");
+
+    world.sh("host1", "nft insert rule inet own in udp dport 4790 accept");
+
+    complaintAfterChecks("");
+    assertThat(world.peer("blogdb", "ask 10.200.3.13 80")).startsWith("shopdb");
+  }
+
+  private static void complaintAfterChecks(String expected) {
+    await()
+        .atMost(BUDGET)
+        .untilAsserted(
+            () -> {
+              assertThat(machines.host(3).checkPeers(Shop.site(3, Shop.TABLE))).isEmpty();
+              assertThat(machines.apply(1, Shop.TABLE, true)).isEqualTo(expected);
+            });
+  }
+
+  @Test
+  void ubuntus_ip_is_never_asked_for_the_details_of_a_vxlan_device() throws IOException {
+    machines.host(2).standIn("ip", "ubuntu-ip.sh");
+    world.sh("host2", "ip link del wx-ingress00000");
+
+    look(2);
+
+    portAnswers("host9", 2);
+  }
+
+  @Test
+  void a_kernel_without_ct_timeout_carries_the_mesh() throws IOException {
+    machines.host(3).standIn("nft", "raspberry-nft.sh");
+    machines.host(3).close();
+    world.sh("host3", "nft flush ruleset");
+
+    machines.start(3);
+    look(3);
+
+    portAnswers("host9", 3);
+    assertThat(world.peer("blogdb", "ask 10.200.1.2 80")).startsWith("web");
+  }
+
+  @Test
+  void the_devices_and_the_rule_of_the_released_version_are_adopted_in_place() {
+    String devices = "ip -o link show type vxlan | cut -d : -f 1,2";
+    String before = world.sh("host1", devices);
+    world.sh(
+        "host1",
+        """
+        for one in ingress00000 front0000000 secret000000; do ip link set wx-$one alias ""; done
+        ip link set wx-front0000000 type vxlan local 10.71.0.101
+        ip rule del pref 5187; ip rule add pref 5187 fwmark 0x80000000/0xffff0000 lookup 187
+        """);
+
+    look(1);
+    look(1);
+
+    assertThat(world.sh("host1", devices)).isEqualTo(before);
+    // systemd-networkd spares only such rules.
+    assertThat(world.sh("host1", "ip -d rule show pref 5187").lines())
+        .singleElement()
+        .asString()
+        .endsWith("proto kernel");
+    assertThat(world.sh("host1", "ip link show wx-front0000000"))
+        .endsWith("alias id 4097 dstport 4789 local 10.71.0.1");
+    assertThat(world.sh("host1", "ip -d link show wx-front0000000"))
+        .contains("vxlan id 4097 local 10.71.0.1 ", "nolearning proxy");
+    portAnswers("host9", 3);
+    assertThat(world.peer("blogdb", "ask 10.200.3.13 80")).startsWith("shopdb");
+  }
+
+  @Test
+  void dev_null_stays_roots_and_is_given_back_when_an_older_resolver_is_replaced() {
+    String owner = "stat -c %U /dev/null";
+    assertThat(machines.host(1).sh(owner)).isEqualTo("root");
+    machines
+        .host(1)
+        .sh(
+            """
+            id dnsmasq >/dev/null 2>&1 && user=dnsmasq || user=nobody
+            files=/run/waggle-networks/$(stat -Lc %i /proc/self/ns/net)
+            dnsmasq --conf-file=/dev/null --no-resolv --port=62000 --log-facility=/dev/null --user=$user \\
+              --pid-file=$files/names-00000000-0000-0000-0000-000000000000-62000.pid
+            """);
+    assertThat(machines.host(1).sh(owner)).isNotEqualTo("root");
+
+    look(1);
+
+    assertThat(machines.host(1).sh(owner)).isEqualTo("root");
+    await().atMost(BUDGET).until(() -> !world.sh("host1", "ss -lnu").contains(":62000"));
+  }
+
+  @Test
+  void nameservers_are_asked_in_their_order_and_the_next_one_when_the_client_asks_again() {
+    world.peer("host9", "slowdns 10.71.0.109");
+    assertThat(machines.apply(1, withNameservers("10.71.0.109", "10.71.0.9"), false)).isEmpty();
+    for (int i = 0; i < 5; i++) {
+      assertThat(machines.dig("web1", "host" + i + ".corp.test A"))
+          .isEqualTo("NOERROR 10.71.0.109");
+    }
+
+    assertThat(machines.apply(1, withNameservers("10.71.0.8", "10.71.0.9"), false)).isEmpty();
+
+    await()
+        .atMost(BUDGET)
+        .until(() -> machines.dig("web1", "far.example A").equals("NOERROR 10.71.0.9"));
+  }
+
+  private static NetworkTable withNameservers(String... addresses) {
+    return Shop.with(Shop.TABLE, "web1", task -> task.withNameservers(List.of(addresses)));
   }
 
   private static void onlyTheStrangerIsKeptOut() {

@@ -1,6 +1,8 @@
 package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.adapter.engine.ProcessEngine;
+import dev.waggle.agent.core.mesh.PeerChecks;
+import dev.waggle.agent.core.mesh.PeerChecks.Check;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.json.EngineJson;
@@ -17,13 +19,17 @@ import java.util.stream.Collectors;
 
 /**
  * A {@link MeshPlane} in a JVM of its own, which runs in the network namespace of a machine. It has
- * a {@code /dev/null} of its own, and a directory for stand-ins at the head of its PATH.
+ * a {@code /dev/null} of its own, and a directory for stand-ins at the head of its PATH. Its
+ * sockets of wireguard-go are its own, too: tests that run side by side give their tunnels the same
+ * names.
  */
 final class MeshHost implements AutoCloseable {
   private static final String ISOLATED =
       """
       mount -t tmpfs none "$0/dev"; mknod -m 666 "$0/dev/null" c 1 3
-      mount --bind "$0/dev/null" /dev/null; PATH=$0/bin:$PATH; exec "$@"
+      mount --bind "$0/dev/null" /dev/null
+      mkdir -p /run/wireguard "$0/wireguard"; mount --bind "$0/wireguard" /run/wireguard
+      PATH=$0/bin:$PATH; exec "$@"
       """;
 
   private final Path programs;
@@ -32,7 +38,7 @@ final class MeshHost implements AutoCloseable {
   private final String key;
 
   /** One line to the other JVM. */
-  record Asked(Site site, boolean repair) {}
+  record Asked(Site site, boolean repair, boolean checks) {}
 
   MeshHost(String namespace, Path directory) throws IOException {
     programs = Files.createDirectories(directory.resolve("bin"));
@@ -84,8 +90,17 @@ final class MeshHost implements AutoCloseable {
 
   /** What it has to complain of, in its log too; empty if all is well. */
   String apply(Site site, boolean repair) {
+    return ask(new Asked(site, repair, false));
+  }
+
+  /** Does one round of {@link PeerChecks}; returns the addresses that gave no answer. */
+  String checkPeers(Site site) {
+    return ask(new Asked(site, false, true));
+  }
+
+  private String ask(Asked asked) {
     try {
-      process.getOutputStream().write(EngineJson.log().toJsonBytes(new Asked(site, repair)));
+      process.getOutputStream().write(EngineJson.log().toJsonBytes(asked));
       process.getOutputStream().write('\n');
       process.getOutputStream().flush();
       return answer();
@@ -116,14 +131,24 @@ final class MeshHost implements AutoCloseable {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       Asked asked = EngineJson.log().fromJson(line.getBytes(StandardCharsets.UTF_8), Asked.class);
-      DataPlane.Result result = plane.apply(asked.site(), asked.repair());
-      for (int tries = 0; !result.unready().isEmpty() && tries < 300; tries++) {
-        Thread.sleep(100);
-        result = plane.apply(asked.site(), false);
+      if (asked.checks()) {
+        List<Check> due = new PeerChecks().due(asked.site(), true);
+        due.removeAll(Connects.answered(due));
+        due.forEach(check -> System.out.println(check.to()));
+      } else {
+        apply(plane, asked);
       }
-      result.unready().values().forEach(System.out::println);
-      result.troubles().forEach(System.out::println);
       System.out.println(".");
     }
+  }
+
+  private static void apply(MeshPlane plane, Asked asked) throws InterruptedException {
+    DataPlane.Result result = plane.apply(asked.site(), asked.repair());
+    for (int tries = 0; !result.unready().isEmpty() && tries < 300; tries++) {
+      Thread.sleep(100);
+      result = plane.apply(asked.site(), false);
+    }
+    result.unready().values().forEach(System.out::println);
+    result.troubles().forEach(System.out::println);
   }
 }

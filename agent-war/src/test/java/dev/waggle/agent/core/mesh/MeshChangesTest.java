@@ -23,7 +23,7 @@ class MeshChangesTest {
   }
 
   private static RuleTable rules(NetworkTable table) {
-    return MeshRules.of(plan(table), Map.of(), true).get(0);
+    return MeshRules.of(plan(table), Map.of(), new MeshRules.Host(true, true)).get(0);
   }
 
   private static Rewiring rewiring(NetworkTable after) {

@@ -44,7 +44,8 @@ class PeerChecksTest {
   void a_closed_port_is_named_and_a_closed_tunnel_takes_no_machine_out() {
     rounds(3, Shop.TABLE, true, "10.200.0.252");
     assertThat(checks.troubles())
-        .containsOnly("no way to host2 over the overlay: is 4789/udp open?");
+        .containsOnly(
+            "no way to host2 over the overlay: is 4789/udp open? (whatever its conntrack state)");
 
     rounds(3, Shop.TABLE, true, "198.19.0.3");
     assertThat(checks.troubles())

@@ -1,0 +1,51 @@
+package dev.waggle.agent.adapter.mesh;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The size of the kernel's ARP table. All containers of a host share it, and Linux's 1,024 entries
+ * are used up by 40 tasks that each talk to 26 others.
+ */
+final class NeighbourTable {
+  private static final Logger LOG = System.getLogger(NeighbourTable.class.getName());
+
+  /** Only the host's own network namespace has the limits in it. */
+  static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/neigh/default");
+
+  /** Docker's values. The hard limit comes first, so that none is ever above the next. */
+  private static final List<Map.Entry<String, Long>> LIMITS =
+      List.of(
+          Map.entry("gc_thresh3", 65_536L),
+          Map.entry("gc_thresh2", 49_152L),
+          Map.entry("gc_thresh1", 8_192L));
+
+  private NeighbourTable() {}
+
+  /**
+   * Raises the limits that are lower. One that is absent or read-only is not this node's to set.
+   */
+  static void raise(Path settings) {
+    for (Map.Entry<String, Long> limit : LIMITS) {
+      Path file = settings.resolve(limit.getKey());
+      String now = HostFiles.read(file).strip();
+      if (now.matches("[0-9]{1,10}")
+          && Long.parseLong(now) < limit.getValue()
+          && Files.isWritable(file)) {
+        try {
+          Files.writeString(file, limit.getValue().toString());
+        } catch (IOException e) {
+          LOG.log(
+              Level.WARNING,
+              "cannot enlarge the ARP table: sysctl net.ipv4.neigh.default.{0}",
+              limit);
+        }
+      }
+    }
+  }
+}
