@@ -215,8 +215,8 @@ public final class EngineJson {
   }
 
   private static Object fromJson(byte[] json, Form form) {
-    try (JsonParser in = JSON.createParser(json)) {
-      return decode(in, form);
+    try {
+      return decode(json, form);
     } catch (StreamConstraintsException e) {
       throw new MalformedJsonException(
           "invalid JSON: "
@@ -241,6 +241,21 @@ public final class EngineJson {
       return type.cast(decode(in, forms.of(type)));
     } catch (IOException e) {
       throw new MalformedJsonException("invalid CBOR: " + e.getMessage());
+    }
+  }
+
+  private static Object decode(byte[] json, Form form) throws IOException {
+    try (JsonParser in = JSON.createParser(json)) {
+      return decode(in, form);
+    } catch (JsonParseException e) {
+      if (!isUtf8(json)) {
+        throw e;
+      }
+      // The parser of bytes refuses an escaped lone surrogate in a key, which Docker accepts. The
+      // slower parser of characters accepts it, too.
+      try (JsonParser in = JSON.createParser(new String(json, StandardCharsets.UTF_8))) {
+        return decode(in, form);
+      }
     }
   }
 
