@@ -37,7 +37,8 @@
     <immutables.version>2.12.2</immutables.version>
     <slf4j.version>2.0.17</slf4j.version>
     <eclipselink.version>4.0.7</eclipselink.version>
-    <h2.version>2.5.252</h2.version>
+    <!-- Not 2.5.252: on a full disk it goes on accepting rows that it no longer writes (HistoryProjectorTest). -->
+    <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
     <jspecify.version>1.0.0</jspecify.version>

@@ -241,6 +241,7 @@ final class HistoryDatabase implements AutoCloseable {
         em -> {
           em.getTransaction().begin();
           try {
+            store.requireIntact();
             store.lock(em);
             T result = work.apply(em);
             em.getTransaction().commit();

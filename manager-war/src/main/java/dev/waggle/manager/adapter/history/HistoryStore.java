@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.history;
 
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -8,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import org.h2.jdbcx.JdbcDataSource;
+import org.jspecify.annotations.Nullable;
 
 /** What differs between the node's own database and the one that managers share. */
 sealed interface HistoryStore {
@@ -22,6 +24,9 @@ sealed interface HistoryStore {
   /** Runs when the tables are there, whichever version has made them. */
   default void adjustTables(EntityManager em) {}
 
+  /** Throws if something that was committed has been lost since. */
+  default void requireIntact() {}
+
   /** Keeps other writers out until the transaction ends. */
   default void lock(EntityManager em) {}
 
@@ -35,6 +40,8 @@ sealed interface HistoryStore {
     // Not by URL: the driver that the server brings would answer to it, too.
     private final JdbcDataSource source = new JdbcDataSource();
 
+    private @Nullable Connection witness;
+
     Embedded(String url) {
       source.setUrl(url);
     }
@@ -42,6 +49,24 @@ sealed interface HistoryStore {
     @Override
     public Map<String, Object> connection() {
       return Map.of(SOURCE, source);
+    }
+
+    /**
+     * H2 closes itself when its background write fails, as on a full disk, and the next connection
+     * reopens it without a word. Only a connection from before still tells.
+     */
+    @Override
+    public synchronized void requireIntact() {
+      try {
+        if (witness == null) {
+          witness = source.getConnection();
+        }
+        try (Statement statement = witness.createStatement()) {
+          statement.execute("select 1");
+        }
+      } catch (SQLException e) {
+        throw new PersistenceException(e);
+      }
     }
 
     @Override
