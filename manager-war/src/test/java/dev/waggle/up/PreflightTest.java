@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,7 +34,7 @@ class PreflightTest {
 
   @Test
   void the_raft_port_is_the_next_one_unless_it_is_said() throws IOException {
-    int free = freePort();
+    int free = FreePorts.inARow(1);
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
       String listen = "127.0.0.1:" + free;
@@ -90,12 +91,6 @@ class PreflightTest {
     Path node = Files.createDirectory(directory.resolve(NodeDirectory.NAME));
     Files.writeString(node.resolve(NodeDirectory.IDENTITY), "{}");
     assertThatCode(() -> preflight("docker").check()).doesNotThrowAnyException();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   private Path engine() {

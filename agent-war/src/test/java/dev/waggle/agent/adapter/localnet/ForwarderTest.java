@@ -12,6 +12,7 @@ import dev.waggle.agent.core.localnet.Forwarding.Entrance;
 import dev.waggle.agent.core.localnet.Forwarding.Target;
 import dev.waggle.model.spec.PortProtocol;
 import dev.waggle.node.Threads;
+import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 class ForwarderTest {
   private final Loopback net = new Loopback();
-  private final int port = Loopback.freePort();
+  private final int port = FreePorts.inARow(1);
   private final AtomicInteger told = new AtomicInteger();
   private final Forwarder forwarder = new Forwarder(told::incrementAndGet, 3);
   private final Forwarder mate = new Forwarder(() -> {});
@@ -99,7 +100,7 @@ class ForwarderTest {
   void tasks_take_turns_and_one_that_refuses_is_passed_over() throws IOException {
     ServerSocket one = net.listen(0);
     ServerSocket two = net.listen(0);
-    forwarder.serve(to(TCP, Loopback.freePort(), one.getLocalPort(), two.getLocalPort()));
+    forwarder.serve(to(TCP, FreePorts.inARow(1), one.getLocalPort(), two.getLocalPort()));
     net.assertLeads(port, one);
     net.assertLeads(port, two);
     net.assertLeads(port, one);
@@ -107,7 +108,7 @@ class ForwarderTest {
 
   @Test
   void a_client_waits_for_a_task_that_does_not_listen_yet() throws IOException {
-    int late = Loopback.freePort();
+    int late = FreePorts.inARow(1);
     forwarder.serve(to(TCP, late));
     Socket client = net.connect(port);
     client.getOutputStream().write(1);

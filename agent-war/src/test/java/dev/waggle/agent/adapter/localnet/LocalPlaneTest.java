@@ -20,6 +20,7 @@ import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ServerSocket;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class LocalPlaneTest {
   private final Loopback net = new Loopback();
-  private final int port = Loopback.freePort();
+  private final int port = FreePorts.inARow(1);
   private final AliasingEngine engine = new AliasingEngine();
   private boolean bridgeIsHere = true;
   private final LocalPlane plane = new LocalPlane(engine, engine, device -> bridgeIsHere);

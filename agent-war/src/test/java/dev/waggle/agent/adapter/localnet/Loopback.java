@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,14 +17,6 @@ final class Loopback {
   static final int PATIENCE_MILLIS = 30_000;
 
   private final List<Closeable> open = new ArrayList<>();
-
-  static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
   ServerSocket listen(int port) throws IOException {
     ServerSocket socket = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());

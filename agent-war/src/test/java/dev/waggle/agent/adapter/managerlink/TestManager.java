@@ -154,6 +154,7 @@ public final class TestManager implements AutoCloseable {
     BlockingQueue<ManagerMessage> mine = stream;
     OutputStream out = exchange.getResponseBody();
     try {
+      out.flush(); // newer JDKs hold the head back, and a silent stream would never begin
       while (true) {
         ManagerMessage next = mine.poll(500, TimeUnit.MILLISECONDS);
         if (next == END) {

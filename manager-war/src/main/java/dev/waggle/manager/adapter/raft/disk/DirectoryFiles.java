@@ -219,9 +219,10 @@ public final class DirectoryFiles implements LogFiles {
   }
 
   private static void writeFully(FileChannel file, ByteBuffer bytes, long at) throws IOException {
-    long position = at;
+    // No positional write: Java 25's flight recorder misses those, and the fsync tests rely on it.
+    file.position(at);
     while (bytes.hasRemaining()) {
-      position += file.write(bytes, position);
+      file.write(bytes);
     }
   }
 
