@@ -2,23 +2,7 @@ package dev.waggle.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.task.LocalTask;
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.dispatch.RenewGrant;
-import dev.waggle.dispatch.RenewRequest;
-import dev.waggle.dispatch.RootAnswer;
 import dev.waggle.json.Schema.Type;
-import dev.waggle.manager.adapter.node.PendingJoin;
-import dev.waggle.manager.core.state.Snapshot;
-import dev.waggle.manager.core.state.Transaction;
-import dev.waggle.node.AgentDirectory.KeptFence;
-import dev.waggle.node.ToldRole;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -41,25 +25,45 @@ import org.junit.jupiter.params.provider.ValueSource;
  * upgrade they are in one swarm. A new field is no trouble, since an older reader passes it over.
  */
 class ReleasedSchemaTest {
-  /** What is stored or sent, by the name that it had in the released version. */
-  private static final Map<String, Class<?>> ROOTS =
-      Map.ofEntries(
-          Map.entry("manager.core.state.Transaction", Transaction.class),
-          Map.entry("manager.core.state.Snapshot", Snapshot.class),
-          Map.entry("manager.adapter.node.PendingJoin", PendingJoin.class),
-          Map.entry("agent.core.task.LocalTask", LocalTask.class),
-          Map.entry("node.AgentDirectory$KeptFence", KeptFence.class),
-          Map.entry("node.ToldRole", ToldRole.class),
-          Map.entry("dispatch.AgentMessage", AgentMessage.class),
-          Map.entry("dispatch.ManagerMessage", ManagerMessage.class),
-          Map.entry("dispatch.NodeIdentity", NodeIdentity.class),
-          Map.entry("dispatch.JoinRequest", JoinRequest.class),
-          Map.entry("dispatch.JoinGrant", JoinGrant.class),
-          Map.entry("dispatch.RenewRequest", RenewRequest.class),
-          Map.entry("dispatch.RenewGrant", RenewGrant.class),
-          Map.entry("dispatch.RootAnswer", RootAnswer.class),
-          Map.entry("dispatch.Epoch", ManagerLife.class),
-          Map.entry("dispatch.RaftSeat", RaftSeat.class));
+  /** What is stored or sent. By name, since some of these classes are hidden in their package. */
+  private static final List<String> ROOTS =
+      List.of(
+          "manager.core.state.Transaction",
+          "manager.core.state.Snapshot",
+          "manager.core.logs.LogOrder",
+          "manager.adapter.node.PendingJoin",
+          "agent.adapter.store.LocalTaskStore$KeptTask",
+          "agent.adapter.store.LocalTaskStore$KeptRuntime",
+          "agent.adapter.store.NetworkFile$KeptSite",
+          "node.AgentDirectory$KeptFence",
+          "node.AgentDirectory$KeptManagers",
+          "node.AgentDirectory$KeptRemoval",
+          "node.MembershipFile",
+          "node.ToldRole",
+          "dispatch.AgentMessage",
+          "dispatch.ManagerMessage",
+          "dispatch.NodeIdentity",
+          "dispatch.JoinRequest",
+          "dispatch.JoinGrant",
+          "dispatch.RenewRequest",
+          "dispatch.RenewGrant",
+          "dispatch.RootAnswer",
+          "dispatch.ManagerLife",
+          "dispatch.MovedDoors",
+          "dispatch.ProbeAnswer",
+          "dispatch.RaftSeat",
+          "dispatch.exec.ExecFrame$Open",
+          "dispatch.exec.ExecFrame$Ready",
+          "dispatch.exec.ExecFrame$Refusal",
+          "dispatch.exec.ExecFrame$Head",
+          "up.UpPlan");
+
+  /** The present class of what a released version stored or sent under another name. */
+  private static final Map<String, String> RENAMED =
+      Map.of("dispatch.Epoch", "dispatch.ManagerLife");
+
+  /** Roots of a released version that are now reached from another root. */
+  private static final List<String> FORMER_ROOTS = List.of("agent.core.task.LocalTask");
 
   /**
    * Kinds and words that released versions do not know, and why they never meet them: they cannot
@@ -74,7 +78,8 @@ class ReleasedSchemaTest {
 
   private final List<String> troubles = new ArrayList<>();
   private final Set<List<String>> seen = new HashSet<>();
-  private final Map<String, Type> present = Schema.of(ROOTS.values());
+  private final Map<String, Type> present =
+      Schema.of(ROOTS.stream().<Class<?>>map(Schema::type).toList());
 
   /** What the next released version adds to the resources of this test. */
   @Test
@@ -87,11 +92,17 @@ class ReleasedSchemaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "1c6774b")
+  @ValueSource(strings = {"1c6774b", "3bd6566"})
   void released_and_present_nodes_understand_each_other(String version) throws IOException {
     Map<String, Type> released = released(version);
-    ROOTS.forEach((name, now) -> compare(released, name, Schema.name(now), now.getSimpleName()));
+    Stream.concat(ROOTS.stream(), FORMER_ROOTS.stream())
+        .filter(released::containsKey)
+        .forEach(name -> compare(released, name, name, name));
+    RENAMED.forEach((name, now) -> compare(released, name, now, now));
     assertThat(troubles).isEmpty();
+    assertThat(seen.stream().map(pair -> pair.get(0)))
+        .as("every released type is compared; add a root that has moved to RENAMED")
+        .containsAll(released.keySet());
   }
 
   private static Map<String, Type> released(String version) throws IOException {

@@ -42,8 +42,17 @@ final class Schema {
   }
 
   /** The name of a class in this text. */
-  static String name(Class<?> type) {
+  private static String name(Class<?> type) {
     return type.getName().substring(PACKAGE.length());
+  }
+
+  /** The class of that name. */
+  static Class<?> type(String name) {
+    try {
+      return Class.forName(PACKAGE + name);
+    } catch (ClassNotFoundException e) {
+      throw new IllegalArgumentException(e);
+    }
   }
 
   /** A line for each type: its name, what it has, and the parts with their forms. */

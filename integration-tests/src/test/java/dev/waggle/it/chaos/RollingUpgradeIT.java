@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -22,12 +24,14 @@ import org.junit.jupiter.api.Timeout;
 @Tag("broad")
 @Timeout(3600)
 class RollingUpgradeIT {
-  /** The released version takes it, and lets its tasks wait. */
+  /** 1c6774b has no networks: it takes the service, and lets its tasks wait. */
   private static final String PORTED =
       """
-      {"Name":"ported","TaskTemplate":{"ContainerSpec":{"Image":"alpine","Command":["sleep","86400"]}},
-       "Mode":{"Replicated":{"Replicas":2}},"EndpointSpec":{"Ports":[{"TargetPort":80}]}}""";
+      {"Name":"ported","TaskTemplate":{"ContainerSpec":{"Image":"alpine",
+       "Command":["busybox","httpd","-f","-p","8080","-h","/etc"]}},
+       "Mode":{"Replicated":{"Replicas":2}},"EndpointSpec":{"Ports":[{"TargetPort":8080}]}}""";
 
+  private final boolean fromFirst = Swarms.released().script().toString().contains("/1c6774b/");
   private final Set<Integer> replaced = new TreeSet<>();
 
   @Test
@@ -46,6 +50,10 @@ class RollingUpgradeIT {
       Running running = Running.steady(swarm);
       Map<Integer, Map<String, String>> before = running.processes(swarm.machines());
       swarm.post(1, "/services/create", PORTED);
+      Optional<Running> ported =
+          fromFirst ? Optional.empty() : Optional.of(Running.of(swarm, "ported", 2));
+      Map<Integer, Map<String, String>> portedBefore =
+          ported.map(tasks -> tasks.processes(swarm.machines())).orElse(Map.of());
       Writers writers = Writers.start(swarm, "upgrade");
       try (writers) {
         swarm.patiently(
@@ -61,14 +69,17 @@ class RollingUpgradeIT {
       writers.assertOneTruth();
       running.awaitOnly(swarm.machines(), 1);
       running.assertUntouched(before, 1);
+      ported.ifPresent(tasks -> tasks.assertUntouched(portedBefore, 1));
     }
   }
 
   private void replaceAll(FaultSwarm swarm, Writers writers) {
     for (int host : swarm.machines()) {
       swarm.nodes().end(host, "TERM");
-      // The released gate passes on the 408 of a paused leader as a refusal.
-      writers.excuseTimeouts(host);
+      if (fromFirst) {
+        // Its gate forwards the 408 of a paused leader as a refusal.
+        writers.excuseTimeouts(host);
+      }
       swarm.nodes().install(host, Swarms.present());
       swarm.nodes().launch(host);
       swarm.nodes().awaitAnswer(host);
@@ -84,15 +95,26 @@ class RollingUpgradeIT {
     }
   }
 
-  /** They begin with the last manager, while the worker still runs the released version. */
+  /** After 1c6774b they begin with the last manager, while the worker still runs that version. */
   private void checkNetworks(FaultSwarm swarm) {
-    boolean begun = replaced.containsAll(swarm.managers());
+    boolean begun = !fromFirst || replaced.containsAll(swarm.managers());
     if (begun) {
-      Running.of(swarm, "ported", 2).awaitOnly(replaced, 1);
+      Collection<Integer> withNetworks = fromFirst ? replaced : swarm.machines();
+      Running.of(swarm, "ported", 2).awaitOnly(withNetworks, 1);
+      withNetworks.forEach(host -> awaitPort(swarm, host));
     }
     JsonNode endpoint = swarm.get(1, "/services/ported").path("Endpoint");
     assertThat(endpoint.at("/Ports/0/PublishedPort").asInt()).isEqualTo(begun ? 30_000 : 0);
     assertThat(endpoint.has("VirtualIPs")).isEqualTo(begun);
+  }
+
+  /** Four answers in a row: both tasks are reached, wherever they run. */
+  private static void awaitPort(FaultSwarm swarm, int host) {
+    String ask =
+        "for i in 1 2 3 4; do timeout 5 busybox wget -qO /dev/null http://%s:30000/passwd || exit; done"
+            .formatted(swarm.hosts().address(host));
+    eventually("the published port of machine " + host)
+        .untilAsserted(() -> swarm.run(host, "sh", "-c", ask));
   }
 
   /** Managers that lead are paused until one of that version does. */

@@ -63,10 +63,11 @@ class ReleasedDataIT {
 
   /**
    * @param stored when that version was stopped
+   * @param networks whether it had networks and remote clients
    */
   @ParameterizedTest
-  @CsvSource("1c6774b, 2026-12-20T06:29:00Z")
-  void what_a_released_version_stored_is_all_there(String version, Instant stored)
+  @CsvSource({"1c6774b, 2026-12-20T06:29:00Z, false", "3bd6566, 2026-12-26T01:48:30Z, true"})
+  void what_a_released_version_stored_is_all_there(String version, Instant stored, boolean networks)
       throws Exception {
     Hosts.assumePossible();
     unpack(version);
@@ -75,14 +76,26 @@ class ReleasedDataIT {
     for (int node = 1; node <= 3; node++) {
       UnixHttp door = new UnixHttp(dir.resolve("waggle/up/" + node + "/waggle.sock"));
       for (String kind : List.of("services", "secrets", "configs", "swarm")) {
-        assertThat(answer(door, "/" + kind)).as(kind).isEqualTo(stored(version, kind));
+        assertThat(comparable(answer(door, "/" + kind), networks))
+            .as(kind)
+            .isEqualTo(comparable(stored(version, kind), networks));
+      }
+      if (networks) {
+        assertThat(answer(door, "/networks")).isEqualTo(stored(version, "networks"));
+        assertThat(timeless(answer(door, "/waggle/v1/clients")))
+            .isEqualTo(timeless(stored(version, "clients")));
       }
       assertThat(specs(answer(door, "/nodes"))).isEqualTo(specs(stored(version, "nodes")));
       assertThat(answer(door, "/waggle/v1/history?limit=1000&until=" + stored))
           .isEqualTo(stored(version, "history"));
+      // A history that H2 cannot open would be set aside, and rebuilt from the log.
+      assertThat(dir.resolve("waggle/up/" + node + "/history"))
+          .isDirectoryNotContaining("glob:**.damaged-*");
     }
-    // The third node is paused; one service waits for a place. The last has waited for ingress.
-    awaitRunning(Map.of("hello", 10, "web", 4, "all", 2, "job", 0, "never", 0, "ported", 1));
+    // The third node is paused. One service waits for a constraint; so does the last, unless it has
+    // only waited for ingress.
+    awaitRunning(
+        Map.of("hello", 10, "web", 4, "all", 2, "job", 0, "never", 0, "ported", networks ? 0 : 1));
   }
 
   private void unpack(String version) throws IOException {
@@ -112,26 +125,34 @@ class ReleasedDataIT {
   }
 
   private JsonNode answer(UnixHttp door, String path) {
-    return comparable(
-        await(path + ", see " + console())
-            .atMost(PATIENCE)
-            .ignoreExceptionsInstanceOf(IOException.class)
-            .until(() -> door.get(path), answer -> answer.status() == 200)
-            .json());
+    return await(path + ", see " + console())
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> door.get(path), answer -> answer.status() == 200)
+        .json();
   }
 
   private static JsonNode stored(String version, String kind) throws IOException {
     try (InputStream in = resource(version, kind + ".json")) {
-      return comparable(JSON.readTree(in));
+      return JSON.readTree(in);
     }
   }
 
-  /** Without what a manager writes when it takes up a swarm. */
-  private static JsonNode comparable(JsonNode answer) {
+  /** Without what a manager writes when it opens a swarm. Stored virtual IPs must stay. */
+  private static JsonNode comparable(JsonNode answer, boolean networks) {
     Iterable<JsonNode> objects = answer.isArray() ? answer : List.of(answer);
     objects.forEach(object -> ((ObjectNode) object).remove(List.of("Version", "UpdatedAt")));
-    answer.findValues("Endpoint").forEach(endpoint -> ((ObjectNode) endpoint).remove("VirtualIPs"));
+    if (!networks) {
+      answer
+          .findValues("Endpoint")
+          .forEach(endpoint -> ((ObjectNode) endpoint).remove("VirtualIPs"));
+    }
     return answer;
+  }
+
+  /** The certificate of a client that was valid then expires one day. */
+  private static String timeless(JsonNode clients) {
+    return clients.toString().replace("\"expired\"", "\"valid\"");
   }
 
   private static Map<String, JsonNode> specs(JsonNode nodes) {
