@@ -1,5 +1,7 @@
 package dev.waggle.it.compat;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -9,31 +11,41 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The article, on both swarms. What they wrote is in {@code target/compat}, with the logs of all
- * nodes.
+ * The article answers on Waggle as on Docker. What was written is in {@code target/compat}, with
+ * the logs of all nodes.
  */
 class ArticleCompatIT {
+  private static final Path RECORDING =
+      Path.of("src/test/resources/dev/waggle/it/compat/article.txt");
   private static final SideBySide ARTICLE =
       new SideBySide(
           3,
           Path.of("target", "compat"),
           AllowedDifferences.read(
               Objects.requireNonNull(
-                  ArticleCompatIT.class.getResourceAsStream("allowed-differences"))));
+                  ArticleCompatIT.class.getResourceAsStream("allowed-differences"))),
+          (swarm, transcript) -> new SeedArticle(swarm, transcript).play());
 
   @BeforeAll
   static void play() throws Exception {
-    ARTICLE.play((swarm, transcript) -> new SeedArticle(swarm, transcript).play());
+    if (Boolean.getBoolean("waggle.compat.record")) {
+      ARTICLE.record(RECORDING);
+      abort("Docker's answers were recorded, Waggle was not asked");
+    } else if (Boolean.getBoolean("waggle.compat.live")) {
+      ARTICLE.playBesideDocker();
+    } else {
+      ARTICLE.playBeside(RECORDING);
+    }
   }
 
   @Test
-  void docker_plays_the_article_to_its_end() {
-    ARTICLE.requireEnd("docker");
+  void both_have_played_the_same_steps() {
+    ARTICLE.requireSameSteps();
   }
 
   @Test
   void waggle_plays_the_article_to_its_end() {
-    ARTICLE.requireEnd("waggle");
+    ARTICLE.requireEnd();
   }
 
   @TestFactory

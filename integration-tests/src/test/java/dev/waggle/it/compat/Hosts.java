@@ -22,6 +22,7 @@ public final class Hosts {
   private final String network;
   private final Path dir;
   private final boolean engines;
+  private final String enginePath;
 
   /**
    * Machines with an engine each.
@@ -31,20 +32,29 @@ public final class Hosts {
    * @param dir where their files are; short, because sockets are among them
    */
   public Hosts(Path script, String prefix, String network, Path dir) {
-    this(script, prefix, network, dir, true);
+    this(script, prefix, network, dir, true, "");
   }
 
-  private Hosts(Path script, String prefix, String network, Path dir, boolean engines) {
+  private Hosts(
+      Path script, String prefix, String network, Path dir, boolean engines, String enginePath) {
     this.script = script;
     this.prefix = prefix;
     this.network = network;
     this.dir = dir;
     this.engines = engines;
+    this.enginePath = enginePath;
+  }
+
+  /** The same machines with this engine, and not the first on the PATH. */
+  public Hosts with(Path dockerd) {
+    // Debian has dockerd in sbin and containerd in bin.
+    Path sbin = dockerd.getParent();
+    return new Hosts(script, prefix, network, dir, true, sbin + ":" + sbin.resolveSibling("bin"));
   }
 
   /** Machines without engines, which are there at once; the rest as with the constructor. */
   public static Hosts bare(Path script, String prefix, String network, Path dir) {
-    return new Hosts(script, prefix, network, dir, false);
+    return new Hosts(script, prefix, network, dir, false, "");
   }
 
   /** Skips the test, saying why, where there can be no machines. */
@@ -165,7 +175,15 @@ public final class Hosts {
   }
 
   public Map<String, String> environment() {
-    return Map.of("HOSTS_PREFIX", prefix, "HOSTS_NET", network, "HOSTS_DIR", dir.toString());
+    return Map.of(
+        "HOSTS_PREFIX",
+        prefix,
+        "HOSTS_NET",
+        network,
+        "HOSTS_DIR",
+        dir.toString(),
+        "HOSTS_ENGINE_PATH",
+        enginePath);
   }
 
   private void tool(String... arguments) {

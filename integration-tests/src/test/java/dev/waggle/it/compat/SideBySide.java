@@ -3,104 +3,137 @@ package dev.waggle.it.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * A story, played on a swarm of Docker and on one of Waggle at the same time, with the same docker
- * command; every answer of one is compared with that of the other.
+ * A story, played on a swarm of Waggle. Every answer is compared with Docker's: a recorded one, or
+ * that of a real swarm which plays at the same time. Each way to play skips the test, saying why,
+ * where there can be no machines.
  */
 final class SideBySide {
   private final int machines;
   private final Path kept;
   private final AllowedDifferences allowed;
-  private final Transcript docker = new Transcript();
+  private final BiConsumer<Swarm, Transcript> story;
   private final Transcript waggle = new Transcript();
-  private final Map<String, CompletableFuture<Void>> plays =
-      Map.of("docker", new CompletableFuture<>(), "waggle", new CompletableFuture<>());
+  private final CompletableFuture<Void> waggleEnds = new CompletableFuture<>();
+  private Answers docker = new Answers(List.of(), false);
 
   /**
    * A story for so many machines.
    *
    * @param kept a directory for what both wrote and the logs of all nodes
    */
-  SideBySide(int machines, Path kept, AllowedDifferences allowed) {
+  SideBySide(
+      int machines, Path kept, AllowedDifferences allowed, BiConsumer<Swarm, Transcript> story) {
     this.machines = machines;
     this.kept = kept;
     this.allowed = allowed;
+    this.story = story;
   }
 
-  /** Plays it, or skips the test and says why that cannot be. */
-  void play(BiConsumer<Swarm, Transcript> story) throws Exception {
-    Swarms.OF_ARTICLE.alone(() -> playBoth(story));
+  /** Plays it on Docker only, and keeps the answers. */
+  void record(Path recording) throws Exception {
+    Swarms.OF_ARTICLE.alone(() -> new Recording(Recording.versions(), onDocker()).write(recording));
   }
 
-  private void playBoth(BiConsumer<Swarm, Transcript> story) throws InterruptedException {
-    Swarm ofDocker = Swarms.OF_ARTICLE.ofDocker();
-    Swarm ofWaggle = Swarms.OF_ARTICLE.ofWaggle();
-    ExecutorService both = Executors.newFixedThreadPool(2);
-    both.execute(() -> play("docker", ofDocker, docker, story));
-    both.execute(() -> play("waggle", ofWaggle, waggle, story));
-    both.shutdown();
-    assertThat(both.awaitTermination(30, TimeUnit.MINUTES)).as("both have ended").isTrue();
+  void playBeside(Path recording) throws Exception {
+    Swarms.OF_ARTICLE.alone(
+        () -> {
+          docker = Recording.read(recording, Recording.versions());
+          onWaggle();
+        });
   }
 
-  private void play(
-      String side, Swarm swarm, Transcript transcript, BiConsumer<Swarm, Transcript> story) {
-    CompletableFuture<Void> play = future(side);
+  void playBesideDocker() throws Exception {
+    Swarms.OF_ARTICLE.alone(
+        () -> {
+          CompletableFuture<Answers> live =
+              CompletableFuture.supplyAsync(this::onDocker, play -> new Thread(play).start());
+          onWaggle();
+          docker = live.join();
+        });
+  }
+
+  private Answers onDocker() {
+    Transcript transcript = new Transcript();
+    play("docker", Swarms.OF_ARTICLE.ofDocker(), transcript);
+    return new Answers(
+        transcript.steps().stream()
+            .map(step -> new Answers.Answer(step.title(), step.raw(), step.lines()))
+            .toList(),
+        true);
+  }
+
+  private void onWaggle() {
+    try {
+      play("waggle", Swarms.OF_ARTICLE.ofWaggle(), waggle);
+      waggleEnds.complete(null);
+    } catch (RuntimeException | AssertionError e) {
+      waggleEnds.completeExceptionally(e);
+    }
+  }
+
+  private void play(String side, Swarm swarm, Transcript transcript) {
     try {
       swarm.start(machines);
       story.accept(swarm, transcript);
-      play.complete(null);
-    } catch (RuntimeException | AssertionError e) {
-      play.completeExceptionally(e);
+    } finally {
+      keepAndStop(side, swarm, transcript);
     }
+  }
+
+  private void keepAndStop(String side, Swarm swarm, Transcript transcript) {
     try {
       Files.createDirectories(kept);
       Files.writeString(kept.resolve(side + ".txt"), transcript.text());
       swarm.keepLogs(machines, kept.resolve(side));
     } catch (IOException e) {
-      play.obtrudeException(e);
+      throw new UncheckedIOException(e);
     } finally {
       swarm.stop();
     }
   }
 
-  private CompletableFuture<Void> future(String side) {
-    return Objects.requireNonNull(plays.get(side), side);
+  /** Fails with what kept Waggle from playing the story to its end. */
+  void requireEnd() {
+    assertThat(waggleEnds).succeedsWithin(Duration.ZERO);
   }
 
-  /** Fails with what kept that side from playing the story to its end. */
-  void requireEnd(String side) {
-    assertThat(future(side)).succeedsWithin(Duration.ZERO);
+  void requireSameSteps() {
+    assertThat(waggle.steps().stream().map(Transcript.Step::title))
+        .as("if the story has changed: make compat-record")
+        .containsExactlyElementsOf(docker.answers().stream().map(Answers.Answer::title).toList());
   }
 
   Stream<DynamicTest> eachCommand() {
-    return docker.steps().stream()
+    return docker.answers().stream()
         .map(step -> DynamicTest.dynamicTest(step.title(), () -> compare(step)));
   }
 
   void requireEachAllowanceUsed() {
-    for (Transcript.Step step : docker.steps()) {
-      allowed.between(step.title(), step.lines(), waggle.step(step.title()).lines());
-    }
+    docker.answers().forEach(this::differences);
     assertThat(allowed.unused()).isEmpty();
   }
 
-  private void compare(Transcript.Step step) {
+  private void compare(Answers.Answer step) {
     Transcript.Step answered = waggle.step(step.title());
-    assertThat(allowed.between(step.title(), step.lines(), answered.lines()))
-        .as("$ %s%nDocker:%n%s%nWaggle:%n%s", step.command(), step.raw(), answered.raw())
+    assertThat(differences(step))
+        .as(
+            "$ %s%nDocker:%n%s%nWaggle:%n%s",
+            answered.command(), String.join("\n", step.lines()), answered.raw())
         .isEmpty();
+  }
+
+  private List<String> differences(Answers.Answer step) {
+    return allowed.between(step.title(), step.lines(), waggle.step(step.title()).lines());
   }
 }

@@ -55,6 +55,11 @@ public final class Swarms {
     return ofWaggle(hosts(waggle, waggleNetwork));
   }
 
+  /** The same beside this engine. */
+  public Swarm ofWaggle(Path dockerd) {
+    return ofWaggle(hosts(waggle, waggleNetwork).with(dockerd));
+  }
+
   /** Nodes of what was built, on these machines. */
   public static WaggleSwarm ofWaggle(Hosts hosts) {
     return new WaggleSwarm(hosts, present());

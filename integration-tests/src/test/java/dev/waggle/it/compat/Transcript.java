@@ -22,6 +22,7 @@ final class Transcript {
   void add(String title, String command, Command.Answer answer, List<String> lines) {
     List<String> all = new ArrayList<>(lines);
     all.add("exit " + answer.exitCode());
+    all.replaceAll(String::stripTrailing); // as in a recording
     String raw = answer.output() + answer.errors();
     Step step = new Step(title, command, raw, answer.took(), List.copyOf(all));
     if (steps.putIfAbsent(title, step) != null) {

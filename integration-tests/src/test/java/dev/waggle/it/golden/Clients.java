@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 final class Clients {
   private static final Path TOOL = Path.of("tools/replay.py").toAbsolutePath();
 
-  private final Path docker28 = find("docker", "version 28.", "--version");
-  private final Path docker20 = find("docker", "version 20.10.", "--version");
+  private final Path docker28 = find("docker", "version 28.");
+  private final Path docker20 = find("docker", "version 20.10.");
   private final String python =
       Command.of("python3", "-c", "import sys; print(sys.executable)").run().required().strip();
 
   /** Skips the test unless the program is on the PATH in that version: others print other texts. */
-  private static Path find(String program, String version, String flag) {
+  static Path find(String program, String version) {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .map(directory -> Path.of(directory, program))
         .filter(Files::isExecutable)
-        .filter(path -> Command.of(path.toString(), flag).run().output().contains(version))
+        .filter(path -> Command.of(path.toString(), "--version").run().output().contains(version))
         .findFirst()
         .orElseGet(() -> abort("needs " + program + " " + version + "x on the PATH"));
   }

@@ -9,6 +9,7 @@ import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.container.Trees;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,11 +56,13 @@ final class Golden {
           if (sections.contains("15")) {
             clients.assumeDockerPy();
           }
+          // Many recorded answers are the engine's own.
+          Path dockerd = Clients.find("dockerd", "version 20.10.");
           long seed = Long.getLong("waggle.golden.seed", seedOfCommit());
           Trees.delete(transcript.directory());
           Judge judge = new Judge();
           new Replay(
-                  Swarms.OF_RECORDINGS.ofWaggle(),
+                  Swarms.OF_RECORDINGS.ofWaggle(dockerd),
                   clients,
                   seed,
                   transcript,

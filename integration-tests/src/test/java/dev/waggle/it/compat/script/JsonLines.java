@@ -24,7 +24,8 @@ final class JsonLines {
               + "|.*/(?:SandboxKey|MacAddress|Gateway|IPAddress|EngineVersion|MemoryBytes)");
 
   /** What depends on the machine's engine even in how much there is of it. */
-  private static final Pattern LEFT_OUT = Pattern.compile(".*/(?:GraphDriver|Plugins)/.*");
+  private static final Pattern LEFT_OUT =
+      Pattern.compile(".*/(?:GraphDriver|Plugins|MaskedPaths)/.*");
 
   /** What a new client gets from Waggle, and not from an engine with an older API. */
   private static final Pattern NEWER = Pattern.compile("/\\d+/(?:EnableIPv4|Status/IPAM/.*)");

@@ -2,7 +2,9 @@ package dev.waggle.it.compat.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.it.compat.Answers;
 import dev.waggle.it.compat.Command;
+import dev.waggle.it.compat.Recording;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +132,7 @@ class NormaliserTest {
                 new Answers.Answer("x 1: docker ps", "raw", List.of("a | |", "", "  b", "exit 0")),
                 new Answers.Answer("x 2: docker ls", "raw", List.of("=== c", "exit 1"))),
             true);
-    Recording recording = new Recording(Recording.of(1, "28.2.2", "20.10.24"), answers);
+    Recording recording = new Recording("seed 1, client 28, engine 28", answers);
 
     Recording read = Recording.parse(recording.text());
 

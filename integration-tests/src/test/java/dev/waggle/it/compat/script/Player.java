@@ -1,5 +1,6 @@
 package dev.waggle.it.compat.script;
 
+import dev.waggle.it.compat.Answers;
 import dev.waggle.it.compat.Command;
 import java.time.Duration;
 import java.util.ArrayList;

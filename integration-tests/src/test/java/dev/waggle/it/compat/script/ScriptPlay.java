@@ -1,6 +1,9 @@
 package dev.waggle.it.compat.script;
 
-import dev.waggle.it.compat.Command;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.compat.Answers;
+import dev.waggle.it.compat.Recording;
 import dev.waggle.it.compat.Swarm;
 import dev.waggle.it.compat.Swarms;
 import java.io.IOException;
@@ -14,16 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * All scripts on one swarm of Waggle. Docker's answers are those that were recorded with the same
- * seed, client and engine; where there are none, a real swarm plays, too, one script ahead.
+ * All scripts on one swarm of Waggle. Docker's answers are recorded ones, or those of a real swarm
+ * that plays one script ahead.
  */
 final class ScriptPlay {
-  private static final Pattern VERSION = Pattern.compile("version (\\d+\\.\\d+\\.\\d+)");
-
   private final Map<Script, CompletableFuture<Answers>> docker = new LinkedHashMap<>();
   private final Map<Script, CompletableFuture<Answers>> waggle = new LinkedHashMap<>();
   private final Path recordings;
@@ -32,28 +31,18 @@ final class ScriptPlay {
   private final String of;
 
   /**
-   * @param recordings where Docker's answers are, by the client's version
+   * @param recordings where Docker's answers are
    * @param kept a directory for what both wrote and the logs of all nodes
    */
   ScriptPlay(List<Script> scripts, long seed, Path recordings, Path kept, Differences differences) {
-    String client = version("docker");
-    this.recordings = recordings.resolve(client);
+    this.recordings = recordings;
     this.kept = kept;
     this.differences = differences;
-    this.of = Recording.of(seed, client, version("dockerd"));
+    this.of = "seed " + seed + ", " + Recording.versions();
     for (Script script : scripts) {
       docker.put(script, new CompletableFuture<>());
       waggle.put(script, new CompletableFuture<>());
     }
-  }
-
-  private static String version(String program) {
-    String printed = Command.of(program, "--version").run().required();
-    Matcher version = VERSION.matcher(printed);
-    if (!version.find()) {
-      throw new IllegalStateException("no version: " + printed);
-    }
-    return version.group(1);
   }
 
   /** Plays all on Docker and keeps what it answers. */
@@ -73,17 +62,18 @@ final class ScriptPlay {
   /**
    * Plays all on Waggle.
    *
-   * @param live whether Docker plays in any case
+   * @param live whether Docker plays, too
    */
   void play(boolean live) throws Exception {
     if (!live) {
-      docker.forEach((script, answers) -> recorded(script).ifPresent(answers::complete));
+      for (Map.Entry<Script, CompletableFuture<Answers>> play : docker.entrySet()) {
+        play.getValue().complete(recorded(play.getKey()));
+      }
     }
-    boolean dockerPlays = docker.values().stream().anyMatch(answers -> !answers.isDone());
     Swarms.OF_SCRIPTS.alone(
         () -> {
           ExecutorService both = Executors.newFixedThreadPool(2);
-          if (dockerPlays) {
+          if (live) {
             both.execute(() -> playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker));
           }
           both.execute(() -> playOn("waggle", Swarms.OF_SCRIPTS.ofWaggle(), waggle));
@@ -95,16 +85,12 @@ final class ScriptPlay {
   }
 
   /** What Docker answered to just this script, drawn from this seed, through this client. */
-  private Optional<Answers> recorded(Script script) {
-    return Recording.read(file(script))
-        .filter(recording -> recording.of().equals(of))
-        .map(Recording::answers)
-        .filter(
-            answers ->
-                answers.answers().stream()
-                    .map(Answers.Answer::title)
-                    .toList()
-                    .equals(Player.titles(script)));
+  private Answers recorded(Script script) throws IOException {
+    Answers answers = Recording.read(file(script), of);
+    assertThat(answers.answers().stream().map(Answers.Answer::title))
+        .as("the script %s has changed: make compat-record", script.name())
+        .containsExactlyElementsOf(Player.titles(script));
+    return answers;
   }
 
   private Path file(Script script) {
@@ -117,9 +103,7 @@ final class ScriptPlay {
       stage.start();
       Player player = new Player(side, stage, differences);
       for (Map.Entry<Script, CompletableFuture<Answers>> play : plays.entrySet()) {
-        if (!play.getValue().isDone()) {
-          play.getValue().complete(play(side, player, play.getKey()));
-        }
+        play.getValue().complete(play(side, player, play.getKey()));
       }
     } catch (RuntimeException | AssertionError | IOException e) {
       plays.values().forEach(answers -> answers.completeExceptionally(e));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.it.compat.AllowedDifferences;
+import dev.waggle.it.compat.Answers;
 import dev.waggle.it.compat.Hosts;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.waggle.it.compat.script;
+package dev.waggle.it.compat;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param complete whether it got to the script's end
  */
-record Answers(List<Answer> answers, boolean complete) {
+public record Answers(List<Answer> answers, boolean complete) {
   /**
    * One of them.
    *
@@ -16,18 +16,18 @@ record Answers(List<Answer> answers, boolean complete) {
    * @param raw as the client wrote it, for people; empty in a recording
    * @param lines what is compared
    */
-  record Answer(String title, String raw, List<String> lines) {
-    Answer {
+  public record Answer(String title, String raw, List<String> lines) {
+    public Answer {
       lines = List.copyOf(lines);
     }
   }
 
-  Answers {
+  public Answers {
     answers = List.copyOf(answers);
   }
 
   /** The answer to that command, if the swarm got as far. */
-  Answer answer(int index) {
+  public Answer answer(int index) {
     if (index >= answers.size()) {
       throw new AssertionError("this swarm did not get as far");
     }
@@ -35,7 +35,7 @@ record Answers(List<Answer> answers, boolean complete) {
   }
 
   /** All of it, for people. */
-  String text() {
+  public String text() {
     List<String> lines = new ArrayList<>();
     for (Answer answer : answers) {
       lines.add("=== " + answer.title());
