@@ -18,6 +18,7 @@ final class LeaderChanges {
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
   private OptionalLong leaderlessNanos = OptionalLong.empty();
+  private OptionalLong behindNanos = OptionalLong.empty();
 
   LeaderChanges(LeaderView leaders) {
     this.leaders = leaders;
@@ -26,18 +27,34 @@ final class LeaderChanges {
   }
 
   private synchronized void note() {
-    if (leaders.thisNodeLeads() || leaders.leader().isPresent() || !leaders.isManager()) {
-      leaderlessNanos = OptionalLong.empty();
-    } else if (leaderlessNanos.isEmpty()) {
-      leaderlessNanos = OptionalLong.of(System.nanoTime());
-    }
+    boolean manager = leaders.isManager();
+    boolean led = leaders.thisNodeLeads() || leaders.leader().isPresent();
+    leaderlessNanos = since(leaderlessNanos, manager && !led);
+    behindNanos = since(behindNanos, manager && leaders.isStarting());
+  }
+
+  private static OptionalLong since(OptionalLong noted, boolean holds) {
+    return holds ? OptionalLong.of(noted.orElseGet(System::nanoTime)) : OptionalLong.empty();
   }
 
   /** How long nobody has led; zero while somebody does, and on a node that is no manager. */
   synchronized Duration leaderless() {
     note();
-    return leaderlessNanos.isPresent()
-        ? Duration.ofNanos(System.nanoTime() - leaderlessNanos.getAsLong())
+    return age(leaderlessNanos);
+  }
+
+  /**
+   * Whether this manager is starting, and its log has not been open for that long. One without a
+   * quorum may stay behind for days; it then answers with what it knows.
+   */
+  synchronized boolean isStartingWithin(Duration limit) {
+    note();
+    return leaders.isStarting() && age(behindNanos).compareTo(limit) < 0;
+  }
+
+  private static Duration age(OptionalLong nanos) {
+    return nanos.isPresent()
+        ? Duration.ofNanos(System.nanoTime() - nanos.getAsLong())
         : Duration.ZERO;
   }
 

@@ -15,7 +15,7 @@ interface NetworkSources {
 
   boolean isManager();
 
-  /** As {@link LeaderView#isStarting}. */
+  /** As {@link LeaderChanges#isStartingWithin}. */
   boolean isStarting();
 
   boolean hasEngine();

@@ -48,7 +48,7 @@ record SideCalls(Shared shared, EventLoop loop, Caller caller) implements Networ
 
   @Override
   public boolean isStarting() {
-    return shared.config().leaders().isStarting();
+    return shared.leaderChanges().isStartingWithin(shared.limits().startWait());
   }
 
   @Override

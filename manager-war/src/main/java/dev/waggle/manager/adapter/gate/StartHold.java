@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -61,11 +62,9 @@ final class StartHold {
     }
   }
 
-  /** A manager without a quorum may stay so for days: only its first requests wait. */
   private boolean isOver() {
-    long limit = shared.limits().startWait().toNanos();
-    return !shared.config().leaders().isStarting()
-        || System.nanoTime() - sinceNanos >= limit
-        || shared.leaderChanges().leaderless().toNanos() >= limit;
+    Duration limit = shared.limits().startWait();
+    return !shared.leaderChanges().isStartingWithin(limit)
+        || System.nanoTime() - sinceNanos >= limit.toNanos();
   }
 }

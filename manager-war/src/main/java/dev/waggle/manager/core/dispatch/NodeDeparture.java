@@ -5,15 +5,11 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import java.util.OptionalLong;
 
 /** Writes that a node is away: by its own word, or by the leader's judgement. */
 final class NodeDeparture {
-  /** Stored: by it any leader knows that the wait for this start has begun. */
-  private static final String STARTING = "the node is starting, its tasks run on";
-
   private NodeDeparture() {}
 
   /**
@@ -30,11 +26,7 @@ final class NodeDeparture {
 
   /** One that is starting is waited for like one that was stopped. */
   static void starting(Draft draft, NodeId node, DecisionContext context) {
-    write(draft, node, NodeState.DISCONNECTED, STARTING, context);
-  }
-
-  static boolean isStarting(Node node) {
-    return node.status().message().filter(STARTING::equals).isPresent();
+    write(draft, node, NodeState.DISCONNECTED, NodeStanding.STARTING, context);
   }
 
   static void down(Draft draft, NodeId node, String reason, DecisionContext context) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -148,7 +149,7 @@ final class NodeLiveness {
   private boolean beginsToStart(Node node, Watch watch) {
     long locked = watch.lockedMillis(node);
     return watch.startingMillis(node) > Math.max(watch.beatMillis(), locked + timeouts.late())
-        && (!NodeDeparture.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
+        && (!NodeStanding.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
   }
 
   private static boolean probesTell(Node node, Watch watch) {
@@ -188,7 +189,7 @@ final class NodeLiveness {
                 + seconds(unheard));
       }
       if (away >= timeouts.stoppedMillis()) {
-        String what = NodeDeparture.isStarting(node) ? "began to start " : "was stopped ";
+        String what = NodeStanding.isStarting(node) ? "began to start " : "was stopped ";
         return Optional.of("the node " + what + seconds(away) + " ago and has not come back");
       }
     }

@@ -53,7 +53,7 @@ final class NodeRemoval {
                   + " is a cluster manager and is a member of the raft cluster. It must be demoted"
                   + " to worker before removal"));
     }
-    if (!force && node.status().state() == NodeState.READY) {
+    if (!force && (node.status().state() == NodeState.READY || NodeStanding.isStarting(node))) {
       return Optional.of(
           Rejection.failedPrecondition("node " + node.id() + " is not down and can't be removed"));
     }

@@ -18,7 +18,15 @@ public final class NodeStanding {
    */
   public static final String LEFT = "the node has left the swarm";
 
+  /** Stored, too: by it any leader knows that the wait for this start has begun. */
+  public static final String STARTING = "the node is starting, its tasks run on";
+
   private NodeStanding() {}
+
+  /** It was killed, and has announced its next start. */
+  public static boolean isStarting(Node node) {
+    return node.status().message().filter(STARTING::equals).isPresent();
+  }
 
   /** Nobody can tell what runs there: the node is Down or was removed. */
   public static boolean isLost(ClusterState state, NodeId node) {

@@ -95,6 +95,18 @@ class StartHoldTest {
   }
 
   @Test
+  void a_manager_that_stays_behind_stops_waiting_and_says_what_it_knows() throws Exception {
+    try (TestNode node = starting(Duration.ofMillis(50));
+        Wire wire = node.connect()) {
+      node.leaders.thisNode();
+      wire.get("/nodes");
+      wire.get("/nodes");
+
+      assertThat(wire.get("/networks/ov").text()).contains("GET /networks/ov");
+    }
+  }
+
+  @Test
   void the_process_and_the_membership_are_asked_at_once() throws Exception {
     try (TestNode node = starting(Duration.ofHours(1));
         Wire wire = node.connect()) {

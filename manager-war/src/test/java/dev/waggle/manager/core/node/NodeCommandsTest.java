@@ -25,6 +25,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
@@ -208,6 +209,13 @@ class NodeCommandsTest {
 
     desk.done(NodeCommands.remove("n1", true));
     assertThat(desk.state().nodes().isEmpty()).isTrue();
+  }
+
+  @Test
+  void a_node_that_is_starting_goes_only_by_force() {
+    Desk desk =
+        new Desk(cluster(), node("n1").in(NodeState.DISCONNECTED).message(NodeStanding.STARTING));
+    assertThat(desk.refused(() -> NodeCommands.remove("n1", false))).contains("is not down");
   }
 
   @Test
