@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.spi.Container;
 import org.jboss.arquillian.container.spi.ServerKillProcessor;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /**
  * Ends a node's JVM by SIGKILL and returns when it is gone: no shutdown hook runs, nothing that the
@@ -16,12 +18,14 @@ public final class SigkillProcessor implements ServerKillProcessor {
   private static final long GONE_SECONDS = 60;
 
   @Override
-  @SuppressWarnings("rawtypes") // as the interface has it
+  @SuppressWarnings({"rawtypes", "unchecked"}) // as the interface has it
   public void kill(Container container) throws Exception {
     ProcessHandle node = process(container.getName());
     Optional<Path> copy = adaptersCopy(node);
     node.destroyForcibly();
     node.onExit().get(GONE_SECONDS, TimeUnit.SECONDS);
+    // Until then the adapter's console reader spins at the end of the output, and takes a core.
+    container.getDeployableContainer().undeploy(ShrinkWrap.create(WebArchive.class));
     copy.ifPresent(Trees::delete);
   }
 
