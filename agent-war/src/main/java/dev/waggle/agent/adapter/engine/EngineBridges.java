@@ -115,6 +115,11 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
+  public void whenWatchBreaks(Runnable broken) {
+    events.whenBroken(broken);
+  }
+
+  @Override
   public void close() {
     events.end();
   }

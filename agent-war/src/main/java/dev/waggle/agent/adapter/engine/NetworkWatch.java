@@ -21,6 +21,7 @@ final class NetworkWatch {
   private final ContainerOwners owners;
   private final AtomicBoolean listening = new AtomicBoolean();
   private volatile Optional<Runnable> listener = Optional.empty();
+  private volatile Runnable broken = () -> {};
   private volatile Optional<EventWatch> stream = Optional.empty();
   private volatile Set<String> attachable = Set.of();
 
@@ -31,6 +32,10 @@ final class NetworkWatch {
 
   void tell(Runnable changed) {
     listener = Optional.of(changed);
+  }
+
+  void whenBroken(Runnable told) {
+    broken = told;
   }
 
   /** Tells the listener that it is time to look. */
@@ -59,7 +64,7 @@ final class NetworkWatch {
                       String.format(Locale.ROOT, "%d.%09d", now.getEpochSecond(), now.getNano()))
                   .withEventTypeFilter("network", CONTAINER)
                   .withEventFilter("create", "destroy", "connect", "disconnect", "start")
-                  .exec(new EventWatch(this::heard, () -> listening.set(false))));
+                  .exec(new EventWatch(this::heard, this::broke)));
     }
   }
 
@@ -67,6 +72,11 @@ final class NetworkWatch {
     listener = Optional.empty();
     stream.ifPresent(EventWatch::end);
     listening.set(false);
+  }
+
+  private void broke() {
+    listening.set(false);
+    broken.run();
   }
 
   private void heard(Event event) {

@@ -9,6 +9,9 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +26,10 @@ import java.util.stream.Collectors;
  * Asks the runtime for bridges on a thread of its own: an engine that hangs holds up no balancer.
  */
 final class BridgeOrders {
+  private static final Logger LOG = System.getLogger(BridgeOrders.class.getName());
+
   private final Bridges bridges;
+  private final MacFile macs;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
 
@@ -35,6 +41,10 @@ final class BridgeOrders {
   private volatile Delivery delivery =
       new Delivery(Set.of(), Map.of(), List.of(), Audit.CLEAN, Optional.empty());
   private volatile Runnable changed = () -> {};
+  private final EngineRestart restart = new EngineRestart(() -> changed.run());
+
+  /** Confined to the thread. */
+  private boolean auditFailed;
 
   /**
    * What the runtime said last.
@@ -49,18 +59,26 @@ final class BridgeOrders {
       Audit audit,
       Optional<String> fault) {}
 
-  BridgeOrders(Bridges bridges) {
+  /**
+   * @param directory for the files of this kernel's mesh
+   */
+  BridgeOrders(Bridges bridges, Path directory) {
     this.bridges = bridges;
+    this.macs = new MacFile(directory);
   }
 
-  /** Tells when there is another delivery. */
+  /** Tells when there is another delivery, or the firewall is due. */
   void watch(Runnable told) {
     changed = told;
     bridges.watch(this::again);
+    bridges.whenWatchBreaks(restart::streamBroke);
   }
 
   /** Does not wait: what it returns may be of an earlier order. */
   Delivery order(Site site, boolean repair) {
+    if (ordered.isEmpty()) {
+      delivery = new Delivery(Set.of(), Map.of(), List.of(), macs.read(), Optional.empty());
+    }
     boolean known =
         ordered
             .filter(
@@ -80,6 +98,11 @@ final class BridgeOrders {
     return devicesChanged.getAndSet(false);
   }
 
+  /** Whether the engine may flush its chains any moment. If so, the watcher is told again soon. */
+  boolean mayBeRestarting() {
+    return restart.poll();
+  }
+
   /** Another node of this machine gives the orders now. */
   void forget() {
     ordered = Optional.empty();
@@ -87,6 +110,7 @@ final class BridgeOrders {
 
   synchronized void close() {
     thread.shutdownNow();
+    restart.close();
     bridges.close();
   }
 
@@ -107,11 +131,14 @@ final class BridgeOrders {
     Delivery before = delivery;
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
     try {
+      long breaks = restart.breaks();
       Map<NetworkId, String> refused = bridges.keep(site);
+      restart.answered(breaks);
       Set<NetworkId> asked =
           site.table().networks().stream().map(NetworkRow::id).collect(Collectors.toSet());
       delivery =
-          new Delivery(asked, refused, bridges.guests(site), bridges.audit(site), Optional.empty());
+          new Delivery(
+              asked, refused, bridges.guests(site), audit(site, before.audit()), Optional.empty());
     } catch (RuntimeException e) {
       delivery =
           new Delivery(
@@ -129,5 +156,22 @@ final class BridgeOrders {
     if (other || !delivery.equals(before)) {
       changed.run();
     }
+  }
+
+  /** If it fails the bridges are there all the same, and the last findings stay. */
+  private Audit audit(Site site, Audit last) {
+    Audit audit = last;
+    try {
+      audit = bridges.audit(site);
+      macs.write(audit);
+      auditFailed = false;
+    } catch (RuntimeException e) {
+      LOG.log(
+          auditFailed ? Level.DEBUG : Level.WARNING,
+          "the check of the addresses of running tasks failed, and is repeated: {0}",
+          String.valueOf(e.getMessage()));
+      auditFailed = true;
+    }
+    return audit;
   }
 }

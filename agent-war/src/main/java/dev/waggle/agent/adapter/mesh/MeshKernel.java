@@ -52,19 +52,21 @@ final class MeshKernel {
 
   /**
    * @param site whose networks all have their bridges
+   * @param engineRestarts whether the engine may have flushed its chains since the last call
    * @return what does not work though the rest does
    */
-  List<String> keep(Site site, boolean repair) {
+  List<String> keep(Site site, boolean repair, boolean engineRestarts) {
     MeshPlan asked = MeshPlan.of(site);
     Optional<MeshPlan> before = inEffect;
     inEffect = Optional.empty();
     boolean looks = repair || before.isEmpty();
     boolean rewires = looks || !before.orElseThrow().networks().equals(asked.networks());
     if (before.isEmpty()) {
-      hasTimeouts = hasTimeouts || HostNeeds.kernelHasTimeouts();
       NeighbourTable.raise(NeighbourTable.SETTINGS);
     }
     if (looks) {
+      // A no may be a passing failure of nft.
+      hasTimeouts = hasTimeouts || HostNeeds.kernelHasTimeouts();
       HostNeeds.loadBridgeFilter();
       host = HostSurvey.look();
     }
@@ -98,10 +100,16 @@ final class MeshKernel {
       settings(plan);
     }
     // A new task may be the first after a restart of the engine, which empties its chains.
-    if (newTask || rewritten) {
+    if (newTask || rewritten || engineRestarts) {
       firewallTroubles = new ArrayList<>();
+      // An engine that restarts is without its rules for a moment: that needs no advice.
       despite(
-          firewallTroubles, () -> firewall.keep(withoutEngine).ifPresent(firewallTroubles::add));
+          firewallTroubles,
+          () ->
+              firewall
+                  .keep(withoutEngine)
+                  .filter(advice -> !engineRestarts)
+                  .ifPresent(firewallTroubles::add));
     }
     troubles.addAll(firewallTroubles);
     intake.trouble(plan).ifPresent(troubles::add);

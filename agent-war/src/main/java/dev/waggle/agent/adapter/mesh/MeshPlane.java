@@ -36,7 +36,7 @@ public final class MeshPlane implements DataPlane {
    * @param keyFile where the node keeps the private key of its tunnel
    */
   public MeshPlane(Bridges bridges, Path keyFile) {
-    this.bridges = new BridgeOrders(bridges);
+    this.bridges = new BridgeOrders(bridges, lock.directory());
     this.tunnel = new WireGuard(keyFile);
     this.kernel = new MeshKernel(lock.directory(), tunnel, bridges.needsFirewallRules());
   }
@@ -93,7 +93,9 @@ public final class MeshPlane implements DataPlane {
               NetworkTable.EMPTY.withMembers(guests), told.stream().map(MemberRow::id).toList());
     }
     Site possible = site.with(delivery.audit().corrected(table));
-    List<String> troubles = new ArrayList<>(kernel.keep(possible, bridges.takeChange() || repair));
+    List<String> troubles =
+        new ArrayList<>(
+            kernel.keep(possible, bridges.takeChange() || repair, bridges.mayBeRestarting()));
     troubles.addAll(delivery.audit().troubles());
     lock.tell(ids(possible));
     return new Result(unready, troubles, guests);

@@ -3,6 +3,8 @@ package dev.waggle.agent.core.mesh;
 import dev.waggle.agent.core.network.Devices;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,9 +35,11 @@ public record FirewallLines(List<String> found) {
   private static final String TUNNELLED =
       "-i " + Devices.TUNNELS + "+ -m conntrack --ctstate UNTRACKED";
 
-  /** A rule that refuses everything stands for the policy. */
-  private static final Pattern CATCH_ALL =
-      Pattern.compile("-A FORWARD -j (DROP|REJECT( --reject-with \\S+)?)");
+  /** A rule that matches every packet; the group is its target. */
+  private static final Pattern UNCONDITIONAL =
+      Pattern.compile(
+          "-A \\S+(?: -m comment --comment (?:\"(?:[^\"\\\\]|\\\\.)*+\"|[^\"\\s]\\S*))*"
+              + " -[jg] (\\S+)(?: --reject-with \\S+)?");
 
   /** Whether an engine's rules are in effect. */
   public boolean hasEngine() {
@@ -54,17 +58,12 @@ public record FirewallLines(List<String> found) {
       // The engine inserts the rules of each new network at the head.
       commands.addAll(place(chain, 0, INTO, ANSWERS));
     }
-    long beforePolicy =
-        foreign(FORWARD).stream().takeWhile(line -> !CATCH_ALL.matcher(line).matches()).count();
     commands.addAll(
         place(
-            FORWARD,
-            (int) beforePolicy,
-            INTO,
-            withoutEngine || !hasEngine() ? FROM_BRIDGES : ANSWERS));
+            FORWARD, beforePolicy(), INTO, withoutEngine || !hasEngine() ? FROM_BRIDGES : ANSWERS));
     // Under Docker no such packet meets INPUT. Still, what the operator inserts later stays ahead.
     if (!ours(INPUT).equals(lines(INPUT, NAMES, TUNNELLED))) {
-      commands.addAll(place(INPUT, 0, NAMES, TUNNELLED));
+      commands.addAll(place(INPUT, aheadOfOurs(INPUT), NAMES, TUNNELLED));
     }
     found.stream()
         .filter(line -> line.endsWith(OURS))
@@ -77,6 +76,48 @@ public record FirewallLines(List<String> found) {
   /** Commands that delete all of ours. */
   public List<String> remove() {
     return found.stream().filter(line -> line.endsWith(OURS)).map(FirewallLines::deletion).toList();
+  }
+
+  /**
+   * How many foreign rules of {@code FORWARD} come first. One that refuses everything stands for
+   * the policy, but only behind the jump to {@code DOCKER-USER}, which ours never pass.
+   */
+  private int beforePolicy() {
+    List<String> rules = foreign(FORWARD);
+    int count = 0;
+    for (int i = 0; i < rules.size(); i++) {
+      if (rules.get(i).endsWith(" -j DOCKER-USER")) {
+        count = i + 1;
+      }
+    }
+    while (count < rules.size() && target(rules.get(count)).filter(this::refuses).isEmpty()) {
+      count++;
+    }
+    return count;
+  }
+
+  /** Whether it is a refusal or a chain that ends in one. The kernel allows no loop of jumps. */
+  private boolean refuses(String target) {
+    return List.of("DROP", "REJECT").contains(target)
+        || rules(target)
+            .flatMap(line -> target(line).stream())
+            .takeWhile(next -> !List.of("ACCEPT", "RETURN").contains(next))
+            .anyMatch(this::refuses);
+  }
+
+  /** Empty if the rule has a condition. */
+  private static Optional<String> target(String line) {
+    return Optional.of(UNCONDITIONAL.matcher(line))
+        .filter(Matcher::matches)
+        .map(rule -> rule.group(1));
+  }
+
+  /** How many foreign rules stand ahead of any of ours. */
+  private int aheadOfOurs(String chain) {
+    List<String> ours = ours(chain);
+    return ours.isEmpty()
+        ? 0
+        : rules(chain).toList().lastIndexOf(ours.get(ours.size() - 1)) + 1 - ours.size();
   }
 
   /** Makes these our only rules of a chain, behind so many foreign ones. */

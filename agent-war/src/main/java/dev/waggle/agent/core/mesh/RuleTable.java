@@ -100,6 +100,7 @@ public final class RuleTable {
         (name, set) -> script.append("%s %s { %s; }\n".formatted(set.kind(), name, set.type())));
     script.append("chain " + STAMP + " {\n}\n}\n");
     RuleTable emptied = new RuleTable(family);
+    emptied.objects.addAll(objects);
     if (!found.equals(Found.NOTHING)) {
       say(script, "flush table", "");
     }
@@ -119,6 +120,9 @@ public final class RuleTable {
   /** Writes only what differs from the table before; empty if nothing does. */
   public String after(RuleTable before) {
     StringBuilder script = new StringBuilder();
+    objects.stream()
+        .filter(object -> !before.objects.contains(object))
+        .forEach(object -> script.append("table %s %s {\n%s\n}\n".formatted(family, NAME, object)));
     chains.forEach(
         (name, chain) -> {
           if (!before.chains.containsKey(name)) {

@@ -37,6 +37,9 @@ public interface Bridges {
    */
   void watch(Runnable changed);
 
+  /** Tells, on any thread, that the watch broke off: the runtime may be restarting. */
+  default void whenWatchBreaks(Runnable broken) {}
+
   /** Ends the watch; the bridges stay. */
   void close();
 }

@@ -8,6 +8,7 @@ import static dev.waggle.agent.core.localnet.LocalSites.site;
 import static dev.waggle.dispatch.network.NetworkForm.MESH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,6 +23,7 @@ import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.NetworkRow;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -126,6 +128,16 @@ class EngineAuditTest {
     runsWith("10.9.1.5", mac);
     engine.inspect(TaskRef.of(TASK));
     assertThat(told).hasValue(hints);
+  }
+
+  @Test
+  void the_end_of_the_event_stream_is_told() {
+    AtomicInteger breaks = new AtomicInteger();
+    answers("GET /events", "");
+    bridges.watch(() -> {});
+    bridges.whenWatchBreaks(breaks::incrementAndGet);
+    bridges.keep(site(INGRESS, APP));
+    await().atMost(Duration.ofSeconds(60)).until(() -> breaks.get() == 1);
   }
 
   @Test

@@ -69,6 +69,38 @@ class KernelHostsIT {
   }
 
   @Test
+  void a_final_jump_to_a_chain_that_logs_and_drops_is_only_a_policy() {
+    world.sh(
+        "host1",
+        """
+        iptables -N LOGDROP; iptables -A LOGDROP -m comment --comment 'drop "all"' -j DROP
+        iptables -A FORWARD%s; iptables -A FORWARD -m comment --comment 'the rest' -j LOGDROP
+        """
+            .formatted(STRANGER));
+
+    onlyTheStrangerIsKeptOut();
+  }
+
+  @Test
+  void while_the_engine_restarts_the_rules_return_to_its_chains_without_a_look()
+      throws IOException {
+    machines.host(1).engine(MeshHost.Step.STOP_ENGINE, Shop.site(1, Shop.TABLE));
+    try {
+      // Twice: the break itself causes one check.
+      for (int flush = 0; flush < 2; flush++) {
+        world.sh(
+            "host1", "iptables-restore <<END\n" + Namespaces.resource("engine-28.rules") + "END");
+        await()
+            .atMost(BUDGET)
+            .until(() -> world.sh("host1", "iptables -S DOCKER-FORWARD").contains("waggle"));
+      }
+      portAnswers("host9", 1);
+    } finally {
+      machines.host(1).engine(MeshHost.Step.START_ENGINE, Shop.site(1, Shop.TABLE));
+    }
+  }
+
+  @Test
   void a_firewall_that_rejects_the_vxlan_inside_the_tunnel_is_named_until_it_is_opened() {
     // As firewalld: a table of its own, behind iptables.
     world.sh(
@@ -107,7 +139,7 @@ class KernelHostsIT {
   }
 
   @Test
-  void a_kernel_without_ct_timeout_carries_the_mesh() throws IOException {
+  void a_kernel_without_ct_timeout_carries_the_mesh_and_is_asked_again() throws IOException {
     machines.host(3).standIn("nft", "raspberry-nft.sh");
     machines.host(3).close();
     world.sh("host3", "nft flush ruleset");
@@ -117,6 +149,11 @@ class KernelHostsIT {
 
     portAnswers("host9", 3);
     assertThat(world.peer("blogdb", "ask 10.200.1.2 80")).startsWith("web");
+
+    machines.host(3).removeStandIn("nft");
+    look(3);
+
+    assertThat(world.sh("host3", "nft list table ip waggle")).contains("ct timeout set");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.waggle.agent.core.mesh.PeerChecks.Check;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.json.EngineJson;
+import dev.waggle.node.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,6 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /**
@@ -38,7 +42,14 @@ final class MeshHost implements AutoCloseable {
   private final String key;
 
   /** One line to the other JVM. */
-  record Asked(Site site, boolean repair, boolean checks) {}
+  record Asked(Site site, boolean repair, Step step) {}
+
+  enum Step {
+    APPLY,
+    CHECK_PEERS,
+    STOP_ENGINE,
+    START_ENGINE
+  }
 
   MeshHost(String namespace, Path directory) throws IOException {
     programs = Files.createDirectories(directory.resolve("bin"));
@@ -78,6 +89,10 @@ final class MeshHost implements AutoCloseable {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
+  void removeStandIn(String program) throws IOException {
+    Files.delete(programs.resolve(program));
+  }
+
   /** Runs a script that sees the network and the files of this JVM. */
   String sh(String script) {
     return Programs.run(
@@ -90,12 +105,17 @@ final class MeshHost implements AutoCloseable {
 
   /** What it has to complain of, in its log too; empty if all is well. */
   String apply(Site site, boolean repair) {
-    return ask(new Asked(site, repair, false));
+    return ask(new Asked(site, repair, Step.APPLY));
   }
 
   /** Does one round of {@link PeerChecks}; returns the addresses that gave no answer. */
   String checkPeers(Site site) {
-    return ask(new Asked(site, false, true));
+    return ask(new Asked(site, false, Step.CHECK_PEERS));
+  }
+
+  /** While the engine is stopped, the last site is applied whenever the plane asks for it. */
+  void engine(Step step, Site site) {
+    ask(new Asked(site, false, step));
   }
 
   private String ask(Asked asked) {
@@ -124,19 +144,39 @@ final class MeshHost implements AutoCloseable {
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Path.of(arguments[0]);
-    MeshPlane plane =
-        new MeshPlane(new ProcessEngine(directory, "boot").bridges(), directory.resolve("key"));
+    PlayedBridges engine = new PlayedBridges(new ProcessEngine(directory, "boot").bridges()::keep);
+    MeshPlane plane = new MeshPlane(engine, directory.resolve("key"));
+    AtomicReference<Site> last = new AtomicReference<>();
+    Executor keeper = Executors.newSingleThreadExecutor(work -> Threads.daemon("keeper", work));
+    plane.watch(
+        () ->
+            keeper.execute(
+                () -> {
+                  synchronized (plane) {
+                    if (engine.isStopped()) {
+                      plane.apply(last.get(), false);
+                    }
+                  }
+                }));
     System.out.println(plane.lack().or(plane::tunnelKey).orElseThrow() + "\n.");
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       Asked asked = EngineJson.log().fromJson(line.getBytes(StandardCharsets.UTF_8), Asked.class);
-      if (asked.checks()) {
-        List<Check> due = new PeerChecks().due(asked.site(), true);
-        due.removeAll(Connects.answered(due));
-        due.forEach(check -> System.out.println(check.to()));
-      } else {
-        apply(plane, asked);
+      synchronized (plane) {
+        switch (asked.step()) {
+          case APPLY -> {
+            last.set(asked.site());
+            apply(plane, asked);
+          }
+          case CHECK_PEERS -> {
+            List<Check> due = new PeerChecks().due(asked.site(), true);
+            due.removeAll(Connects.answered(due));
+            due.forEach(check -> System.out.println(check.to()));
+          }
+          case STOP_ENGINE -> engine.stop();
+          case START_ENGINE -> engine.start();
+        }
       }
       System.out.println(".");
     }

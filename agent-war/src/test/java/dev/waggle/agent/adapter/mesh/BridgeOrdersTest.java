@@ -1,0 +1,97 @@
+package dev.waggle.agent.adapter.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.agent.adapter.mesh.BridgeOrders.Delivery;
+import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.Shop;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.NetworkTable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BridgeOrdersTest {
+  private static final Duration BUDGET = Duration.ofSeconds(60);
+  private static final Site SITE = Shop.site(1, Shop.TABLE);
+  private static final Audit TRANSLATED =
+      new Audit(
+          Set.of(),
+          Map.of("web1", Map.of(Shop.TABLE.networks().get(0).id(), "aa:eb:39:5e:f3:b9")),
+          List.of());
+
+  private final PlayedBridges engine = new PlayedBridges(site -> Map.of());
+  private final Path directory;
+  private BridgeOrders orders;
+
+  BridgeOrdersTest(@TempDir Path directory) {
+    this.directory = directory;
+    orders = new BridgeOrders(engine, directory);
+  }
+
+  @AfterEach
+  void close() {
+    orders.close();
+  }
+
+  private Delivery delivered(Site site, Predicate<Delivery> awaited) {
+    return await().atMost(BUDGET).until(() -> orders.order(site, false), awaited);
+  }
+
+  @Test
+  void translated_mac_addresses_outlast_a_restart_of_the_node_until_the_engine_answers() {
+    engine.audit = Optional.of(TRANSLATED);
+    delivered(SITE, one -> one.audit().equals(TRANSLATED));
+    orders.close();
+    engine.stop();
+
+    orders = new BridgeOrders(engine, directory);
+
+    assertThat(orders.order(SITE, true).audit()).isEqualTo(TRANSLATED);
+    assertThat(delivered(SITE, one -> one.fault().isPresent()).audit()).isEqualTo(TRANSLATED);
+    engine.audit = Optional.of(Audit.CLEAN);
+    engine.start();
+    orders.order(SITE, true);
+    delivered(SITE, one -> one.audit().equals(Audit.CLEAN));
+  }
+
+  @Test
+  void a_failing_audit_holds_up_no_network_and_leaves_the_mac_addresses() {
+    engine.audit = Optional.of(TRANSLATED);
+    delivered(SITE.with(NetworkTable.EMPTY), one -> one.audit().equals(TRANSLATED));
+    engine.audit = Optional.empty();
+
+    Delivery delivery = delivered(SITE, one -> one.fault().isPresent() || !one.asked().isEmpty());
+
+    assertThat(delivery.asked()).hasSameSizeAs(Shop.TABLE.networks());
+    assertThat(delivery.audit()).isEqualTo(TRANSLATED);
+  }
+
+  @Test
+  void from_a_broken_watch_until_the_engine_has_answered_the_keeper_is_woken_again_and_again() {
+    AtomicInteger woken = new AtomicInteger();
+    orders.watch(woken::incrementAndGet);
+    assertThat(orders.mayBeRestarting()).isFalse();
+
+    engine.stop();
+
+    assertThat(woken).hasValue(1);
+    for (int turn = 0; turn < 2; turn++) {
+      int before = woken.get();
+      assertThat(orders.mayBeRestarting()).isTrue();
+      await().atMost(BUDGET).until(() -> woken.get() > before);
+    }
+    engine.start();
+    delivered(SITE, one -> !one.asked().isEmpty());
+    await().atMost(BUDGET).until(() -> !orders.mayBeRestarting());
+  }
+}

@@ -1,0 +1,77 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.model.id.NetworkId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A runtime that a test can stop, and whose audit it dictates. */
+final class PlayedBridges implements Bridges {
+  /** Empty if the audit fails. */
+  volatile Optional<Audit> audit = Optional.of(Audit.CLEAN);
+
+  private final Function<Site, Map<NetworkId, String>> maker;
+  private volatile boolean stopped;
+  private volatile Runnable broken = () -> {};
+
+  PlayedBridges(Function<Site, Map<NetworkId, String>> maker) {
+    this.maker = maker;
+  }
+
+  void stop() {
+    stopped = true;
+    broken.run();
+  }
+
+  void start() {
+    stopped = false;
+  }
+
+  boolean isStopped() {
+    return stopped;
+  }
+
+  @Override
+  public Map<NetworkId, String> keep(Site site) {
+    if (stopped) {
+      throw new NetworkFailure("the engine does not answer");
+    }
+    return maker.apply(site);
+  }
+
+  @Override
+  public List<MemberRow> guests(Site site) {
+    return List.of();
+  }
+
+  @Override
+  public Audit audit(Site site) {
+    return audit.orElseThrow(() -> new NetworkFailure("the engine lists no containers"));
+  }
+
+  @Override
+  public boolean needsFirewallRules() {
+    return true;
+  }
+
+  @Override
+  public void watch(Runnable changed) {
+    // Its networks change only on request.
+  }
+
+  @Override
+  public void whenWatchBreaks(Runnable told) {
+    broken = told;
+  }
+
+  @Override
+  public void close() {
+    // Nothing is open.
+  }
+}
