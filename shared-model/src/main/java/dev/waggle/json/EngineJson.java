@@ -248,12 +248,8 @@ public final class EngineJson {
     try (JsonParser in = JSON.createParser(json)) {
       return decode(in, form);
     } catch (JsonParseException e) {
-      if (!isUtf8(json)) {
-        throw e;
-      }
-      // The parser of bytes refuses an escaped lone surrogate in a key, which Docker accepts. The
-      // slower parser of characters accepts it, too.
-      try (JsonParser in = JSON.createParser(new String(json, StandardCharsets.UTF_8))) {
+      // The parser refuses half a surrogate pair in a key, which Docker replaces.
+      try (JsonParser in = JSON.createParser(Unicode.repairedEscapes(json).orElseThrow(() -> e))) {
         return decode(in, form);
       }
     }

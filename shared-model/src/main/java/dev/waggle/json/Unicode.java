@@ -1,10 +1,29 @@
 package dev.waggle.json;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
 /** Text that can be written again as UTF-8. */
 final class Unicode {
   private static final char REPLACEMENT = '\uFFFD';
 
+  /** An escape of JSON: a surrogate pair, half of one (the group), or any other. */
+  private static final Pattern ESCAPE =
+      Pattern.compile(
+          "\\\\(?:u[dD][89abAB]\\p{XDigit}{2}\\\\u[dD][c-fC-F]\\p{XDigit}{2}"
+              + "|(u[dD][89a-fA-F]\\p{XDigit}{2})|.)");
+
   private Unicode() {}
+
+  /** JSON with each escaped half of a surrogate pair replaced; empty if it has none. */
+  static Optional<byte[]> repairedEscapes(byte[] json) {
+    String text = new String(json, ISO_8859_1);
+    String repaired =
+        ESCAPE.matcher(text).replaceAll(escape -> escape.group(1) == null ? "$0" : "\\\\ufffd");
+    return repaired.equals(text) ? Optional.empty() : Optional.of(repaired.getBytes(ISO_8859_1));
+  }
 
   /** The text with each half of a surrogate pair replaced, as the reference decoder does. */
   static String repaired(String text) {

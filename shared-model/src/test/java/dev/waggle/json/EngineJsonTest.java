@@ -365,6 +365,14 @@ class EngineJsonTest {
     assertThat(API.fromJson(API.toJson(spec), ServiceSpec.class)).isEqualTo(spec);
   }
 
+  @Test
+  void beside_half_a_character_in_a_key_all_other_text_stays() {
+    String json = "{\"Labels\":{\"\\udc00\":\"ä \\\\ud800 $1 \\uD83D\\uDE00\"}}";
+
+    assertThat(API.fromJson(json, ServiceSpec.class).labels())
+        .contains(Map.of("\uFFFD", "ä \\ud800 $1 \uD83D\uDE00"));
+  }
+
   // ---- what clients may not see
 
   @Test
