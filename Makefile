@@ -10,7 +10,7 @@ MODULES_UNDER_TEST = shared-model,manager-war,agent-war
 RELEASED ?= 3bd6566
 RELEASED_DIR = target/released/$(RELEASED)
 # Runs the ITs that -Dit.test names, and no other test.
-ITS = $(MVN) verify -Pfull,rest -Dfailsafe.failIfNoSpecifiedTests=false
+ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
 
 .PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade bench jmh format reproducible
 
@@ -20,16 +20,16 @@ help:
 quick: ## compile, unit and architecture tests
 	$(MVN) -pl $(MODULES_UNDER_TEST) test
 
-verify: ## formatting, unit tests, the simulation and the Arquillian cluster; needs only a JDK
+verify: ## unit tests, the simulation and the Arquillian cluster; needs only a JDK
 	$(MVN) verify
 	.ci/count
 
-full: ## the same and the tests with containers, networks and real hosts (needs root and what .ci/run installs); all but what only faults, networks, golden and upgrade run
+full: ## the same with all seeds, the formatting, and the tests with containers, networks and real hosts (needs root and what .ci/run installs); all but what only faults, networks, golden and upgrade run
 	$(MVN) verify -Pfull
 	.ci/count
 
 sim: ## the simulation: make sim SEED=4711 replays a run and writes its trace, SEEDS=5000 tries many (FIRST=n: from there; TEST=ChaosSimTest: only that) and lists all that fail
-	$(MVN) -pl integration-tests -am package -Dtest='$(or $(TEST),*SimTest)' -Dsurefire.failIfNoSpecifiedTests=false \
+	$(MVN) -pl integration-tests -am package -Dwaggle.seeds=all -Dtest='$(or $(TEST),*SimTest)' -Dsurefire.failIfNoSpecifiedTests=false \
 	  $(if $(SEED),-Dwaggle.sim.seed=$(SEED)) \
 	  $(if $(SEEDS),-Dwaggle.sim.seeds=$(SEEDS) -Draft.runs=$(SEEDS)) \
 	  $(if $(FIRST),-Dwaggle.sim.first=$(FIRST) -Draft.seed=$(FIRST))

@@ -66,8 +66,9 @@
     <waggle.test.jvms>2</waggle.test.jvms>
     <skipTests>false</skipTests>
     <waggle.skip.units>${skipTests}</waggle.skip.units>
+    <!-- Which seeds the long property tests and simulations play (SeedShare). -->
+    <waggle.seeds>few</waggle.seeds>
     <waggle.skip.its>false</waggle.skip.its>
-    <waggle.cluster.tests>**/*ContainerIT.java</waggle.cluster.tests>
     <waggle.it.reports>failsafe-reports</waggle.it.reports>
     <waggle.warnings>-Werror</waggle.warnings>
   </properties>
@@ -415,7 +416,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx1g -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
+            <argLine>-Xmx1g -XX:+UseSerialGC -Dwaggle.seeds=${waggle.seeds} -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
             <forkCount>${waggle.test.jvms}</forkCount>
             <!-- In every clone the same, with long classes among the first: none runs alone at the end. -->
             <runOrder>alphabetical</runOrder>
@@ -438,10 +439,9 @@
             <trimStackTrace>false</trimStackTrace>
             <skipITs>${waggle.skip.its}</skipITs>
             <reportsDirectory>${project.build.directory}/${waggle.it.reports}</reportsDirectory>
-            <!-- The Arquillian cluster needs only a JDK. All other ITs run in the lanes of -Pfull
-                 (integration-tests), or by name: -Dit.test=NAME. -->
+            <!-- ITs run in the lanes of -Pfull (integration-tests), or by name: -Dit.test=NAME. -->
             <includes>
-              <include>${waggle.cluster.tests}</include>
+              <include>none</include>
             </includes>
           </configuration>
           <executions>
@@ -502,19 +502,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>check-format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
@@ -541,14 +528,50 @@
         <waggle.warnings>-nowarn</waggle.warnings>
       </properties>
     </profile>
+    <!-- All seeds, and the formatter; integration-tests adds the ITs. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <waggle.seeds>all</waggle.seeds>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Leaves out the tests of a plain verify: -Pfull,rest runs what -Pfull adds to them. -->
     <profile>
       <id>rest</id>
       <properties>
-        <waggle.skip.units>true</waggle.skip.units>
-        <waggle.cluster.tests>none</waggle.cluster.tests>
-        <spotless.check.skip>true</spotless.check.skip>
+        <waggle.seeds>rest</waggle.seeds>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <groups>seeds</groups>
+                <reportsDirectory>${project.build.directory}/seeds-reports</reportsDirectory>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <!-- Switched off by -Dfast: compile without Error Prone and NullAway, for the inner loop only. -->
     <profile>

@@ -83,6 +83,19 @@
 
   <build>
     <plugins>
+      <!-- The Arquillian cluster needs only a JDK. It mostly waits, so the simulation runs beside it. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <includes combine.children="append">
+            <include>**/*ContainerIT.java</include>
+          </includes>
+          <systemPropertyVariables>
+            <waggle.node.dir>${project.basedir}/../ear/target/node</waggle.node.dir>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -124,7 +137,6 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <includes>
-                <include>${waggle.cluster.tests}</include>
                 <include>**/*Lane.java</include>
               </includes>
               <additionalClasspathElements>

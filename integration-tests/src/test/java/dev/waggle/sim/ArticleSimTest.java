@@ -2,14 +2,17 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.testing.SeedShare;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ArticleSimTest {
   private static final int RUNS = 200;
 
   @Test
+  @Tag(SeedShare.TAG)
   void the_walkthrough_ends_well_whatever_goes_wrong_on_the_way() {
-    Seeds.tryAll(
+    Seeds.tryShare(
         RUNS,
         seed -> {
           Simulation world = seed(seed);

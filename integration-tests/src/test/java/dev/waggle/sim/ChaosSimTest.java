@@ -1,10 +1,11 @@
 package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.waggle.testing.SeedShare;
 import java.util.EnumMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChaosSimTest {
@@ -12,12 +13,14 @@ class ChaosSimTest {
   private static final int TROUBLES = 6;
 
   @Test
+  @Tag(SeedShare.TAG)
   void whatever_happens_to_machines_the_swarm_is_safe_meanwhile_and_well_in_the_end() {
     Map<Fault, Integer> fired = new EnumMap<>(Fault.class);
-    Seeds.tryAll(RUNS, seed -> Faults.collect(fired, run(seed).faults()));
+    Seeds.tryShare(RUNS, seed -> Faults.collect(fired, run(seed).faults()));
 
-    assumeThat(Seeds.isReplay()).as("one seed need not meet every fault").isFalse();
-    assertThat(Faults.missing(fired)).as("faults that never struck, of " + fired).isEmpty();
+    if (Seeds.areMany()) {
+      assertThat(Faults.missing(fired)).as("faults that never struck, of " + fired).isEmpty();
+    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.testing.SeedShare;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Global services and jobs, while leaders change and machines come and go. */
@@ -83,8 +85,9 @@ class ModesSimTest {
   }
 
   @Test
+  @Tag(SeedShare.TAG)
   void whatever_happens_every_node_has_its_task_and_every_job_is_done_in_the_end() {
-    Seeds.tryAll(RUNS, ModesSimTest::trouble);
+    Seeds.tryShare(RUNS, ModesSimTest::trouble);
   }
 
   private static void trouble(long seed) {

@@ -3,13 +3,14 @@ package dev.waggle.sim;
 import static dev.waggle.sim.Scenarios.needs;
 import static dev.waggle.sim.Scenarios.world;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Managers come and go while machines fail: the voters become those that are wanted. */
@@ -18,14 +19,18 @@ class RolesSimTest {
   private static final int ORDERS = 8;
 
   @Test
+  @Tag(SeedShare.TAG)
   void roles_are_what_was_wanted_in_the_end_and_every_task_runs_on() {
     List<SimRoles.Counts> runs = new ArrayList<>();
-    Seeds.tryAll(RUNS, seed -> runs.add(run(seed).counts()));
+    Seeds.tryShare(RUNS, seed -> runs.add(run(seed).counts()));
 
-    assumeThat(Seeds.isReplay()).isFalse();
-    assertThat(runs.stream().mapToInt(SimRoles.Counts::evictions).sum()).isGreaterThan(RUNS);
-    assertThat(runs.stream().mapToInt(SimRoles.Counts::seated).sum()).isGreaterThan(RUNS);
-    assertThat(runs.stream().mapToInt(SimRoles.Counts::handOvers).sum()).isGreaterThan(RUNS / 4);
+    if (Seeds.areMany()) {
+      assertThat(runs.stream().mapToInt(SimRoles.Counts::evictions).sum())
+          .isGreaterThan(runs.size());
+      assertThat(runs.stream().mapToInt(SimRoles.Counts::seated).sum()).isGreaterThan(runs.size());
+      assertThat(runs.stream().mapToInt(SimRoles.Counts::handOvers).sum())
+          .isGreaterThan(runs.size() / 4);
+    }
   }
 
   /** They ask the managers that they know when their leader is gone. */

@@ -1,7 +1,6 @@
 package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.model.object.Service;
@@ -11,11 +10,13 @@ import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.spec.UpdateConfig;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.testing.SeedShare;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,12 +38,15 @@ class RollingUpdateSimTest {
       REPLICAS * (3 * Budgets.ATTEMPT + 2 * 5_000 + DELAY.toMillis()) + 2 * MONITOR;
 
   @Test
+  @Tag(SeedShare.TAG)
   void updates_keep_their_pace_and_end_whatever_happens() {
     Map<UpdateState, Integer> seen = new EnumMap<>(UpdateState.class);
-    Seeds.tryAll(RUNS, seed -> run(seed).forEach((state, n) -> seen.merge(state, n, Integer::sum)));
+    Seeds.tryShare(
+        RUNS, seed -> run(seed).forEach((state, n) -> seen.merge(state, n, Integer::sum)));
 
-    assumeThat(Seeds.isReplay()).as("one seed need not meet every state").isFalse();
-    assertThat(seen).as("how updates went").containsOnlyKeys(UpdateState.values());
+    if (Seeds.areMany()) {
+      assertThat(seen).as("how updates went").containsOnlyKeys(UpdateState.values());
+    }
   }
 
   @Test

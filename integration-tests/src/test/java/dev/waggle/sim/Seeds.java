@@ -1,5 +1,6 @@
 package dev.waggle.sim;
 
+import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -16,17 +17,31 @@ final class Seeds {
 
   private Seeds() {}
 
+  /** Whether {@link #tryShare} plays enough seeds to meet every fault and state. */
+  static boolean areMany() {
+    return !isReplay() && SeedShare.current() != SeedShare.FEW;
+  }
+
   static boolean isReplay() {
     return System.getProperty("waggle.sim.seed") != null;
   }
 
   /** Tries so many seeds, or as many as are asked for; fails in the end if one of them has. */
   static void tryAll(int runs, LongConsumer run) {
+    tryAll(SeedShare.ALL, runs, run);
+  }
+
+  /** The same with this run's share of them. */
+  static void tryShare(int runs, LongConsumer run) {
+    tryAll(SeedShare.current(), runs, run);
+  }
+
+  private static void tryAll(SeedShare share, int runs, LongConsumer run) {
     long first = Long.getLong("waggle.sim.first", 0);
     tryAll(
         isReplay()
             ? LongStream.of(Long.getLong("waggle.sim.seed"))
-            : LongStream.range(first, first + Long.getLong("waggle.sim.seeds", runs)),
+            : share.of(first, Long.getLong("waggle.sim.seeds", runs)),
         run);
   }
 

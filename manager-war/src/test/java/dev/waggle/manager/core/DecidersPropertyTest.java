@@ -28,6 +28,7 @@ import dev.waggle.model.spec.GenericResource.NamedResourceSpec;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.testing.SeedShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,11 +60,12 @@ class DecidersPropertyTest {
   private final Set<NodeId> outOfSight = new TreeSet<>();
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 40);
+    return SeedShare.current().of(1, 40);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag(SeedShare.TAG)
   void holds_whatever_happens(long seed) {
     random = new SplittableRandom(seed);
     world = new DeciderWorld(startingPoint());

@@ -136,7 +136,7 @@ class NormaliserTest {
 
     Recording read = Recording.parse(recording.text());
 
-    assertThat(read.of()).isEqualTo("seed 1, client 28.2.2, engine 20.10.24");
+    assertThat(read.of()).isEqualTo("seed 1, client 28, engine 28");
     assertThat(read.answers().answers().stream().map(Answers.Answer::title))
         .containsExactly("x 1: docker ps", "x 2: docker ls");
     assertThat(read.answers().answers().stream().map(Answers.Answer::lines))
