@@ -422,6 +422,10 @@
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <skipTests>${waggle.skip.units}</skipTests>
+            <!-- Without a locale, as in a fresh container, Java takes only ASCII in file names. -->
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <includes>
               <include>**/*Test.java</include>
             </includes>
