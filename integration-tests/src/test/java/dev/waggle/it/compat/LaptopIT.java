@@ -57,7 +57,7 @@ class LaptopIT {
         .run()
         .required();
     typed("../waggle up --nodes 2 >console 2>&1 &");
-    awaitOutput("cat console", "docker stack deploy");
+    awaitOutput("cat console", "--publish 8080:80 nginx");
   }
 
   private void networksAreApart() {
