@@ -4,7 +4,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
-import dev.waggle.manager.core.overlay.TableFeeds;
+import dev.waggle.manager.core.nettable.TableFeeds;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;

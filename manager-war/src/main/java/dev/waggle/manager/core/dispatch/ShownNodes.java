@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
-import dev.waggle.manager.core.overlay.NodeReports;
+import dev.waggle.manager.core.nettable.NodeReports;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;

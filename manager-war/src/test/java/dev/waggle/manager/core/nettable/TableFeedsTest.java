@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.overlay;
+package dev.waggle.manager.core.nettable;
 
 import static dev.waggle.testing.NetworkFixtures.addresses;
 import static dev.waggle.testing.NetworkFixtures.attachable;

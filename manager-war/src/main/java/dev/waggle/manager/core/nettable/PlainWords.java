@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.overlay;
+package dev.waggle.manager.core.nettable;
 
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.overlay;
+package dev.waggle.manager.core.nettable;
 
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage;
