@@ -155,7 +155,7 @@ class PromisesSimTest {
     staysUp(world, GRACE - 2_000);
     world.await("Down", 4_000, () -> stateOf(world, host) == NodeState.DOWN);
     assertThat(Operator.node(world.state(), host).status().message().orElse(""))
-        .contains("the machine answers");
+        .contains("the machine is reachable");
   }
 
   /** A small machine may need minutes to start a new version. */

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** What must be so when a container starts. */
 final class StartChecks {
-  private static final String OVERDUE = "has not reported its end in time";
+  private static final String OVERDUE = "did not report in time that it stopped";
   private static final long STOPS_WITHIN = ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.toMillis();
 
   private final Simulation world;

@@ -99,7 +99,7 @@ public final class Brief {
       troubles.add(
           "other nodes know only "
               + guests.size()
-              + " of the containers attached here: run the rest elsewhere");
+              + " of the standalone containers attached here: run the rest on other nodes");
     }
     if (used.size() < said.used().size()) {
       troubles.add(

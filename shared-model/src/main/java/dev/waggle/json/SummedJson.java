@@ -21,7 +21,7 @@ public final class SummedJson {
   public static byte[] toBytes(Object value) {
     byte[] json = EngineJson.log().toJsonBytes(value);
     if (startsWith(json, WITHOUT)) {
-      throw new IllegalArgumentException("form 1 has no checksum: " + value.getClass());
+      throw new IllegalArgumentException("format 1 has no checksum: " + value.getClass());
     }
     String sum = SUM + sumOf(json, json.length - 1) + END;
     byte[] summed = Arrays.copyOf(json, json.length - 1 + sum.length());
@@ -45,7 +45,7 @@ public final class SummedJson {
     if (summed > 0 && new String(json, summed, SUM.length(), StandardCharsets.UTF_8).equals(SUM)) {
       String sum = SUM + sumOf(json, summed) + END;
       if (!new String(json, summed, json.length - summed, StandardCharsets.UTF_8).equals(sum)) {
-        throw new MalformedJsonException("its checksum is not that of its content");
+        throw new MalformedJsonException("its checksum does not match its content");
       }
     } else if (!startsWith(json, WITHOUT)) {
       throw new MalformedJsonException("it has no checksum");

@@ -52,7 +52,7 @@ class DetectionFaultsIT {
     /** A firewall that drops whatever comes. */
     DROP(SILENT),
     /** The process stands still for longer than grace. */
-    FREEZE("the machine answers, its agent has been silent for");
+    FREEZE("the machine is reachable, but Waggle on it has been silent for");
 
     private final String reason;
 

@@ -110,7 +110,7 @@ class RecoveryFaultsIT {
                       .json()
                       .at("/Swarm/Error")
                       .asText()
-                      .contains("made anew without this manager"));
+                      .contains("recreated with --force-new-cluster without this manager"));
       assertThat(swarm.door(host).post("/services/create", SPEC.formatted("old-" + host)).status())
           .isGreaterThanOrEqualTo(400);
     }

@@ -41,7 +41,7 @@ public record ManagerConfig(
   public static ManagerConfig from(Config config, String hostname) {
     String runtime = text(config, "waggle.runtime").orElse("docker");
     if (!runtime.equals("docker") && !runtime.equals("process")) {
-      throw new IllegalArgumentException("waggle.runtime is docker or process, not " + runtime);
+      throw new IllegalArgumentException("waggle.runtime must be docker or process, not " + runtime);
     }
     boolean process = runtime.equals("process");
     ManagerConfig read =
@@ -71,7 +71,7 @@ public record ManagerConfig(
         text -> {
           int at = text.indexOf('@');
           if (at < 1) {
-            throw new IllegalArgumentException("waggle.join is TOKEN@ADDR:PORT");
+            throw new IllegalArgumentException("waggle.join must look like TOKEN@ADDR:PORT");
           }
           return new SwarmJoinRequest(
               Optional.of(Addresses.DEFAULT_LISTEN),
@@ -101,7 +101,7 @@ public record ManagerConfig(
       }
       return port;
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(key + " is a port, not " + value, e);
+      throw new IllegalArgumentException(key + " must be a port number, not " + value, e);
     }
   }
 
@@ -109,7 +109,7 @@ public record ManagerConfig(
     URI engine = URI.create(url.orElse("unix:///var/run/docker.sock"));
     if (!"unix".equals(engine.getScheme()) || engine.getPath() == null) {
       throw new IllegalArgumentException(
-          "waggle.engine is unix:///path/to/docker.sock, not " + engine);
+          "waggle.engine must look like unix:///path/to/docker.sock, not " + engine);
     }
     return Path.of(engine.getPath());
   }

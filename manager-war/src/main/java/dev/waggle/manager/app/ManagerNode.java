@@ -134,7 +134,7 @@ final class ManagerNode implements AutoCloseable {
       gate.openForContainers(new SharedSocket(home.directory(), engine));
     } catch (GateException | IllegalStateException e) {
       LOG.log(
-          Level.WARNING, "containers that ask for the engine's socket get that: " + e.getMessage());
+          Level.WARNING, "cannot open the API socket for containers; they see the Docker Engine but not the swarm: " + e.getMessage());
     }
   }
 

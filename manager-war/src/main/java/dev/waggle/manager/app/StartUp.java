@@ -29,7 +29,7 @@ final class StartUp {
    */
   static void fail(Throwable cause) {
     LOG.log(Level.ERROR, "cannot start: " + line(cause));
-    LOG.log(Level.DEBUG, "the cause", cause);
+    LOG.log(Level.DEBUG, "stack trace of the failure", cause);
     if (Boolean.getBoolean("waggle.exit.on.failure")) {
       // Not exit: the server's shutdown hooks wait for the deployment that this thread is in.
       Runtime.getRuntime().halt(CANNOT_START);

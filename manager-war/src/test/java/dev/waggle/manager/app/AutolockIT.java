@@ -202,7 +202,7 @@ class AutolockIT {
 
     locked(founder);
     leftOut.lifecycle().unlock(key);
-    await().atMost(PATIENCE).until(() -> leftOut.local().error().contains("made anew"));
+    await().atMost(PATIENCE).until(() -> leftOut.local().error().contains("was recreated"));
     assertThat(leftOut.current().group()).isEmpty();
   }
 

@@ -233,7 +233,7 @@ class FormerManagerIT {
     LoopbackNode third = joined("m3", 3);
     assertThatThrownBy(() -> leader.admission().readmit(other.id()))
         .isInstanceOf(RejectedException.class)
-        .hasMessageContaining("takes part in the log as")
+        .hasMessageContaining("is still an active Raft member as")
         .hasMessageEndingWith("stop it first");
 
     third.close();

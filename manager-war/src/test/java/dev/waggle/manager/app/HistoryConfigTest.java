@@ -57,9 +57,9 @@ class HistoryConfigTest {
   @Test
   void a_setting_that_is_wrong_is_named() {
     assertThatThrownBy(() -> read(Map.of("waggle.history.rows", "0")))
-        .hasMessage("waggle.history.rows is 1 to 100000000, not 0");
+        .hasMessage("waggle.history.rows must be between 1 and 100000000, not 0");
     assertThatThrownBy(() -> read(Map.of("waggle.history.days", "many")))
-        .hasMessage("waggle.history.days is 1 to 36500, not many");
+        .hasMessage("waggle.history.days must be between 1 and 36500, not many");
   }
 
   @Test
@@ -80,7 +80,7 @@ class HistoryConfigTest {
             "jdbc:postgresql://me:hush@db/h",
             "jdbc:postgresql://db:0/h?password=hush")) {
       assertThatThrownBy(() -> read(Map.of("waggle.history.url", wrong)))
-          .hasMessageStartingWith("waggle.history.url is not like")
+          .hasMessageStartingWith("waggle.history.url must look like")
           .hasMessageNotContaining("hush");
     }
   }

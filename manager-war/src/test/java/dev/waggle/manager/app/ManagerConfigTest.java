@@ -49,13 +49,13 @@ class ManagerConfigTest {
   @Test
   void a_setting_that_is_wrong_is_named_and_a_token_is_not() {
     assertThatThrownBy(() -> read(Map.of("waggle.runtime", "bogus")))
-        .hasMessage("waggle.runtime is docker or process, not bogus");
+        .hasMessage("waggle.runtime must be docker or process, not bogus");
     assertThatThrownBy(() -> read(Map.of("waggle.raft.port", "0")))
-        .hasMessage("waggle.raft.port is a port, not 0");
+        .hasMessage("waggle.raft.port must be a port number, not 0");
     assertThatThrownBy(() -> read(Map.of("waggle.engine", "tcp://x:1")))
-        .hasMessageStartingWith("waggle.engine is unix:///path/to/docker.sock");
+        .hasMessageStartingWith("waggle.engine must look like unix:///path/to/docker.sock");
     assertThatThrownBy(() -> read(Map.of("waggle.join", "SWMTKN-1-secret")))
-        .hasMessage("waggle.join is TOKEN@ADDR:PORT");
+        .hasMessage("waggle.join must look like TOKEN@ADDR:PORT");
     assertThat(read(Map.of("waggle.join", "SWMTKN-1-secret@x:1")).toString())
         .doesNotContain("secret");
   }

@@ -119,7 +119,7 @@ class TwoSwarmsIT {
                   assertThat(node.local().warnings())
                       .singleElement()
                       .asString()
-                      .contains("two swarms"));
+                      .contains("split in two"));
       assertThat(node.local().state()).isEqualTo(State.ACTIVE);
     }
     second.close();

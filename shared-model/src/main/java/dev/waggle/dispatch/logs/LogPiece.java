@@ -50,7 +50,7 @@ public record LogPiece(
           return kind;
         }
       }
-      throw new IllegalArgumentException("no kind of piece: " + code);
+      throw new IllegalArgumentException("unknown kind of log frame: " + code);
     }
   }
 
@@ -91,7 +91,7 @@ public record LogPiece(
     int details = from.getChar(from.position());
     int text = from.getChar(from.position() + Character.BYTES);
     if (details > DETAILS_BYTES || text > TEXT_BYTES) {
-      throw new IllegalArgumentException("a piece is too long");
+      throw new IllegalArgumentException("a log frame is too long");
     }
     if (from.remaining() < HEAD_BYTES + details + text) {
       return Optional.empty();
@@ -107,7 +107,7 @@ public record LogPiece(
             from.slice(from.position(), text));
     from.position(from.position() + text);
     if (piece.rest < 0 || piece.rest > LINE_BYTES || (piece.rest > 0 && text < TEXT_BYTES)) {
-      throw new IllegalArgumentException("a piece has a wrong rest: " + piece.rest);
+      throw new IllegalArgumentException("a log frame has an invalid remaining length: " + piece.rest);
     }
     return Optional.of(piece);
   }
@@ -115,7 +115,7 @@ public record LogPiece(
   static TaskId task(ByteBuffer from) {
     String id = string(from, ID_BYTES);
     if (!Ids.isWellFormed(id)) {
-      throw new IllegalArgumentException("not the id of a task");
+      throw new IllegalArgumentException("invalid task id");
     }
     return new TaskId(id);
   }

@@ -15,7 +15,7 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
 
   public Subnet {
     if (length < 0 || length > 32) {
-      throw new IllegalArgumentException("no length of a prefix: " + length);
+      throw new IllegalArgumentException("invalid prefix length: " + length);
     }
     first &= -(1L << (32 - length));
   }
@@ -34,7 +34,7 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
    * @throws IllegalArgumentException if the text is not in CIDR form
    */
   public static Subnet of(String cidr) {
-    return parse(cidr).orElseThrow(() -> new IllegalArgumentException("no IPv4 subnet: " + cidr));
+    return parse(cidr).orElseThrow(() -> new IllegalArgumentException("invalid IPv4 subnet: " + cidr));
   }
 
   /** How many addresses it has, the first and the last included. */

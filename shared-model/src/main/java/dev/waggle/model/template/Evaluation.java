@@ -122,7 +122,7 @@ final class Evaluation {
     if (value instanceof Value.Struct) {
       throw TemplateException.unsupported(
           Position.line(input, pipeline.commands().get(0).at()),
-          "to print " + pipeline.shown() + ", which has fields,");
+          "printing the struct " + pipeline.shown() + "");
     }
     return value.printed();
   }

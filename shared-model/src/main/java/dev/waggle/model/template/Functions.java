@@ -215,7 +215,7 @@ final class Functions {
 
   private static void requirePrintable(Value value) {
     if (value instanceof Value.Struct) {
-      throw new IllegalArgumentException("Waggle prints no " + value.goType());
+      throw new IllegalArgumentException("Waggle cannot print a " + value.goType());
     }
   }
 
@@ -244,7 +244,7 @@ final class Functions {
         }
       }
       if (next < args.size()) {
-        throw new IllegalArgumentException("printf with more arguments than its text has places");
+        throw new IllegalArgumentException("printf has more arguments than its format has verbs");
       }
       return out.toString();
     }
@@ -262,7 +262,7 @@ final class Functions {
           };
       if (!fits) {
         throw new IllegalArgumentException(
-            "printf of Waggle has no %" + verb + " for a " + value.goType());
+            "Waggle's printf does not support %" + verb + " for a " + value.goType());
       }
       return verb == 'q' ? GoText.quoted(value.printed()) : value.printed();
     }

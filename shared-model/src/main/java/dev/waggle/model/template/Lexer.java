@@ -232,7 +232,7 @@ final class Lexer {
       throw fault("bad number syntax: " + TemplatePart.quoted(input.substring(at, shown)));
     }
     if (!whole) {
-      throw TemplateException.unsupported(line(at), "a number that is not whole");
+      throw TemplateException.unsupported(line(at), "a non-integer number");
     }
     add(Kind.NUMBER, end);
   }

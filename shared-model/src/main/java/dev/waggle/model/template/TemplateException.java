@@ -22,9 +22,9 @@ public final class TemplateException extends RuntimeException {
             + line
             + ": "
             + what
-            + " is not supported in templates of Waggle, which have fields, quoted text, variables,"
-            + " if, with, range, comparisons and the functions and, config, env, index, join, len,"
-            + " not, or, print, printf, println, secret, urlquery",
+            + " is not supported in Waggle's templates. They support fields, quoted text,"
+            + " variables, if, with, range, comparisons and these functions: and, config, env,"
+            + " index, join, len, not, or, print, printf, println, secret, urlquery",
         true);
   }
 

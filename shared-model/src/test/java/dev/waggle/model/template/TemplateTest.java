@@ -158,7 +158,7 @@ class TemplateTest {
     assertThatThrownBy(() -> expanded(text))
         .isInstanceOfSatisfying(
             TemplateException.class, e -> assertThat(e.isUnsupported()).isTrue())
-        .hasMessageContaining("is not supported in templates of Waggle");
+        .hasMessageContaining("is not supported in Waggle's templates");
   }
 
   @Test

@@ -37,7 +37,7 @@ public final class AgentEndpoint extends HttpServlet {
   private static final String SESSION = Paths.SESSION.substring(Paths.AGENT.length() + 1);
   private static final String NODE = "node ";
   private static final String NOT_A_NODE =
-      "this is for nodes of the swarm: show a node's certificate";
+      "only nodes of the swarm may call this endpoint: present a node certificate";
 
   private final transient AgentDesk desk;
   private final transient Writers writers;
@@ -77,7 +77,7 @@ public final class AgentEndpoint extends HttpServlet {
       return;
     }
     if (!hello.get().nodeId().equals(node)) {
-      Answers.fail(response, 403, "the certificate is that of node " + node);
+      Answers.fail(response, 403, "the certificate belongs to node " + node);
       return;
     }
     String address = Optional.ofNullable(request.getHeader(Headers.PEER)).orElse("");

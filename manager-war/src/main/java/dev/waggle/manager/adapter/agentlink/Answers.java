@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** What agents are answered: messages, or errors in Docker's form. */
 final class Answers {
-  static final String ASK_AGAIN = "this manager cannot answer now: ask again";
+  static final String ASK_AGAIN = "this manager is temporarily unavailable: try again";
 
   private Answers() {}
 

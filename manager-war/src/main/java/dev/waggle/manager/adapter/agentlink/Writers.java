@@ -69,7 +69,8 @@ final class Writers implements Executor {
     }
     LOG.log(
         Level.ERROR,
-        "what agents are told waits for more than {0} s; as many threads more write it, the {1} stand here:\n{2}",
+        "assignments have waited over {0} s for a thread; doubling the pool. Stack traces of"
+            + " its {1} threads:\n{2}",
         TimeUnit.NANOSECONDS.toSeconds(STUCK_NANOS),
         before,
         threads.stream().map(Writers::stack).collect(Collectors.joining("\n")));

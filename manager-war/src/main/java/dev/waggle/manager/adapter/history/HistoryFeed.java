@@ -36,7 +36,7 @@ public final class HistoryFeed {
     try {
       queue.offer(new Arrival(line, index, false, HistoryRows.of(line, entry, clock.instant())));
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "entry " + index + " cannot be told in the history", e);
+      LOG.log(Level.WARNING, "cannot record log entry " + index + " in the history", e);
     }
   }
 

@@ -87,7 +87,7 @@ final class HistoryFile {
           directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     } catch (IOException e) {
-      throw new UncheckedIOException("making " + directory, e);
+      throw new UncheckedIOException("cannot create " + directory, e);
     }
   }
 
@@ -124,16 +124,16 @@ final class HistoryFile {
       Files.move(path(), aside);
       forgetOlder();
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot set aside " + path() + ": " + HistoryTrouble.line(e));
+      LOG.log(Level.WARNING, "cannot move the damaged history file " + path() + ": " + HistoryTrouble.line(e));
       return false;
     }
     LOG.log(
         Level.WARNING,
         "the history of this node is damaged ("
             + HistoryTrouble.line(why)
-            + "); it is kept as "
+            + "); moved it to "
             + aside
-            + ", and a new one begins");
+            + " and started a new one");
     return true;
   }
 

@@ -33,7 +33,7 @@ public final class HistoryFollowing implements HistoryTail {
   private HistoryTail.Found found(HistoryTail.Wanted wanted) {
     Optional<HistoryFeed> feed = projector.newestFeed();
     if (feed.isEmpty()) {
-      return new HistoryTail.Unreadable("its log is not open yet");
+      return new HistoryTail.Unreadable("the Raft log is not open yet");
     }
     if (wanted.reached() && wanted.cursor().equals(Optional.of(feed.get().end()))) {
       return new HistoryTail.Rows(

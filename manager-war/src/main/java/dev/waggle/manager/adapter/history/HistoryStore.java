@@ -75,7 +75,7 @@ sealed interface HistoryStore {
           Statement statement = last.createStatement()) {
         statement.execute("shutdown");
       } catch (SQLException | RuntimeException e) {
-        LOG.log(Level.DEBUG, "the history had closed itself", e);
+        LOG.log(Level.DEBUG, "the history database was already closed", e);
       }
     }
   }
@@ -106,7 +106,7 @@ sealed interface HistoryStore {
           em.createNativeQuery("select current_setting('server_encoding')").getSingleResult();
       if (!"UTF8".equals(encoding)) {
         throw new IllegalStateException(
-            "its encoding is " + encoding + ": create the database with ENCODING 'UTF8'");
+            "the database has encoding " + encoding + ": create the database with ENCODING 'UTF8'");
       }
     }
 

@@ -44,7 +44,7 @@ final class OpenHistory {
   /** The trouble is over: what was to be written is on the disk. */
   synchronized void worked() {
     trouble = Optional.empty();
-    LOG.log(Level.INFO, "the history of this node is written again");
+    LOG.log(Level.INFO, "this node is writing its history again");
   }
 
   /** Closes it; the first of several failures is told to people. */
@@ -53,10 +53,10 @@ final class OpenHistory {
     if (trouble.isEmpty()) {
       LOG.log(
           Level.WARNING,
-          "the history of this node is not written: "
+          "cannot write the history of this node: "
               + HistoryTrouble.line(why)
-              + "; the swarm goes on without it, and it is tried again");
-      LOG.log(Level.DEBUG, "the cause", why);
+              + "; the swarm is not affected, retrying");
+      LOG.log(Level.DEBUG, "stack trace of the failure", why);
     }
     trouble = Optional.of(why);
     close();
@@ -87,7 +87,7 @@ final class OpenHistory {
 
   /** Why it is not open or not written, for people. */
   synchronized String whyNot() {
-    return trouble.map(HistoryTrouble::line).orElse("it is being opened");
+    return trouble.map(HistoryTrouble::line).orElse("the database is still opening");
   }
 
   synchronized boolean isFine() {

@@ -23,8 +23,8 @@ public record PostgresAddress(String url, Optional<String> user, Optional<String
   public PostgresAddress {
     if (!URL.matcher(url).matches() || org.postgresql.Driver.parseURL(url, null) == null) {
       throw new IllegalArgumentException(
-          "waggle.history.url is not like jdbc:postgresql://HOST:5432/DATABASE"
-              + " (user and password go into waggle.history.user and waggle.history.password)");
+          "waggle.history.url must look like jdbc:postgresql://HOST:5432/DATABASE (set the"
+              + " user and password in waggle.history.user and waggle.history.password)");
     }
   }
 

@@ -45,7 +45,7 @@ final class Projection {
 
   private static String why(Arrival arrival) {
     return arrival.snapshot()
-        ? "are not here: this manager got them as a snapshot"
-        : "are not here: they could not be written in time";
+        ? "are missing: this manager received them as a snapshot"
+        : "are missing: they could not be written in time";
   }
 }

@@ -102,11 +102,11 @@ final class SharedHistory implements AutoCloseable {
       upToDate = false;
       LOG.log(
           troubleTold ? Level.DEBUG : Level.WARNING,
-          "the history is not copied to "
+          "cannot copy the history to "
               + address
               + ": "
               + HistoryTrouble.line(e)
-              + "; this node keeps it and tries again");
+              + "; keeping it on this node and retrying");
       troubleTold = true;
       disconnect();
     }
@@ -126,7 +126,7 @@ final class SharedHistory implements AutoCloseable {
     }
     if (troubleTold) {
       troubleTold = false;
-      LOG.log(Level.INFO, "the history is copied to " + address + " again");
+      LOG.log(Level.INFO, "copying the history to " + address + " again");
     }
   }
 
@@ -134,7 +134,7 @@ final class SharedHistory implements AutoCloseable {
     try {
       database.ifPresent(HistoryDatabase::close);
     } catch (RuntimeException e) {
-      LOG.log(Level.DEBUG, "the connection was broken", e);
+      LOG.log(Level.DEBUG, "cannot close the connection to the history database", e);
     }
     database = Optional.empty();
   }

@@ -14,7 +14,8 @@ record TailRead(HistoryDatabase database, HistoryLine line) {
     HistoryCursor from = wanted.cursor().orElse(behind(wanted.index().orElse(through)));
     if (!from.epoch().equals(line.epoch())) {
       return new HistoryTail.Gone(
-          "the cursor is of another swarm, or from before this one was made anew: begin without it");
+          "the cursor belongs to another swarm, or predates --force-new-cluster: repeat the"
+              + " request without it");
     }
     if (from.index() > through) {
       return new HistoryTail.Rows(
@@ -35,9 +36,9 @@ record TailRead(HistoryDatabase database, HistoryLine line) {
     long deleted = database.deletedThrough(line);
     if (deleted > 0 && firstWanted <= deleted) {
       return new HistoryTail.Gone(
-          "the rows up to entry "
+          "the history up to entry "
               + deleted
-              + " are not kept any more: go on with since="
+              + " has been deleted: continue with since="
               + deleted);
     }
     return new HistoryTail.Rows(

@@ -98,7 +98,7 @@ public final class Addresses {
     }
     HostAndPort remote = HostAndPort.parseWithDefault(withoutScheme(first));
     if (!isPort(remote.port()) || remote.host().isEmpty()) {
-      throw refused("invalid remoteAddr \"" + first + "\": no host and port");
+      throw refused("invalid remoteAddr \"" + first + "\": expected HOST:PORT");
     }
     return remote;
   }

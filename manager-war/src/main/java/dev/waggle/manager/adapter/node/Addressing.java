@@ -43,6 +43,6 @@ public final class Addressing {
 
   private static HostAndPort parsed(String text) {
     return HostAndPort.parse(text)
-        .orElseThrow(() -> new IllegalArgumentException("not host and port: " + text));
+        .orElseThrow(() -> new IllegalArgumentException("expected HOST:PORT, got " + text));
   }
 }

@@ -90,14 +90,14 @@ final class FileSet {
       return;
     }
     if (found.isEmpty() && !older && damage.isEmpty()) {
-      lost = Optional.of("all files in " + directory + " are gone");
+      lost = Optional.of("all files in " + directory + " are missing");
       return;
     }
     if (!older) {
       LOG.log(
           Level.WARNING,
-          damage.orElse(MembershipFile.NAME + " is gone")
-              + ": written anew from the files beside it");
+          damage.orElse(MembershipFile.NAME + " is missing")
+              + ": recreated it from the other files in its directory");
     }
     replace(all.with(found, false));
   }
@@ -107,7 +107,7 @@ final class FileSet {
     Optional<byte[]> identity = found.getOrDefault(NodeDirectory.IDENTITY, Optional.empty());
     if (identity.isEmpty()) {
       if (found.containsKey(NodeDirectory.CERTIFICATE)) {
-        throw new IOException(file + " is gone");
+        throw new IOException(file + " is missing");
       }
       return;
     }
@@ -178,7 +178,7 @@ final class FileSet {
     } catch (IOException e) {
       LOG.log(
           Level.WARNING,
-          "the files beside " + MembershipFile.NAME + " are behind it: " + HomeCheck.reason(e));
+          "cannot update the files that mirror " + MembershipFile.NAME + ": " + HomeCheck.reason(e));
     }
   }
 

@@ -38,13 +38,13 @@ final class HomeCheck {
     int length = socket.toString().getBytes(UTF_8).length;
     if (length > LONGEST_SOCKET) {
       throw new HomeRefused(
-          "the path of the socket "
+          "the socket path "
               + socket
               + " is "
               + length
-              + " bytes long, "
+              + " bytes long, but the limit is "
               + LONGEST_SOCKET
-              + " are possible: choose a shorter data directory");
+              + ": choose a shorter data directory");
     }
   }
 
@@ -75,7 +75,7 @@ final class HomeCheck {
         throw new HomeRefused(
             "data directory "
                 + directory
-                + " is not empty and not a node's (it holds "
+                + " is not empty and does not belong to a Waggle node (it contains "
                 + foreign.get(0)
                 + "): choose another one");
       }
@@ -99,7 +99,8 @@ final class HomeCheck {
     String text = Files.readString(file, ISO_8859_1).strip();
     if (!text.matches(OURS + "[0-9]{1,6}")) {
       throw new HomeRefused(
-          "data directory " + home + " is not a node's: its file format says something else");
+          "data directory " + home + " does not belong to a Waggle node (its file \"format\" has unexpected content):"
+              + " choose another one");
     }
     int format = Integer.parseInt(text.substring(OURS.length()));
     if (format > HIGHEST_FORMAT) {
@@ -108,7 +109,7 @@ final class HomeCheck {
               + home
               + " was written by a newer version (format "
               + format
-              + ", known is "
+              + "; this version reads up to "
               + HIGHEST_FORMAT
               + "): start that version");
     }

@@ -66,7 +66,7 @@ public final class LogBackup {
       disk.sync(log);
     } catch (IOException e) {
       drop();
-      throw new UncheckedIOException("no copy of " + log + " can be kept", e);
+      throw new UncheckedIOException("cannot back up " + log + "", e);
     }
   }
 
@@ -100,7 +100,7 @@ public final class LogBackup {
           EngineJson.log()
               .fromJson(Files.readAllBytes(kept.resolve(IDENTITY)), NodeIdentity.class));
     } catch (IOException e) {
-      throw new UncheckedIOException("putting back " + log, e);
+      throw new UncheckedIOException("cannot restore " + log, e);
     } catch (MalformedJsonException e) {
       throw new IllegalStateException(kept + " is damaged: " + e.getMessage(), e);
     }
@@ -113,7 +113,7 @@ public final class LogBackup {
       disk.empty(kept);
       disk.delete(kept);
     } catch (IOException e) {
-      throw new UncheckedIOException("deleting " + kept, e);
+      throw new UncheckedIOException("cannot delete " + kept, e);
     }
   }
 

@@ -139,7 +139,7 @@ public final class NodeHome implements AutoCloseable {
       throw new HomeRefused(
           "data directory "
               + directory
-              + " is a copy, or was moved: node "
+              + " was copied or moved, so node "
               + identity.get().nodeId()
               + " may still run elsewhere; if it does not, start with --moved");
     }
@@ -169,12 +169,12 @@ public final class NodeHome implements AutoCloseable {
         .lost()
         .map(
             why ->
-                "It is not known which node this is: "
+                "This node has lost its identity: "
                     + why
-                    + ". Its containers run on. Put "
+                    + ". Its containers keep running. Restore "
                     + node()
-                    + " back from a backup and start the node again, or leave the swarm with"
-                    + " \"docker swarm leave --force\" and join it again.");
+                    + " from a backup and restart the node, or leave the swarm with \"docker swarm"
+                    + " leave --force\" and join it again.");
   }
 
   /** Who this node is; empty if it is in no swarm, or {@link #lost}. */
@@ -290,7 +290,7 @@ public final class NodeHome implements AutoCloseable {
             file + " is missing: the log in " + raftDirectory() + " cannot be read without it");
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("reading " + raftDirectory(), e);
+      throw new UncheckedIOException("cannot read " + raftDirectory(), e);
     }
     byte[] key = RaftKeys.extended(new byte[0]);
     change(Map.of(RAFT_KEY, Optional.of(key)), keys.setting());
@@ -315,7 +315,7 @@ public final class NodeHome implements AutoCloseable {
       disk.sync(directory);
       finishWipe();
     } catch (IOException e) {
-      throw new UncheckedIOException("wiping the membership in " + directory, e);
+      throw new UncheckedIOException("cannot delete the swarm state in " + directory, e);
     }
   }
 
@@ -355,7 +355,7 @@ public final class NodeHome implements AutoCloseable {
     try {
       finishWipeOfRaft();
     } catch (IOException e) {
-      throw new UncheckedIOException("wiping " + raftDirectory(), e);
+      throw new UncheckedIOException("cannot delete " + raftDirectory(), e);
     }
   }
 
@@ -387,7 +387,7 @@ public final class NodeHome implements AutoCloseable {
       }
       return kept;
     } catch (IOException e) {
-      throw new UncheckedIOException("setting " + raftDirectory() + " aside", e);
+      throw new UncheckedIOException("cannot move " + raftDirectory() + " aside", e);
     }
   }
 
@@ -420,7 +420,7 @@ public final class NodeHome implements AutoCloseable {
     try {
       change.make();
     } catch (IOException e) {
-      throw new UncheckedIOException("writing " + names + " in " + node(), e);
+      throw new UncheckedIOException("cannot write " + names + " in " + node(), e);
     } finally {
       changes.incrementAndGet();
     }
@@ -437,7 +437,7 @@ public final class NodeHome implements AutoCloseable {
     try {
       lock.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("leaving " + directory, e);
+      throw new UncheckedIOException("cannot release the lock on " + directory, e);
     }
   }
 

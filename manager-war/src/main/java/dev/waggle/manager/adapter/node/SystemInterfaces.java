@@ -54,7 +54,7 @@ public final class SystemInterfaces {
       } catch (IOException | UncheckedIOException e) {
         if (tries == TRIES) {
           throw new UncheckedIOException(
-              "reading the network interfaces: " + e.getMessage(),
+              "cannot read the network interfaces: " + e.getMessage(),
               e instanceof UncheckedIOException unchecked ? unchecked.getCause() : (IOException) e);
         }
       }
@@ -82,7 +82,7 @@ public final class SystemInterfaces {
       return new SystemInterface(
           card.getName(), card.isUp(), kind(card), card.inetAddresses().toList());
     } catch (IOException e) {
-      throw new UncheckedIOException("reading the network interface " + card.getName(), e);
+      throw new UncheckedIOException("cannot read the network interface " + card.getName(), e);
     }
   }
 

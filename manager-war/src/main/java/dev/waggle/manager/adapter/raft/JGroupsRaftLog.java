@@ -54,7 +54,7 @@ public final class JGroupsRaftLog implements ProposalLog {
 
   private Outcome committed(CommittedEntry done) {
     return isVoid.test(done.index())
-        ? new Outcome.Void(done.index(), "what it was decided on had changed")
+        ? new Outcome.Void(done.index(), "the state changed before the entry was committed")
         : new Outcome.Committed(done.index());
   }
 

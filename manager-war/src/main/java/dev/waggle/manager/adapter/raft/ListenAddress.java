@@ -26,7 +26,7 @@ final class ListenAddress {
     } catch (UnknownHostException e) {
       throw new AssertionError("an address of a wrong length", e);
     } catch (IOException e) {
-      throw new UncheckedIOException("reading the network interfaces", e);
+      throw new UncheckedIOException("cannot read the network interfaces", e);
     }
   }
 }

@@ -28,19 +28,19 @@ final class LossAtStart {
     String given = config.acceptCut().orElse("");
     boolean only = isOnlyVoter(config, log);
     if (given.equals(lost.name()) || (only && given.equals(RaftConfig.ANY_CUT))) {
-      log.abandonLost("--accept-cut says so; take the option away again");
+      log.abandonLost("--accept-cut was given; remove the option before the next start");
     } else if (only || alone) {
       throw new RaftStartException(
           ("entry %d of the Raft log is damaged, and it may have been acknowledged: restore a"
-                  + " backup, or start once with --accept-cut=%s to go on without it")
+              + " backup, or start once with --accept-cut=%s to continue without it")
               .formatted(lost.index(), lost.name()));
     } else {
       LOG.log(
           Level.WARNING,
-          "entry {0} of the Raft log is damaged: this manager does not stand for election until"
-              + " another one leads and has sent it again{1}",
+          "entry {0} of the Raft log is damaged: this manager does not stand for election"
+              + " until another manager becomes leader and resends the entry{1}",
           lost.index(),
-          given.isEmpty() ? "" : " (--accept-cut works with its name only: see docker info)");
+          given.isEmpty() ? "" : " (--accept-cut needs the value that docker info shows)");
     }
   }
 

@@ -55,7 +55,7 @@ final class PeerConnection extends TcpConnectionNonBlocking {
         super.start();
       }
     } catch (Exception e) {
-      LOG.log(System.Logger.Level.DEBUG, "no line to " + to, e);
+      LOG.log(System.Logger.Level.DEBUG, "cannot connect to " + to, e);
       port.removeConnectionIfPresent(to, this);
     } finally {
       pending = false;
@@ -119,7 +119,7 @@ final class PeerConnection extends TcpConnectionNonBlocking {
       try {
         other.send(message.getArray(), message.getOffset(), message.getLength());
       } catch (Exception e) {
-        LOG.log(System.Logger.Level.DEBUG, "lost on the way to " + peer_addr, e);
+        LOG.log(System.Logger.Level.DEBUG, "cannot send a message to " + peer_addr, e);
       }
     }
   }

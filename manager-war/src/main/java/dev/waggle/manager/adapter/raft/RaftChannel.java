@@ -113,7 +113,7 @@ final class RaftChannel implements AutoCloseable {
     try {
       attempt = RaftStack.create(patient, managers, loop);
     } catch (Exception e) {
-      throw new RaftStartException("the Raft connection cannot be set up (" + e + ")", e);
+      throw new RaftStartException("cannot set up the Raft connection (" + e + ")", e);
     }
     stack = Optional.of(attempt);
     try {
@@ -144,7 +144,7 @@ final class RaftChannel implements AutoCloseable {
           try {
             s.send(to, message);
           } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "not sent to " + to, e); // as if lost on the way
+            LOG.log(System.Logger.Level.DEBUG, "cannot send a message to " + to, e); // as if lost on the way
           }
         });
   }

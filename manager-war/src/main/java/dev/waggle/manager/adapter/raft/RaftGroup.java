@@ -133,7 +133,7 @@ public final class RaftGroup implements AutoCloseable {
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt(); // the process ends: the next one goes on
       }
-      throw new RaftStartException("the forced cluster did not start (" + e + "): try again", e);
+      throw new RaftStartException("--force-new-cluster failed to start the cluster (" + e + "): try again", e);
     }
   }
 
@@ -165,7 +165,7 @@ public final class RaftGroup implements AutoCloseable {
     try {
       closeable.close();
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.WARNING, "the Raft log did not close", e);
+      LOG.log(System.Logger.Level.WARNING, "cannot close the Raft log", e);
     }
   }
 
@@ -188,7 +188,7 @@ public final class RaftGroup implements AutoCloseable {
           } catch (RuntimeException | Error e) {
             loop.event(
                 (node, now) -> {
-                  throw new IllegalStateException("no snapshot can be made: " + e.getMessage(), e);
+                  throw new IllegalStateException("cannot create a snapshot: " + e.getMessage(), e);
                 });
           }
         });

@@ -128,7 +128,7 @@ final class RaftLoop {
     if (took.compareTo(longestStall) > 0) {
       longestStall = took;
       if (took.compareTo(LONG_STALL) > 0) {
-        LOG.log(System.Logger.Level.WARNING, "the Raft thread stood for {0} ms", took.toMillis());
+        LOG.log(System.Logger.Level.WARNING, "the Raft thread stalled for {0} ms", took.toMillis());
       }
     }
   }

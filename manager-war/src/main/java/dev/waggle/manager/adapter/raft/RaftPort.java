@@ -91,7 +91,7 @@ final class RaftPort extends TcpServer {
       PeerConnection line = within(socket, () -> new PeerConnection(socket, this));
       addConnection(line.peerAddress(), line);
     } catch (Exception e) {
-      LOG.log(System.Logger.Level.DEBUG, "no manager: " + socket, e);
+      LOG.log(System.Logger.Level.DEBUG, "rejected a connection to the Raft port: " + socket, e);
       Util.close(socket);
     } finally {
       unidentified.leave(socket);
@@ -127,7 +127,7 @@ final class RaftPort extends TcpServer {
       factory.newThread(work, name).start();
       return true;
     } catch (OutOfMemoryError e) {
-      LOG.log(System.Logger.Level.WARNING, "no thread for a connection between managers", e);
+      LOG.log(System.Logger.Level.WARNING, "cannot start a thread for a connection between managers", e);
       Util.close(socket);
       return false;
     }

@@ -105,7 +105,8 @@ public final class RaftProtocol extends RAFT {
       warnedOfFormat = true;
       LOG.log(
           System.Logger.Level.ERROR,
-          "manager {0} speaks another Raft format ({1}): run the same version on all managers",
+          "manager {0} uses a different Raft message format ({1}): run the same version on"
+              + " all managers",
           message.src(),
           header instanceof RaftMessageHeader h ? h.format() : header);
     }
@@ -122,7 +123,7 @@ public final class RaftProtocol extends RAFT {
     if (duplicate) {
       LOG.log(
           System.Logger.Level.ERROR,
-          "two managers run with the same raft id, so nobody leads: stop the copy ({0})",
+          "two managers run with the same raft id, so no leader can be elected: stop the copy ({0})",
           next);
     }
     boolean twice = duplicate;

@@ -41,7 +41,7 @@ final class AnswerLimiter {
   void take() {
     if (!free.tryAcquire() && !isMyTurnSoon()) {
       throw new RejectedException(
-          Rejection.unavailable("too many large answers at once: try again in a moment"));
+          Rejection.unavailable("too many large responses in progress: try again in a moment"));
     }
   }
 

@@ -23,7 +23,8 @@ final class CallerNode {
                 new RejectedException(
                     new ByEngine(
                         EngineKind.FORBIDDEN,
-                        "this is for nodes of the swarm: show a node's certificate")));
+                        "only nodes of the swarm may call this endpoint: present a node"
+                            + " certificate")));
   }
 
   /** The same; empty if a person asks. */
@@ -38,7 +39,7 @@ final class CallerNode {
   static NodeId manager(SecurityContext caller) {
     if (!caller.isUserInRole("manager")) {
       throw new RejectedException(
-          new ByEngine(EngineKind.FORBIDDEN, "this is for managers: show a manager's certificate"));
+          new ByEngine(EngineKind.FORBIDDEN, "only managers may call this endpoint: present a manager certificate"));
     }
     return of(caller);
   }

@@ -64,7 +64,7 @@ final class NetworkForms {
     if (filled(pool.auxiliaryAddresses()).isPresent()) {
       throw new RejectedException(
           Rejection.badParameter(
-              "a network of the swarm takes no --aux-address: keep addresses free with --ip-range"));
+              "swarm networks do not support --aux-address: use --ip-range to keep addresses free"));
     }
     return new IpamConfig(pool.subnet(), text(pool.ipRange()), text(pool.gateway()), Extra.NONE);
   }

@@ -93,7 +93,7 @@ public final class CertificateAuthority {
       String pem = Pem.certificate(signed(certificate, pair.getPrivate()));
       return new CertificateAuthority(RootCertificate.parse(pem), pair.getPrivate(), clock);
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("making the swarm's root certificate", e);
+      throw new IllegalStateException("cannot create the swarm's root certificate", e);
     }
   }
 
@@ -108,7 +108,7 @@ public final class CertificateAuthority {
     RootCertificate root = RootCertificate.parse(rootPem);
     PrivateKey key = Pem.privateKey(keyPem);
     if (!Keys.isPair(key, root.certificate().getPublicKey())) {
-      throw new GeneralSecurityException("the signing key is not the root certificate's");
+      throw new GeneralSecurityException("the signing key does not match the root certificate");
     }
     return new CertificateAuthority(root, key, clock);
   }
@@ -138,7 +138,7 @@ public final class CertificateAuthority {
       return Pem.certificate(
           signed(nodeCertificate(identity, requested, now, now.plus(lifetime)), key));
     } catch (IOException e) {
-      throw new GeneralSecurityException("encoding the certificate of " + identity.nodeId(), e);
+      throw new GeneralSecurityException("cannot encode the certificate of " + identity.nodeId(), e);
     }
   }
 
@@ -166,7 +166,7 @@ public final class CertificateAuthority {
                   new AuthorityKeyIdentifier(root.keyId()));
       return Pem.certificate(signed(certificate, key));
     } catch (IOException e) {
-      throw new GeneralSecurityException("encoding the cross-signed " + other, e);
+      throw new GeneralSecurityException("cannot encode the cross-signed " + other, e);
     }
   }
 

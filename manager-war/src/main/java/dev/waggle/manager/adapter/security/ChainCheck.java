@@ -25,7 +25,7 @@ final class ChainCheck {
   static void requireTrusted(RootCertificate root, List<X509Certificate> chain, Instant when)
       throws CertificateException {
     if (chain.isEmpty() || chain.size() > LONGEST) {
-      throw new CertificateException("a chain of " + chain.size() + " certificates");
+      throw new CertificateException("invalid certificate chain of " + chain.size() + " certificates");
     }
     try {
       PKIXParameters parameters = new PKIXParameters(root.anchors());
@@ -35,7 +35,7 @@ final class ChainCheck {
       CertPathValidator.getInstance("PKIX").validate(path, parameters);
     } catch (GeneralSecurityException e) {
       throw new CertificateException(
-          "a certificate that this swarm does not trust: " + e.getMessage(), e);
+          "this swarm does not trust the certificate: " + e.getMessage(), e);
     }
   }
 }

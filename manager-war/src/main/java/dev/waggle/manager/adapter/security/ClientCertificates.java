@@ -66,7 +66,7 @@ public final class ClientCertificates {
               .addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
       return Pem.certificate(CertificateAuthority.signed(certificate, Pem.privateKey(root.key())));
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("signing the certificate of client " + client.name(), e);
+      throw new IllegalStateException("cannot sign the certificate of client " + client.name(), e);
     }
   }
 

@@ -59,7 +59,7 @@ public record DoorTls(NodeCertificate own, List<ClientRules.Root> roots, List<St
             .orElseThrow(
                 () ->
                     new GeneralSecurityException(
-                        "its certificate is of another root than the swarm's"));
+                        "this node's certificate was not issued by the swarm's root CA"));
     try {
       X509CertificateHolder was = new X509CertificateHolder(plain.getEncoded());
       X509v3CertificateBuilder next =
@@ -76,7 +76,7 @@ public record DoorTls(NodeCertificate own, List<ClientRules.Root> roots, List<St
       next.replaceExtension(Extension.subjectAlternativeName, false, names(was));
       return own.shownAs(CertificateAuthority.signed(next, Pem.privateKey(root.key())));
     } catch (IOException | IllegalArgumentException e) {
-      throw new GeneralSecurityException("its names cannot be encoded", e);
+      throw new GeneralSecurityException("cannot encode the host names of this node's certificate", e);
     }
   }
 

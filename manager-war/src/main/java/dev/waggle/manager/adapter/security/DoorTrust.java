@@ -16,7 +16,7 @@ record DoorTrust(SwarmTrust nodes, Predicate<X509Certificate> clients) implement
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the cluster port dials nobody");
+    throw new CertificateException("the cluster port opens no outgoing connections");
   }
 
   @Override

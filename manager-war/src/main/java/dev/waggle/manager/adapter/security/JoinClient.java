@@ -124,9 +124,10 @@ public final class JoinClient {
     Instant until = certificate.getNotAfter().toInstant();
     return now.isBefore(from) || now.isAfter(until)
         ? Optional.of(
-            "its certificate is valid from %s until %s, which is not now by this machine's clock:"
+            ("its certificate is valid from %s until %s, but this machine's clock is outside"
+                + " that period:")
                     .formatted(from, until)
-                + " set the clock that is wrong")
+                + " check the clocks of both machines")
         : Optional.empty();
   }
 
@@ -200,7 +201,7 @@ public final class JoinClient {
         peer ->
             peer.nodeId().equals(manager)
                 ? Optional.empty()
-                : Optional.of("node " + peer.nodeId() + " answers there");
+                : Optional.of("a different node (" + peer.nodeId() + ") answers at that address");
     try {
       // Whatever it answers, each side has taken the other's certificate by then.
       new ManagerCall(present.context(PeerRule.MANAGER.and(itself)), address, limit)
@@ -290,7 +291,7 @@ public final class JoinClient {
       // Said below: a manager would have told why.
     }
     return told.isBlank()
-        ? "what answers there is no manager of a swarm: status "
+        ? "the remote address is not a swarm manager: status "
             + answer.status()
             + ", "
             + answer.body().length

@@ -37,7 +37,7 @@ public final class NodeCertificate {
     List<X509Certificate> chain = Pem.certificates(chainPem);
     RootCertificate root = RootCertificate.parse(rootPem);
     if (!Keys.isPair(key, chain.get(0).getPublicKey())) {
-      throw new GeneralSecurityException("the node's certificate and its key are not a pair");
+      throw new GeneralSecurityException("the node's certificate does not match its key");
     }
     ChainCheck.requireTrusted(root, chain, chain.get(0).getNotAfter().toInstant());
     return new NodeCertificate(key, chain, root, Identity.of(chain.get(0)));

@@ -77,7 +77,7 @@ final class Pem {
     if (parts.size() == 1 && parts.get(0) instanceof PKCS10CertificationRequest request) {
       return request;
     }
-    throw new GeneralSecurityException("not one PEM certificate request");
+    throw new GeneralSecurityException("expected exactly one PEM certificate request");
   }
 
   private static List<Object> parts(String pem) throws GeneralSecurityException {

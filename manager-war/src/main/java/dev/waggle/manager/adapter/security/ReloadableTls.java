@@ -90,7 +90,7 @@ public final class ReloadableTls {
       context.getServerSessionContext().setSessionTimeout(1);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("setting up TLS", e);
+      throw new IllegalStateException("cannot set up TLS", e);
     }
   }
 

@@ -143,7 +143,7 @@ public final class Roots implements RootMaker {
     certificate.verify(key);
     require(
         NodeCertificate.isValidAt(certificate, clock.instant()),
-        "it is valid from %s until %s, which is not now"
+        "it is valid only from %s until %s"
             .formatted(
                 certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()));
   }

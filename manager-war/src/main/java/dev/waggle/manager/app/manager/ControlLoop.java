@@ -189,9 +189,9 @@ final class ControlLoop implements AutoCloseable {
         return;
       } catch (RuntimeException | Error fault) {
         // An error, too: a leader whose thread is gone would lead on and decide nothing.
-        LOG.log(Level.ERROR, "a round of decisions failed", fault);
+        LOG.log(Level.ERROR, "the leader's control loop failed", fault);
         againAtMillis = clock.millis() + AFTER_FAULT_MILLIS;
-        stepDown.accept("a round of decisions failed: " + fault);
+        stepDown.accept("the leader's control loop failed: " + fault);
       }
     }
   }

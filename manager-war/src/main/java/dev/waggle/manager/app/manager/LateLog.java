@@ -18,6 +18,6 @@ final class LateLog implements ProposalLog {
   public void propose(Transaction tx, Consumer<Outcome> whenDone) {
     opened.ifPresentOrElse(
         log -> log.propose(tx, whenDone),
-        () -> whenDone.accept(new Outcome.NotDone("the log is being opened")));
+        () -> whenDone.accept(new Outcome.NotDone("the Raft log is still opening")));
   }
 }

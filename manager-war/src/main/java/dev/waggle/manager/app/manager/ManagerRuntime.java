@@ -182,7 +182,7 @@ public final class ManagerRuntime implements AutoCloseable {
   }
 
   private void stepDown(String why) {
-    LOG.log(Level.WARNING, "this manager gives up leadership: " + why);
+    LOG.log(Level.WARNING, "this manager steps down as leader: " + why);
     group.resign();
   }
 
@@ -223,7 +223,7 @@ public final class ManagerRuntime implements AutoCloseable {
 
     @Override
     public void stopped(String why) {
-      LOG.log(Level.ERROR, "this manager's log has stopped: " + why);
+      LOG.log(Level.ERROR, "this manager's Raft log has stopped: " + why);
       watcher.stopped(why);
     }
   }

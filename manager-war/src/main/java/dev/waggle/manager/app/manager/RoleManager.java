@@ -68,7 +68,7 @@ final class RoleManager implements AutoCloseable {
     try {
       thread.execute(this::work);
     } catch (RejectedExecutionException e) {
-      LOG.log(Level.DEBUG, "this manager's part has closed");
+      LOG.log(Level.DEBUG, "skipping the reconciliation of roles: the manager has stopped");
     }
   }
 
@@ -79,16 +79,16 @@ final class RoleManager implements AutoCloseable {
         if (step.isEmpty()) {
           return;
         }
-        LOG.log(Level.INFO, "roles of managers: {0}", step.get());
+        LOG.log(Level.INFO, "reconciling manager roles: {0}", step.get());
         carryOut(step.get());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.log(Level.INFO, "a change of the managers is tried again: " + e);
+      LOG.log(Level.INFO, "cannot change the set of managers, retrying: " + e);
     } catch (RuntimeException | Error e) {
       // An error, too: what throws is not scheduled again.
-      LOG.log(Level.ERROR, "the managers' roles cannot be looked at", e);
+      LOG.log(Level.ERROR, "cannot reconcile manager roles", e);
     }
   }
 

@@ -113,9 +113,9 @@ final class AddressWatch {
   private NodeIdentity follow(NodeIdentity self, Doors doors) {
     LOG.log(
         Level.INFO,
-        "this node is reached at "
+        "this node's advertise address changed to "
             + doors.advertise()
-            + " now, not at "
+            + " from "
             + self.doors().advertise());
     NodeIdentity moved = moved(self, doors);
     runtime.home().save(moved);
@@ -130,11 +130,12 @@ final class AddressWatch {
 
   private static String warning(Doors doors) {
     String host = Addressing.host(doors.advertise());
-    return "WARNING: The other nodes are told that this one is at "
+    return "WARNING: This node advertises "
         + host
-        + ", an address that this machine does not have. If they do not reach it there and it does"
-        + " not come back: docker swarm init --force-new-cluster --advertise-addr ADDRESS on the"
-        + " only manager, or on one of several that have no leader; else leave and join again.";
+        + ", an address that this machine does not have. If other nodes cannot reach it there and"
+        + " the address does not come back, run \"docker swarm init --force-new-cluster"
+        + " --advertise-addr ADDRESS\" on the only manager, or on one manager of a swarm that"
+        + " has lost quorum. In all other cases, leave the swarm and join it again.";
   }
 
   private static NodeIdentity moved(NodeIdentity self, Doors doors) {
@@ -208,7 +209,7 @@ final class AddressWatch {
       here.moved(self.nodeId(), doors);
       return true;
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "the managers are not told the new address yet: " + e.getMessage());
+      LOG.log(Level.WARNING, "cannot report the new address to the managers yet: " + e.getMessage());
       return false;
     }
   }

@@ -85,7 +85,7 @@ final class EpochWatch implements AutoCloseable {
         look();
       }
     } catch (InterruptedException e) {
-      LOG.log(Level.DEBUG, "the watch over the swarm's epochs ends");
+      LOG.log(Level.DEBUG, "stopped checking for a recreated swarm");
     }
   }
 
@@ -99,7 +99,7 @@ final class EpochWatch implements AutoCloseable {
         runtime.status().otherSwarm(Optional.empty());
       }
     } catch (RuntimeException | Error e) {
-      LOG.log(Level.WARNING, "other epochs of the swarm are looked for again: {0}", e.toString());
+      LOG.log(Level.WARNING, "cannot check whether the swarm was recreated, retrying: {0}", e.toString());
     }
   }
 
@@ -199,7 +199,7 @@ final class EpochWatch implements AutoCloseable {
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      LOG.log(Level.DEBUG, "a manager was not asked", e);
+      LOG.log(Level.DEBUG, "cannot query a manager", e);
       return Optional.empty();
     }
   }

@@ -104,7 +104,7 @@ final class ForceNewCluster {
               });
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the other managers were asked", e);
+      throw new IllegalStateException("interrupted while querying the other managers", e);
     }
   }
 
@@ -157,7 +157,7 @@ final class ForceNewCluster {
   private void carryOut(NodeIdentity forced) {
     if (backup.isBeingPutBack()) { // what is there of the log may be cut
       throw new IllegalStateException(
-          "this node stopped while an attempt that had failed was undone: try again");
+          "this node stopped while it was undoing a failed --force-new-cluster: try again");
     }
     runtime.open(forced);
     leadership.decide(

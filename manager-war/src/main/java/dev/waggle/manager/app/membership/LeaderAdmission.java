@@ -85,7 +85,8 @@ final class LeaderAdmission implements Admission {
     if (cluster.rootRotationInProgress() && request.greeting().isEmpty()) {
       throw new RejectedException(
           Rejection.failedPrecondition(
-              "the root CA is being rotated, which this node's version of Waggle cannot follow: upgrade it, or join when the rotation has ended"));
+              "the root CA is being rotated, and this node's version of Waggle does not"
+                  + " support that: upgrade it, or join after the rotation"));
     }
     OlderManagers.refusal(state, request, role)
         .ifPresent(
@@ -135,12 +136,12 @@ final class LeaderAdmission implements Admission {
               why -> {
                 throw new RejectedException(
                     Rejection.badParameter(
-                        "the managers do not reach this node at "
+                        "the managers cannot reach this node at "
                             + address
                             + " ("
                             + why
-                            + "): tell them an address of this machine with --advertise-addr, and"
-                            + " let them in at that port"));
+                            + "): set --advertise-addr to an address of this machine, and open"
+                            + " that port in the firewall"));
               });
     }
   }
@@ -222,7 +223,7 @@ final class LeaderAdmission implements Admission {
               why -> {
                 throw new RejectedException(
                     Rejection.badParameter(
-                        "manager " + manager + " is not reached at " + doors.addr() + ": " + why));
+                        "manager " + manager + " is not reachable at " + doors.addr() + ": " + why));
               });
     }
     runtime
@@ -267,7 +268,7 @@ final class LeaderAdmission implements Admission {
   private static Cluster cluster(ClusterState state) {
     return state
         .cluster()
-        .orElseThrow(() -> new RejectedException(Rejection.unavailable("the swarm is being made")));
+        .orElseThrow(() -> new RejectedException(Rejection.unavailable("the swarm is still being initialized")));
   }
 
   private static JoinTokens tokens(Cluster cluster) {

@@ -60,8 +60,7 @@ final class LeaderCertificates {
               Rejection.EngineKind.FORBIDDEN,
               "the certificate of node "
                   + node.id()
-                  + " ended too long ago to be renewed: let the node leave the swarm and join it"
-                  + " again"));
+                  + " expired too long ago to be renewed: the node must leave the swarm and join it again"));
     }
     String next =
         sign(state.cluster().orElseThrow(), request.certificateRequest(), node.id(), node.role());

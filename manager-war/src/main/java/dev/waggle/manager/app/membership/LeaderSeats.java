@@ -53,7 +53,7 @@ final class LeaderSeats {
           Rejection.failedPrecondition(
               "manager "
                   + manager
-                  + " takes part in the log as "
+                  + " is still an active Raft member as "
                   + lost.get()
                   + ": stop it first"));
     }

@@ -58,7 +58,7 @@ final class LocalStatus {
   void failed(RuntimeException e) {
     error = String.valueOf(e.getMessage());
     LOG.log(Level.ERROR, error);
-    LOG.log(Level.DEBUG, "the cause", e);
+    LOG.log(Level.DEBUG, "stack trace of the failure", e);
   }
 
   /** As {@link #failed}, for what is tried again and again: the same is logged once. */

@@ -105,10 +105,10 @@ final class LogRecovery {
 
   private void setAside() {
     String kept =
-        home.setRaftAside(clock.instant()).map(Path::toString).orElse("nowhere: it is gone");
+        home.setRaftAside(clock.instant()).map(Path::toString).orElse("(nothing was left to move)");
     LOG.log(
         Level.WARNING,
-        "the Raft log is kept as " + kept + "; the other managers are asked for a copy");
+        "moved the Raft log to " + kept + "; requesting a copy from the other managers");
   }
 
   private RaftSeat newSeat(NodeIdentity identity, DamagedLogException damage) {
@@ -122,12 +122,12 @@ final class LogRecovery {
         shown.accept(
             new IllegalStateException(
                 damage.getMessage()
-                    + ", and no leader admits this manager anew: "
+                    + ", and no leader has readmitted this manager: "
                     + wayOut(identity, asks.silent(identity)),
                 damage));
       }
       if (cancelled) {
-        throw new IllegalStateException("the fresh copy of the Raft log was cancelled");
+        throw new IllegalStateException("the request for a new copy of the Raft log was cancelled");
       }
       pause.run();
     }
@@ -141,12 +141,12 @@ final class LogRecovery {
   private static String wayOut(NodeIdentity self, List<ManagerAddress> silent) {
     boolean two = self.seat().filter(seat -> seat.voters().size() == 2).isPresent();
     if (silent.isEmpty() && two) {
-      return "the other manager runs, but there were only two. It has all that was acknowledged:"
-          + " type \"docker swarm init --force-new-cluster\" there ("
+      return "the other manager is running, but one of two managers is no quorum. It has all"
+          + " acknowledged writes: run \"docker swarm init --force-new-cluster\" there ("
           + addresses(self.otherManagers())
           + "), then \"docker node demote "
           + self.nodeId()
-          + "\", and \"docker node promote\" when it is a worker";
+          + "\", and \"docker node promote\" once this node is a worker";
     }
     return silent.isEmpty()
         ? "wait until the other managers have a leader"

@@ -76,12 +76,12 @@ final class ManagerLock implements AutoCloseable {
       warning = Optional.empty();
       LOG.log(
           Level.INFO,
-          "this manager is locked: docker -H unix://" + home.socket() + " swarm unlock");
+          "this manager is locked; unlock it with: docker -H unix://" + home.socket() + " swarm unlock");
     } catch (IOException e) {
       warn(
-          "This manager cannot tell the others at "
+          "This locked manager cannot listen on "
               + self.doors().listen()
-              + " that it is locked, so they will replace its tasks: "
+              + " to tell the other managers that it is locked, so they will replace its tasks: "
               + e.getMessage());
     }
   }
@@ -107,7 +107,8 @@ final class ManagerLock implements AutoCloseable {
     if (!home.unlock(key)) {
       LOG.log(
           Level.WARNING,
-          "not unlocked: wrong key. A manager that was away during a rotation needs the key of before");
+          "cannot unlock: wrong key. A manager that was offline during a key rotation needs"
+              + " the previous key");
       throw new RejectedException(
           new ByEngine(
               EngineKind.UNAUTHORIZED, "swarm could not be unlocked: invalid key provided"));
@@ -130,7 +131,9 @@ final class ManagerLock implements AutoCloseable {
           .ifPresent(said -> follow(said, leads, hasAll));
     } catch (RuntimeException e) {
       warn(
-          "This manager's disk has not followed the swarm's autolock setting, so keep the former unlock key, if any, and note what docker swarm unlock-key says. It tries again: "
+          "This manager could not apply the swarm's autolock setting to its disk, and is"
+              + " retrying. Keep the previous unlock key, if any, and also save the key that"
+              + " \"docker swarm unlock-key\" prints. Cause: "
               + Objects.requireNonNullElse(e.getCause(), e).getMessage());
     }
     return warning;
@@ -167,7 +170,8 @@ final class ManagerLock implements AutoCloseable {
             failure -> {
               LOG.log(
                   Level.ERROR,
-                  "note the unlock key before you restart this manager: " + failure.getMessage());
+                  "cannot re-encrypt the Raft log; save the unlock key before you restart"
+                      + " this manager: " + failure.getMessage());
               return null;
             });
   }
@@ -189,7 +193,8 @@ final class ManagerLock implements AutoCloseable {
             other ->
                 "manager "
                     + other.addr()
-                    + " is online and locked, and may have newer data: unlock it, or stop it to give them up");
+                    + " is online and locked, and may have newer data: unlock it, or stop it to"
+                    + " give up that data");
   }
 
   private static Optional<ManagerAddress> ifLocked(ManagerAddress other) {

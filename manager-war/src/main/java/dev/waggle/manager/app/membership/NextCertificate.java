@@ -65,7 +65,7 @@ final class NextCertificate implements Renewal.Issuer {
       try {
         certificates.noteEnds();
       } catch (RejectedException e) {
-        LOG.log(Level.DEBUG, "whose certificate has ended is looked at later", e);
+        LOG.log(Level.DEBUG, "cannot check for expired certificates, retrying later", e);
       }
     }
   }

@@ -161,7 +161,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
           .status()
           .warn(
               List.of(
-                  "WARNING: This node cannot see whether its address has changed, and tries again: "
+                  "WARNING: This node cannot check whether its address has changed, and is retrying: "
                       + e.getMessage()));
       return Optional.empty();
     }
@@ -206,7 +206,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
       ways.force().resume(identity);
     } catch (RuntimeException e) {
       NodeIdentity before = unforced().orElseThrow(() -> e);
-      LOG.log(Level.ERROR, "the swarm is not made anew: " + e.getMessage());
+      LOG.log(Level.ERROR, "--force-new-cluster failed: " + e.getMessage());
       resume(before);
     }
   }
@@ -272,7 +272,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
             CHANGE_SECONDS,
             JOIN_TIMEOUT);
     if (!isReadyWithin(TimeUnit.SECONDS.toNanos(JOIN_SECONDS))) {
-      LOG.log(Level.WARNING, "the swarm is made, but this node cannot run tasks yet");
+      LOG.log(Level.WARNING, "the swarm is initialized, but this node cannot run tasks yet");
     }
     return founder;
   }
@@ -348,7 +348,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
         await(thread.submit(runtime.lock()::follow), CHANGE_SECONDS, Undecided.DEADLINE);
     if (failure.isPresent()) {
       throw new RejectedException(
-          new ByEngine(EngineKind.SYSTEM, "The swarm is updated. " + failure.get()));
+          new ByEngine(EngineKind.SYSTEM, "The swarm was updated. " + failure.get()));
     }
   }
 

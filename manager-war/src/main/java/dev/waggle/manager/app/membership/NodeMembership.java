@@ -136,7 +136,7 @@ public final class NodeMembership implements AutoCloseable {
       Thread.sleep(howLong.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a copy of the log was asked for", e);
+      throw new IllegalStateException("interrupted while requesting a copy of the Raft log", e);
     }
   }
 

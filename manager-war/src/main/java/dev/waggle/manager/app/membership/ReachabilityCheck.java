@@ -64,7 +64,7 @@ final class ReachabilityCheck implements AutoCloseable {
     try {
       greeter.open(raft);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "nobody greets at {0}: {1}", raft, e.getMessage());
+      LOG.log(Level.DEBUG, "cannot listen on {0} for the reachability check: {1}", raft, e.getMessage());
     }
     return greeter;
   }
@@ -97,7 +97,7 @@ final class ReachabilityCheck implements AutoCloseable {
           OutputStream out = guest.getOutputStream()) {
         out.write(greeting.getBytes(US_ASCII));
       } catch (IOException e) {
-        LOG.log(Level.DEBUG, "a greeting was not heard: {0}", e.getMessage());
+        LOG.log(Level.DEBUG, "cannot answer a reachability check: {0}", e.getMessage());
       }
     }
   }
@@ -116,7 +116,7 @@ final class ReachabilityCheck implements AutoCloseable {
       socket.connect(Addressing.socketAddress(at), PATIENCE_MILLIS);
       socket.setSoTimeout(PATIENCE_MILLIS);
       String heard = new String(socket.getInputStream().readNBytes(greeting.length()), US_ASCII);
-      return heard.equals(greeting) ? Optional.empty() : Optional.of("another one answers there");
+      return heard.equals(greeting) ? Optional.empty() : Optional.of("a different process answers at that address");
     } catch (IOException | IllegalArgumentException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -128,7 +128,7 @@ final class ReachabilityCheck implements AutoCloseable {
       try {
         door.close();
       } catch (IOException e) {
-        LOG.log(Level.DEBUG, "a door did not close: {0}", e.getMessage());
+        LOG.log(Level.DEBUG, "cannot close a listener: {0}", e.getMessage());
       }
     }
     // The port is free only when its thread has come back from accepting.

@@ -65,7 +65,7 @@ public final class RemoteClients implements Clients, ClientDesk {
             .orElseThrow(
                 () ->
                     wrong(
-                        "invalid PublicKey: must be an ECDSA P-256 key in X.509 form, as base64"));
+                        "invalid PublicKey: must be an ECDSA P-256 key in X.509 format, as base64"));
     if (!request.hosts().stream().allMatch(DoorTls::isHost)) {
       throw wrong("invalid Hosts: each must be a DNS name or an IP address, without a port");
     }
@@ -161,7 +161,7 @@ public final class RemoteClients implements Clients, ClientDesk {
     try {
       return Optional.of(door.context(clock));
     } catch (GeneralSecurityException e) {
-      LOG.log(Level.WARNING, "this manager serves no clients for now: " + e.getMessage());
+      LOG.log(Level.WARNING, "this manager cannot serve remote clients for now: " + e.getMessage());
       return Optional.empty();
     }
   }

@@ -42,9 +42,9 @@ final class Renewal implements AutoCloseable {
   private static final int COMPLAINS = 10;
 
   private static final String ENDED =
-      "This node's certificate has ended, and no manager has given it the next one yet: it goes on"
-          + " asking. Start the managers if they are off. If they run, leave the swarm and join it"
-          + " again.";
+      "This node's certificate has expired, and no manager has renewed it yet. The node"
+          + " keeps trying. Start the managers if they are down. If they are running, leave"
+          + " the swarm and join it again.";
 
   /** Whom to ask. Blocks for some seconds at most. */
   interface Issuer {
@@ -114,13 +114,13 @@ final class Renewal implements AutoCloseable {
           look();
         } catch (RuntimeException | Error e) {
           String why = e instanceof Error ? e.toString() : String.valueOf(e.getMessage());
-          LOG.log(Level.WARNING, "the certificate is not renewed yet: " + why);
+          LOG.log(Level.WARNING, "cannot renew the certificate yet: " + why);
           timing.failed(nanoTime.getAsLong());
         }
         Thread.sleep(LOOK_MILLIS);
       }
     } catch (InterruptedException e) {
-      LOG.log(Level.DEBUG, "renewal ends");
+      LOG.log(Level.DEBUG, "certificate renewal stopped");
     }
   }
 
@@ -252,22 +252,22 @@ final class Renewal implements AutoCloseable {
       if (outcome instanceof JoinOutcome.Granted<RenewGrant> granted) {
         RenewGrant grant = granted.grant();
         if (isOfAnotherSwarm(self, grant)) {
-          LOG.log(Level.DEBUG, "not taken from {0}: it is in another swarm", manager.addr());
+          LOG.log(Level.DEBUG, "ignoring the certificate from {0}: that manager is in another swarm", manager.addr());
           continue;
         }
         if (RoleChange.of(self, grant) instanceof RoleChange.Foreign foreign) {
-          LOG.log(Level.WARNING, "not taken from {0}: {1}", manager.addr(), foreign.why());
+          LOG.log(Level.WARNING, "ignoring the certificate from {0}: {1}", manager.addr(), foreign.why());
           continue;
         }
         NodeCredentials next = new NodeCredentials(grant.certificate(), key.pem(), grant.root());
         if (RoleChange.of(self, grant) instanceof RoleChange.Keeps && isAheadOfLog(self, next)) {
-          LOG.log(Level.INFO, "this manager keeps its certificate until its log has the new root");
+          LOG.log(Level.INFO, "this manager keeps its current certificate until its Raft log has the new root CA");
           timing.failed(nanoTime.getAsLong());
           return;
         }
         Optional<String> useless = whyUseless(self, manager, granted.certificate());
         if (useless.isPresent()) {
-          LOG.log(Level.WARNING, "this node keeps its certificate: " + useless.get());
+          LOG.log(Level.WARNING, "this node keeps its current certificate: " + useless.get());
           timing.notTaken(nanoTime.getAsLong());
           return;
         }
@@ -298,10 +298,9 @@ final class Renewal implements AutoCloseable {
       throws InterruptedException {
     if (next.validFrom().isAfter(runtime.clock().instant())) {
       return Optional.of(
-          "the next one is valid from "
+          "the new one is not valid until "
               + next.validFrom()
-              + ", which is yet to come by this machine's clock; set the clock that is wrong, here"
-              + " or on the manager that leads");
+              + " by this machine's clock; check the clocks of this machine and of the leader");
     }
     List<ManagerAddress> others =
         Stream.concat(Stream.of(from), self.otherManagers().stream())
@@ -316,7 +315,7 @@ final class Renewal implements AutoCloseable {
     return others.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "no other manager takes the next one, which is valid from "
+            "no other manager accepts the new one, which is valid from "
                 + next.validFrom()
                 + "; compare the clocks of the managers");
   }

@@ -67,7 +67,7 @@ final class SoleLeadership {
       change.toCompletableFuture().get(nanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the swarm was made", e);
+      throw new IllegalStateException("interrupted while initializing the swarm", e);
     } catch (Exception e) {
       throw new IllegalStateException(
           "this node did not become the leader of its own swarm within " + LIMIT_SECONDS + " s", e);

@@ -158,7 +158,7 @@ final class SwarmJoin {
       return client.join(pending.remote(), request, key);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CancellationException("this node ends while it joins");
+      throw new CancellationException("the node stopped during the join");
     }
   }
 
@@ -196,7 +196,7 @@ final class SwarmJoin {
 
   private static String sayOnce(String why, String before) {
     if (!why.equals(before)) {
-      LOG.log(Level.INFO, "this node is not in the swarm yet, and goes on trying: " + why);
+      LOG.log(Level.INFO, "this node has not joined the swarm yet, retrying: " + why);
     }
     return why;
   }
@@ -209,7 +209,7 @@ final class SwarmJoin {
       Thread.sleep(PAUSE_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CancellationException("this node ends while it joins");
+      throw new CancellationException("the node stopped during the join");
     }
   }
 

@@ -102,7 +102,7 @@ final class SwarmLeave {
         seats.leave(self);
       }
     } catch (RuntimeException e) {
-      LOG.log(Level.INFO, "left without giving up the seat: " + e.getMessage());
+      LOG.log(Level.INFO, "left the swarm, but could not remove this manager from the Raft members: " + e.getMessage());
     }
   }
 
@@ -123,7 +123,7 @@ final class SwarmLeave {
       try {
         runtime.open(self);
       } catch (RuntimeException e) {
-        LOG.log(Level.INFO, "leaves without its log: " + e.getMessage());
+        LOG.log(Level.INFO, "leaving the swarm without opening the Raft log: " + e.getMessage());
       }
     }
     leave();

@@ -75,9 +75,10 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
       return free.isPresent()
           ? allocate(network, free.get())
           : Optional.of(
-              "other networks or the nodes' own take all of the address pools "
+              "no free subnet in the address pools "
                   + subnets.pools()
-                  + ": remove a network, or create this one with --subnet");
+                  + " (other networks or the nodes' host networks use them): remove a network, or"
+                  + " create this one with --subnet");
     }
     Subnet subnet = Subnet.of(asked.get(0).subnet().orElseThrow());
     return subnets
@@ -87,7 +88,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
                 subnet
                     + " overlaps "
                     + other
-                    + ", which another network holds until it is removed and its tasks have ended")
+                    + ", which another network holds until it is removed and its tasks have stopped")
         .or(() -> allocate(network, subnet));
   }
 
@@ -100,7 +101,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
     vni.ifPresent(number -> put(network, subnet, number));
     return vni.isPresent()
         ? Optional.empty()
-        : Optional.of("its VXLAN id is taken: create it without the option " + Overlay.VNI);
+        : Optional.of("its VXLAN id is in use: create it without the option " + Overlay.VNI);
   }
 
   private void put(Network network, Subnet subnet, long vni) {

@@ -32,6 +32,6 @@ record Shortage(String space, String text) {
             + Pools.FIRST_PORT
             + " to "
             + Pools.LAST_PORT
-            + ": name the port to publish");
+            + ": specify the published port");
   }
 }

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 record TaskAllocation(
     Draft draft, DecisionContext context, Pools pools, Map<NetworkId, String> unsettled) {
   private static final String OLDER_MANAGERS =
-      "overlay networks begin when every manager is up and runs this version: upgrade or demote the others";
+      "overlay networks are not available until every manager is up and runs this version:"
+          + " upgrade or demote the others";
 
   /**
    * Returns what the task waits for.
@@ -136,7 +137,8 @@ record TaskAllocation(
                         state.holdings().ingress(),
                         NetworkUpgrade.isAwaited(state)
                             ? OLDER_MANAGERS
-                            : "no ingress network is present: docker network create --driver overlay --ingress ingress"));
+                            : "no ingress network is present: create one with \"docker network"
+                                + " create --driver overlay --ingress ingress\""));
     Stream<Optional<String>> others =
         named.stream()
             .filter(config -> !NetworkTargets.isOfHosts(config))

@@ -105,7 +105,7 @@ public final class ClientCommands {
             host ->
                 "invalid host "
                     + host
-                    + ": a worker's certificate may have this name; add its domain");
+                    + ": a worker's certificate could have the same name; use the fully qualified name");
   }
 
   /** The one that decides this needs to report nothing. */

@@ -42,11 +42,12 @@ public final class ClientRules {
               case VALID -> Optional.empty();
               case EXPIRED -> Optional.of("expired at " + known.get().expiresAt());
               case REVOKED -> Optional.of("was revoked");
-              case SUPERSEDED -> Optional.of("ended with the rotation of the swarm's CA");
+              case SUPERSEDED -> Optional.of("was invalidated by the rotation of the swarm's CA");
             };
     return why.map(
         end ->
-            "the certificate of client %s %s: make a new one on a manager with \"waggle client add\""
+            ("the certificate of client %s %s: create a new one on a manager with \"waggle"
+                + " client add\"")
                 .formatted(name, end));
   }
 

@@ -66,16 +66,16 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   }
 
   private String newSwarm(Told other) {
-    return "The swarm was made anew without this manager (manager "
+    return "The swarm was recreated with --force-new-cluster without this manager (manager "
         + other.by()
-        + " is in its life "
+        + " is in epoch "
         + other.life().count()
-        + ", this one in "
+        + ", this one in epoch "
         + epoch.count()
-        + "). To go on with the new one, run \"docker swarm leave --force\" here, which deletes its"
-        + " data, and join again, or let a manager of the new one demote this node. If this one has"
-        + " newer data that you need, stop the managers of the new one, then restart those of this"
-        + " life: they go on without it.";
+        + "). To use the new swarm, run \"docker swarm leave --force\" here, which deletes this"
+        + " manager's data, and join again; or demote this node on a manager of the new swarm."
+        + " If this manager has newer data that you need, stop the managers of the new swarm,"
+        + " then restart the managers of the old one: they continue without the new swarm.";
   }
 
   /**
@@ -107,15 +107,15 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
         .findFirst()
         .map(
             other ->
-                "There are two swarms of this name: manager "
+                "The swarm has split in two: manager "
                     + other.by()
-                    + " is in another one (life "
+                    + " (epoch "
                     + other.life().count()
-                    + ") than this manager (life "
+                    + ") and this manager (epoch "
                     + epoch.count()
-                    + "), for it was made anew while they did not reach each other. Keep one: run"
-                    + " \"docker swarm leave --force\" on each node of the other, then let them"
-                    + " join.");
+                    + ") are in different swarms, because --force-new-cluster was run while they"
+                    + " could not reach each other. Keep one swarm: run \"docker swarm leave"
+                    + " --force\" on each node of the other, then join those nodes again.");
   }
 
   /**
@@ -139,16 +139,15 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
       return Optional.of(
           "manager "
               + other.by()
-              + " is online and does not say whether it has a leader, for its version is older:"
-              + " nothing was changed; upgrade or stop that manager first");
+              + " is online, but its version is too old to report whether it has a leader: nothing"
+              + " was changed; upgrade or stop that manager first");
     }
     if (life.hasLeader()) {
       return Optional.of(
           "manager "
               + other.by()
-              + " is online and has a leader: what it knows would be lost. Nothing was changed; use"
-              + " the swarm there, or end it first with \"docker swarm leave --force\" on its"
-              + " managers");
+              + " is online and has a leader: its data would be lost. Nothing was changed; use"
+              + " that swarm, or first run \"docker swarm leave --force\" on its managers");
     }
     boolean longer =
         life.lastTerm() != lastTerm ? life.lastTerm() > lastTerm : life.lastIndex() > lastIndex;
@@ -156,8 +155,8 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
         ? Optional.of(
             "manager "
                 + other.by()
-                + " is online and has newer data than this one: nothing was changed; force the new"
-                + " cluster there")
+                + " is online and has newer data than this one: nothing was changed; run"
+                + " --force-new-cluster there")
         : Optional.empty();
   }
 }

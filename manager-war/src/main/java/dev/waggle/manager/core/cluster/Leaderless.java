@@ -33,13 +33,14 @@ public final class Leaderless {
     damaged.forEach(
         (id, cut) ->
             sentences.add(
-                "The last entry in the log of %s is damaged, and it may have been acknowledged: %s%s"
+                ("The last entry in the Raft log of %s is damaged, and it may have been"
+                    + " acknowledged: %s%s")
                     .formatted(
                         name(state, id),
                         missing.isEmpty() ? "" : "if the missing managers are lost for good, ",
                         "start it once with --accept-cut="
                             + cut
-                            + " to go on without that entry.")));
+                            + " to continue without that entry.")));
     return String.join(" ", sentences);
   }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class OlderManagers {
   static final String AUTOLOCK = "autolock";
-  static final String CLIENTS = "access for clients";
+  static final String CLIENTS = "remote client access";
 
   private OlderManagers() {}
 
@@ -35,9 +35,9 @@ public final class OlderManagers {
         .map(
             feature ->
                 Rejection.failedPrecondition(
-                    "this swarm has "
+                    "this swarm uses "
                         + feature
-                        + ", which the version of this node does not know: upgrade it, or join as a worker"));
+                        + ", which this node's version does not support: upgrade it, or join as a worker"));
   }
 
   private static Optional<String> inUse(ClusterState state) {
@@ -65,8 +65,9 @@ public final class OlderManagers {
         : Optional.of(
             Rejection.failedPrecondition(
                 feature
-                    + " needs managers of a version that has it, and these nodes have not reported one: "
+                    + " needs a version that supports it on every manager, and these nodes have"
+                    + " not reported such a version: "
                     + RootRotator.names(older)
-                    + "; upgrade and start them, or let them be workers"));
+                    + "; upgrade and start them, or demote them"));
   }
 }

@@ -34,15 +34,15 @@ public sealed interface RoleChange {
   static RoleChange of(NodeIdentity self, RenewGrant grant) {
     if (grant.epoch().count() < self.epoch().count()) {
       return new Foreign(
-          "a manager of an earlier life of the swarm (" + grant.epoch() + ") answered: remove it");
+          "a manager from before --force-new-cluster (" + grant.epoch() + ") answered: remove it");
     }
     if (grant.epoch().count() == self.epoch().count() && !grant.epoch().equals(self.epoch())) {
       return new Foreign(
-          "two managers have made the swarm anew apart from each other ("
+          "two managers ran --force-new-cluster independently ("
               + self.epoch()
               + " and "
               + grant.epoch()
-              + "): keep one, and let the nodes of the other leave");
+              + "): keep one swarm, and make the nodes of the other leave");
     }
     NodeIdentity now = grant.managers().isEmpty() ? self : self.withManagers(grant.managers());
     if (grant.role() == Role.WORKER) {

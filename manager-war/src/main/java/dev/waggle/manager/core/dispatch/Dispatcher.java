@@ -135,7 +135,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     if (hello.format() != AgentMessage.FORMAT) {
       return Optional.of(
           Rejection.failedPrecondition(
-              "this manager speaks format " + AgentMessage.FORMAT + ", not " + hello.format()));
+              "this manager uses agent protocol version " + AgentMessage.FORMAT + ", not " + hello.format()));
     }
     if (sessions.isHeldByAnother(hello.nodeId(), hello.processId())) {
       sessions.claimed(hello.nodeId(), context.clusterMillis());
@@ -305,7 +305,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   @Override
   public Optional<String> reasonToStepDown() {
     return liveness.isCutOff()
-        ? Optional.of("other managers reach most of the nodes that this one does not")
+        ? Optional.of("other managers reach most of the nodes that this manager cannot reach")
         : Optional.empty();
   }
 

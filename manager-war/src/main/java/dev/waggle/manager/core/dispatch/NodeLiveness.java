@@ -177,7 +177,7 @@ final class NodeLiveness {
     long silence = nowMillis - watch.signMillis();
 
     if (silence >= timeouts.blind()) {
-      return Optional.of("heartbeat failure: nothing was heard for " + seconds(silence));
+      return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
     }
     long unheard = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
     if (unheard >= timeouts.hungMillis()) {
@@ -185,11 +185,11 @@ final class NodeLiveness {
       long away = nowMillis - stopped.orElse(nowMillis);
       if (stopped.isEmpty()) {
         return Optional.of(
-            "heartbeat failure: the machine answers, its agent has been silent for "
+            "heartbeat failure: the machine is reachable, but Waggle on it has been silent for "
                 + seconds(unheard));
       }
       if (away >= timeouts.stoppedMillis()) {
-        String what = NodeStanding.isStarting(node) ? "began to start " : "was stopped ";
+        String what = NodeStanding.isStarting(node) ? "began starting " : "was stopped ";
         return Optional.of("the node " + what + seconds(away) + " ago and has not come back");
       }
     }

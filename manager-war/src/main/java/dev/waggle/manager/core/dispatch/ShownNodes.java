@@ -26,7 +26,7 @@ record ShownNodes(
 
   private static final ShownStatus LOCKED =
       new ShownStatus(
-          NodeState.UNKNOWN, "locked, its tasks run on: type \"docker swarm unlock\" there");
+          NodeState.UNKNOWN, "locked, its tasks keep running: run \"docker swarm unlock\" on that node");
 
   SortedMap<NodeId, ShownStatus> of(ClusterState state) {
     SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
@@ -70,9 +70,10 @@ record ShownNodes(
   private Optional<String> unprobed(Node node) {
     return liveness.ignoresProbes(node)
         ? Optional.of(
-            "its machine has never answered a probe, so its tasks move "
+            "the machine has never answered a TCP probe, so its tasks are only rescheduled "
                 + liveness.timeouts().blind() / 1_000
-                + " s after the node stops: let its firewall reject the managers with a TCP reset")
+                + " s after the node stops: make its firewall reject connections from managers"
+                + " with a TCP reset instead of dropping them")
         : Optional.empty();
   }
 

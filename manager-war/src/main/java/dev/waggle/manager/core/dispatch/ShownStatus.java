@@ -29,8 +29,8 @@ public record ShownStatus(NodeState state, String message) {
         : Optional.of(
             new ShownStatus(
                 NodeState.READY,
-                "its engine has containers of a node that is down ("
+                "its Docker Engine still has containers of a node that is down ("
                     + names
-                    + "); they are removed when that node is"));
+                    + "); remove that node to remove them"));
   }
 }

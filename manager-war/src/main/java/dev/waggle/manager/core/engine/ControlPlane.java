@@ -205,8 +205,8 @@ public final class ControlPlane {
         .map(
             round ->
                 round.isLost()
-                    ? "nobody knows whether the last proposal is in the log"
-                    : "no majority has confirmed the last proposal")
+                    ? "the outcome of the last Raft proposal is unknown"
+                    : "no quorum has confirmed the last Raft proposal")
         .or(soft::reasonToStepDown);
   }
 

@@ -12,17 +12,17 @@ final class Refusals {
   static final Rejection DONE_BEFORE =
       new Rejection.ByStore(
           StoreCode.UNKNOWN,
-          "the request was carried out, but its answer was lost on the way; do not repeat it");
+          "the request was carried out, but its response was lost; do not repeat it");
 
   static final Rejection REFUSED_BEFORE =
-      new Rejection.ByStore(StoreCode.UNKNOWN, "the request was refused before");
+      new Rejection.ByStore(StoreCode.UNKNOWN, "an earlier attempt of this request was refused");
 
   private Refusals() {}
 
   static Rejection queueFull(int limit) {
     return new Rejection.ByStore(
         StoreCode.UNAVAILABLE,
-        "more than " + limit + " requests wait for the leader; try again in a moment");
+        "more than " + limit + " requests are waiting for the leader; try again in a moment");
   }
 
   static Rejection full(long limit) {

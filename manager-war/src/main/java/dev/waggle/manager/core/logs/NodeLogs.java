@@ -108,7 +108,7 @@ final class NodeLogs implements Calls.Hearer {
       }
       call.ifPresent(Calls.Call::read);
     } catch (IllegalArgumentException e) {
-      broken = "sends what cannot be read (" + e.getMessage() + ")";
+      broken = "sent unreadable data (" + e.getMessage() + ")";
     }
     waitsSince = OptionalLong.of(waitsSince.orElse(nowMillis));
     return Optional.empty();
@@ -125,7 +125,7 @@ final class NodeLogs implements Calls.Hearer {
           case MORE -> owed > 0 && owed == piece.text().remaining() + piece.rest();
         };
     if (!fits) {
-      throw new IllegalArgumentException("nobody asked for it");
+      throw new IllegalArgumentException("unexpected log frame");
     }
     owed = piece.rest();
     if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && owed == 0) {
@@ -169,8 +169,8 @@ final class NodeLogs implements Calls.Hearer {
     }
     return Optional.of(
         calls.isFull(id)
-            ? "is not asked, since too many clients read logs through this manager"
-            : "does not reach this manager, or runs a version without logs");
+            ? "was skipped, because too many clients are reading logs through this manager"
+            : "is not connected to this manager, or runs a version that cannot send logs");
   }
 
   /** Ends the call. The next one goes on behind the last whole line of each task. */
@@ -197,7 +197,7 @@ final class NodeLogs implements Calls.Hearer {
 
   @Override
   public void ended() {
-    broken = "has broken off";
+    broken = "closed the connection";
     news.run();
   }
 }

@@ -67,8 +67,9 @@ final class NetworkSpecs {
     require(
         !spec.ipv6Enabled().orElse(false)
             && pools.stream().noneMatch(pool -> pool.subnet().orElse("").contains(":")),
-        "overlay networks have no IPv6 in this version of Waggle: leave out --ipv6 and IPv6 subnets");
-    require(pools.size() <= 1, "an overlay network has one subnet: name one that is large enough");
+        "overlay networks do not support IPv6 in this version of Waggle: leave out --ipv6"
+            + " and IPv6 subnets");
+    require(pools.size() <= 1, "an overlay network can have only one subnet: specify one that is large enough");
     pools.forEach(pool -> checkPool(pool, spec.isAttachable()));
   }
 
@@ -82,7 +83,8 @@ final class NetworkSpecs {
     requirePlugin(name(spec.ipamOptions().flatMap(IpamOptions::driver), "default"), "default");
     require(
         spec.configFrom().isEmpty(),
-        "an overlay network is the same on every node: give it --subnet and --opt in place of --config-from");
+        "overlay networks do not support --config-from, because they are the same on every"
+            + " node: use --subnet and --opt");
     require(
         !spec.scope().orElse("").equals("local"),
         EngineKind.FORBIDDEN,
@@ -120,7 +122,7 @@ final class NetworkSpecs {
               + value
               + "\" for "
               + name
-              + ": it takes one number from "
+              + ": must be a single number from "
               + least
               + " to "
               + most);
@@ -154,7 +156,7 @@ final class NetworkSpecs {
               long address = Ipv4.parse(gateway).orElse(-1);
               require(
                   subnet.first() < address && address < subnet.last(),
-                  "gateway " + gateway + " is no host address of subnet " + subnet);
+                  "gateway " + gateway + " is not a host address of subnet " + subnet);
             });
   }
 

@@ -50,7 +50,7 @@ final class Applier {
             });
     if (applied > log.lastAppended()) {
       throw new IllegalArgumentException(
-          "the machine is at " + applied + ", not of this log: " + log);
+          "the state machine is at index " + applied + ", beyond the end of the Raft log: " + log);
     }
     log.commitIndex(Math.max(applied, log.commitIndex()));
     applyCommitted();

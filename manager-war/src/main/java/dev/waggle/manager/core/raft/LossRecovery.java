@@ -116,7 +116,7 @@ final class LossRecovery {
     }
     List<String> others = voters.stream().filter(v -> !v.equals(me)).toList();
     if (rules.nobodyHas(lost.get(), others, lacking)) {
-      log.abandonLost("it is on no other manager, so it was never acknowledged");
+      log.abandonLost("no other manager has it, so it was never acknowledged");
     }
   }
 }

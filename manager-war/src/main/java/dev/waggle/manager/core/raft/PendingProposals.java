@@ -98,6 +98,6 @@ final class PendingProposals {
         .done()
         .failed(
             new OutcomeUnknownException(
-                "whether entry %d of term %d commits is unknown".formatted(index, entry.term())));
+                "it is unknown whether entry %d of term %d will commit".formatted(index, entry.term())));
   }
 }

@@ -253,7 +253,7 @@ public final class RaftNode {
     if (refusal.isPresent() || !add) {
       return refusal.isPresent() || configuration().size() > 1
           ? refusal
-          : Optional.of("the last manager cannot be removed: leave the swarm with force instead");
+          : Optional.of("the last manager cannot be removed: use \"docker swarm leave --force\" instead");
     }
     if (!elections.others().contains(raftId)) {
       return Optional.of(raftId + " is not connected: start it and try again");
@@ -472,8 +472,8 @@ public final class RaftNode {
   }
 
   private NotLeaderException notLeading() {
-    String who = leader().map(l -> l + " leads").orElse("nobody leads at the moment");
-    return new NotLeaderException(me + " does not lead in this term: " + who, leader());
+    String who = leader().map(l -> l + " is the leader").orElse("there is no leader at the moment");
+    return new NotLeaderException(me + " is not the leader in this term: " + who, leader());
   }
 
   public RaftStatus status(Duration longestStall, Optional<String> failure) {

@@ -65,7 +65,7 @@ public final class DelayedStart implements Decider {
 
   /** The slot shows why two of its tasks may run. */
   private static Task overdue(Task old, Task successor, DecisionContext context) {
-    String why = "has not reported its end in time: task " + successor.id() + " takes its place";
+    String why = "did not report in time that it stopped: task " + successor.id() + " replaces it";
     return Stamps.observed(old, old.status().withErr(why), context);
   }
 

@@ -28,7 +28,7 @@ final class ConstraintFilter implements PlacementFilter {
   private static String actual(NodeView view, Constraint constraint) {
     return ConstraintMatcher.actual(view.node(), constraint)
         .map(text -> "the node has \"" + text + "\"")
-        .orElse("which no node can have");
+        .orElse("no node can have this key");
   }
 
   @Override

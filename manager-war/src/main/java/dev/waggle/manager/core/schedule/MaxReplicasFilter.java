@@ -21,9 +21,9 @@ final class MaxReplicasFilter implements PlacementFilter {
   @Override
   public String detail(NodeView node, Demand demand) {
     return node.activeTasksOf(demand.service())
-        + " tasks of the service are there, at most "
+        + " tasks of the service are on this node, the limit is "
         + demand.placement().maxReplicasOrZero()
-        + " may be";
+        + "";
   }
 
   /** Without a number, and spelled so, in the reference system too. */

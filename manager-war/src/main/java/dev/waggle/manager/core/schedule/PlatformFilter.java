@@ -54,7 +54,7 @@ public final class PlatformFilter implements PlacementFilter {
         demand.placement().platformsOrEmpty().stream()
             .map(PlatformFilter::text)
             .collect(Collectors.joining(", "));
-    return "made for " + wanted + ", the node is " + text(view.node().description().platform());
+    return "the task needs " + wanted + ", the node is " + text(view.node().description().platform());
   }
 
   private static String text(Platform platform) {

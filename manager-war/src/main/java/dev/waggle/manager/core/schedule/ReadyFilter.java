@@ -31,7 +31,7 @@ final class ReadyFilter implements PlacementFilter {
         + node.spec().availabilityOrDefault().apiName()
         + (view.hasSession()
             ? ""
-            : ", not ready for the leader: no session with it, or its engine is away");
+            : ", but the node has no session with the leader, or its Docker Engine is unavailable");
   }
 
   @Override

@@ -137,7 +137,7 @@ public final class RollingUpdater implements Decider {
       reconcile(draft, context, previous.get());
       advance(draft, context, previous.get());
     } else {
-      String noWayBack = obstacle.map(why -> ", and there is no way back: " + why).orElse("");
+      String noWayBack = obstacle.map(why -> ", and it cannot be rolled back: " + why).orElse("");
       end(draft, context, UpdateStatuses.paused(service, "update paused" + cause + noWayBack));
     }
   }

@@ -166,7 +166,7 @@ class HistoryProjectorTest {
     List<HistoryRow> rows = awaitRows(projector, 3);
     assertThat(rows).extracting(HistoryRow::action).containsExactly("update", "gap", "create");
     assertThat(rows.get(1).facts().message())
-        .contains("entries 2 to 3 are not here: this manager got them as a snapshot");
+        .contains("entries 2 to 3 are missing: this manager received them as a snapshot");
   }
 
   @Test
@@ -318,7 +318,7 @@ class HistoryProjectorTest {
   /** How many entries the rows speak of, gaps included, where each has one row. */
   private static long recorded(List<HistoryRow> rows) {
     Pattern gap =
-        Pattern.compile("entries (\\d+) to (\\d+) are not here: they could not be written in time");
+        Pattern.compile("entries (\\d+) to (\\d+) are missing: they could not be written in time");
     long entries = 0;
     for (HistoryRow row : rows) {
       Matcher missing = gap.matcher(row.facts().message().orElse(""));

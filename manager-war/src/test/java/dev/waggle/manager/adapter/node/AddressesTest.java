@@ -247,7 +247,7 @@ class AddressesTest {
                 () -> {
                   throw new IOException("Too many open files");
                 }),
-        "reading the network interfaces: Too many open files");
+        "cannot read the network interfaces: Too many open files");
   }
 
   private static Addresses on(SystemInterface... interfaces) {

@@ -109,7 +109,7 @@ class DamagedHomeTest {
     for (Path file : files().subList(1, 8)) {
       Files.delete(file);
     }
-    requireLost("are gone");
+    requireLost("are missing");
     try (NodeHome home = open()) {
       home.wipe();
       assertThat(home.lost()).isEmpty();

@@ -113,7 +113,7 @@ class NodeHomeTest {
         .hasMessage(
             "data directory "
                 + temp
-                + " is not empty and not a node's (it holds thesis.tex): choose another one");
+                + " is not empty and does not belong to a Waggle node (it contains thesis.tex): choose another one");
     assertThat(temp).isDirectoryNotContaining("glob:**lock");
   }
 
@@ -135,9 +135,9 @@ class NodeHomeTest {
         .hasMessage(
             "data directory "
                 + temp
-                + " was written by a newer version (format 3, known is 2): start that version");
+                + " was written by a newer version (format 3; this version reads up to 2): start that version");
     Files.writeString(temp.resolve("format"), "PG_VERSION 15\n");
-    assertThatThrownBy(() -> open(temp)).hasMessageContaining("is not a node's");
+    assertThatThrownBy(() -> open(temp)).hasMessageContaining("does not belong to a Waggle node");
   }
 
   @Test
@@ -167,7 +167,7 @@ class NodeHomeTest {
     Path tooLong = Path.of("/" + "a".repeat(room - 3) + "\u00e9\u00e9");
     assertThatThrownBy(() -> open(tooLong))
         .isInstanceOf(HomeRefused.class)
-        .hasMessageContaining("is 102 bytes long, 100 are possible");
+        .hasMessageContaining("is 102 bytes long, but the limit is 100");
   }
 
   @Test
@@ -180,7 +180,7 @@ class NodeHomeTest {
     copyTree(original, copy);
     assertThatThrownBy(() -> open(copy))
         .isInstanceOf(HomeRefused.class)
-        .hasMessageContaining("is a copy, or was moved")
+        .hasMessageContaining("was copied or moved")
         .hasMessageContaining("start with --moved");
     NodeHome.open(copy, true, new Disk(), Homes.MACHINE).close();
     open(copy).close();
@@ -194,7 +194,7 @@ class NodeHomeTest {
       home.install(Homes.IDENTITY, Homes.CREDENTIALS);
     }
     assertThatThrownBy(() -> NodeHome.open(directory, false, new Disk(), "another"))
-        .hasMessageContaining("is a copy, or was moved");
+        .hasMessageContaining("was copied or moved");
   }
 
   @Test

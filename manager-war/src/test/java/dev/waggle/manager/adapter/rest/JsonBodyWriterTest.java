@@ -88,7 +88,7 @@ class JsonBodyWriterTest {
 
     assertThatThrownBy(limiter::take)
         .isInstanceOf(RejectedException.class)
-        .hasMessageContaining("too many large answers at once");
+        .hasMessageContaining("too many large responses in progress");
 
     limiter.giveBack();
     limiter.take();

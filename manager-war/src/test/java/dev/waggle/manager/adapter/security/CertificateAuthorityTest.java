@@ -88,7 +88,7 @@ class CertificateAuthorityTest {
             () ->
                 CertificateAuthority.of(
                     swarm.authority.root().pem(), new Swarm().authority.keyPem(), Swarm.CLOCK))
-        .hasMessage("the signing key is not the root certificate's");
+        .hasMessage("the signing key does not match the root certificate");
   }
 
   @Test
@@ -129,7 +129,7 @@ class CertificateAuthorityTest {
     assertThatThrownBy(
             () ->
                 NodeCertificate.of(NodeKey.generate().pem(), signed, swarm.authority.root().pem()))
-        .hasMessage("the node's certificate and its key are not a pair");
+        .hasMessage("the node's certificate does not match its key");
   }
 
   @Test
@@ -138,7 +138,7 @@ class CertificateAuthorityTest {
     String signed = swarm.authority.sign(key.request(), manager, Duration.ofDays(1));
     assertThatThrownBy(
             () -> NodeCertificate.of(key.pem(), signed, new Swarm().authority.root().pem()))
-        .hasMessageContaining("a certificate that this swarm does not trust");
+        .hasMessageContaining("this swarm does not trust the certificate");
   }
 
   @Test
@@ -153,7 +153,7 @@ class CertificateAuthorityTest {
             .sign(key.request(), manager, Duration.ofDays(1));
     String chain = forged + Pem.certificate(node.chain().get(0));
     assertThatThrownBy(() -> NodeCertificate.of(key.pem(), chain, swarm.authority.root().pem()))
-        .hasMessageContaining("a certificate that this swarm does not trust");
+        .hasMessageContaining("this swarm does not trust the certificate");
   }
 
   @Test

@@ -155,7 +155,7 @@ class JoinClientTest {
       JoinClient elsewhen = new JoinClient(InstantSource.offset(Swarm.CLOCK, off), BUDGET);
       assertThat(elsewhen.join(address(), request(tokens.worker()), key))
           .isInstanceOfSatisfying(
-              Unanswered.class, outcome -> assertThat(outcome.why()).contains("set the clock"));
+              Unanswered.class, outcome -> assertThat(outcome.why()).contains("check the clocks"));
     }
     assertThat(asked).containsExactly("/waggle/v1/ca", "/waggle/v1/ca");
   }
@@ -219,7 +219,7 @@ class JoinClientTest {
           }
         });
     JoinOutcome<JoinGrant> outcome = client.join(address(), request(tokens.worker()), key);
-    assertThat(((Unanswered<?>) outcome).why()).contains("an answer of more than 1048576 bytes");
+    assertThat(((Unanswered<?>) outcome).why()).contains("the response is larger than 1048576 bytes");
   }
 
   @Test
@@ -254,7 +254,7 @@ class JoinClientTest {
       refused(
           client.join(address(), request(tokens.worker()), key),
           EngineKind.NOT_FOUND,
-          "what answers there is no manager of a swarm: status 404, " + body.length() + " bytes");
+          "the remote address is not a swarm manager: status 404, " + body.length() + " bytes");
     }
   }
 

@@ -104,7 +104,7 @@ class RootsTest {
     "RSA,1024,CN=ours,true,30,2048 bits",
     "EC,256,CN=above,true,30,not self-signed",
     "EC,256,CN=ours,false,30,CA:TRUE",
-    "EC,256,CN=ours,true,-1,not now"
+    "EC,256,CN=ours,true,-1,valid only from"
   })
   void what_is_no_good_root_is_refused(
       String algorithm, int bits, String issuer, boolean authority, int days, String why)
@@ -125,7 +125,7 @@ class RootsTest {
     assertThat(refused(swarm.bringing(other + other, key))).contains("multiple certificates");
     assertThat(refused(swarm.bringing(other, ""))).contains("needs its key");
     assertThat(refused(swarm.bringing(other, "hello"))).contains("no PEM private key");
-    assertThat(refused(swarm.bringing(other, key))).contains("not the root certificate's");
+    assertThat(refused(swarm.bringing(other, key))).contains("does not match the root certificate");
     assertThat(refused(own(same, "CN=ours", true, 30))).contains("identical key");
   }
 

@@ -101,14 +101,14 @@ class EpochWatchTest {
     assertThat(lines.errors)
         .singleElement()
         .asString()
-        .contains("There are two swarms of this name", "manager 192.0.2.2:2377", "life 2");
+        .contains("The swarm has split in two", "manager 192.0.2.2:2377", "epoch 2");
   }
 
   @Test
   void the_same_life_and_a_later_one_are_no_errors() throws Exception {
     assertThat(verdict()).isEmpty();
     told = new Epoch(3, "bb");
-    assertThat(verdict().orElseThrow()).contains("manager 192.0.2.2:2377", "life 3");
+    assertThat(verdict().orElseThrow()).contains("manager 192.0.2.2:2377", "epoch 3");
     assertThat(lines.errors).isEmpty();
   }
 }

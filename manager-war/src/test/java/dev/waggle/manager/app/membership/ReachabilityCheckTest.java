@@ -35,7 +35,7 @@ class ReachabilityCheckTest {
     try (ReachabilityCheck greeter = greeter()) {
       assertThat(
               ReachabilityCheck.miss("127.0.0.1:" + port, "0".repeat(greeter.greeting().length())))
-          .contains("another one answers there");
+          .contains("a different process answers at that address");
     }
     assertThat(ReachabilityCheck.miss("127.0.0.1:" + port, "0")).isPresent();
   }

@@ -64,7 +64,7 @@ class ClientCommandsTest {
     desk.done(add("anna", "k"));
     Node older = managerReports(Optional.empty());
     assertThat(desk.refused(() -> add("bob", "k")))
-        .contains("have not reported one: " + older.hostname());
+        .contains("have not reported such a version: " + older.hostname());
     Node worker = older.withSpec(older.spec().withRole(Role.WORKER));
     assertThat(OlderManagers.refusal(desk.state(), worker, Role.MANAGER)).isPresent();
     desk.done(ClientCommands.revoke("anna"));

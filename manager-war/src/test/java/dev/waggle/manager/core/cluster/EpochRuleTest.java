@@ -47,7 +47,7 @@ class EpochRuleTest {
   @Test
   void who_has_no_leader_gives_way_to_a_later_life_only() {
     assertThat(LEADERLESS.superseded(List.of(told(LATER, true))).orElseThrow())
-        .contains("m2:2377", "made anew without this manager");
+        .contains("m2:2377", "recreated with --force-new-cluster without this manager");
     assertThat(LEADERLESS.superseded(List.of(told(EARLIER, true)))).isEmpty();
     assertThat(LEADERLESS.superseded(List.of(told(TWIN, true)))).as("neither gives way").isEmpty();
     assertThat(LEADERLESS.foreign(List.of(told(LATER, true)))).isEmpty();
@@ -81,7 +81,7 @@ class EpochRuleTest {
     assertThat(LEADERLESS.superseded(List.of(told(LATER, true))).orElseThrow())
         .contains(
             "docker swarm leave --force",
-            "newer data that you need, stop the managers of the new one");
+            "newer data that you need, stop the managers of the new swarm");
   }
 
   /** It was off while the cable was mended, or when the others wrote it down. */
@@ -112,7 +112,7 @@ class EpochRuleTest {
   void both_sides_say_that_there_are_two_swarms() {
     for (Epoch other : List.of(EARLIER, TWIN, LATER)) {
       assertThat(LED.twoSwarms(List.of(told(other, true))).orElseThrow())
-          .contains("two swarms", "m2:2377", "docker swarm leave --force");
+          .contains("split in two", "m2:2377", "docker swarm leave --force");
     }
     assertThat(LED.twoSwarms(List.of(told(EARLIER, false)))).as("it was left behind").isEmpty();
     assertThat(LED.twoSwarms(List.of(told(MINE, true)))).isEmpty();

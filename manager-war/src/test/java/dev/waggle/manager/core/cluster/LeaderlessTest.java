@@ -20,9 +20,9 @@ class LeaderlessTest {
   void says_first_who_is_missing_and_then_what_to_type() {
     assertThat(Leaderless.reason(state, List.of(nodeId("m2")), Map.of(nodeId("m1"), "k7q2")))
         .startsWith("Start the managers that are missing: " + m2 + ". ")
-        .contains("in the log of " + m1 + " is damaged")
+        .contains("in the Raft log of " + m1 + " is damaged")
         .contains("if the missing managers are lost for good")
-        .endsWith("start it once with --accept-cut=k7q2 to go on without that entry.");
+        .endsWith("start it once with --accept-cut=k7q2 to continue without that entry.");
   }
 
   @Test

@@ -47,7 +47,7 @@ class SettingsChangeTest {
       delimiter = '|',
       textBlock =
           """
-          {}                       | nothing to change: give Grace, a number of nanoseconds
+          {}                       | nothing to change: set Grace, in nanoseconds
           {"Grace":4999999999}     | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":86400000000001} | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":-1}             | invalid Grace: must be between 5 seconds and 24 hours

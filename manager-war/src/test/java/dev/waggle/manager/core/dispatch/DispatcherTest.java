@@ -163,7 +163,7 @@ class DispatcherTest {
     Hello old =
         new Hello(9, node("w1"), "p", Optional.empty(), Optional.empty(), NodeDescription.EMPTY);
 
-    assertThatThrownBy(() -> world.open(old)).hasMessageContaining("format 1, not 9");
+    assertThatThrownBy(() -> world.open(old)).hasMessageContaining("version 1, not 9");
   }
 
   /** With many secrets and a slow line it takes longer than three beats to arrive. */
@@ -437,10 +437,10 @@ class DispatcherTest {
     TaskStatus running = TaskStatus.of(World.WALL, TaskState.RUNNING, "started");
     Statuses report = new Statuses(true, List.of(new TaskStatusUpdate(task.id(), running)));
     world.run(world.dispatcher.report(node("w1"), session, report));
-    world.put(world.stored(task).withStatus(running.withErr("has not reported its end in time")));
+    world.put(world.stored(task).withStatus(running.withErr("did not report in time that it stopped")));
 
     assertThat(world.run(world.dispatcher.report(node("w1"), session, report)).orThrow()).isZero();
-    assertThat(world.stored(task).status().err()).contains("has not reported its end in time");
+    assertThat(world.stored(task).status().err()).contains("did not report in time that it stopped");
 
     TaskStatus ended = TaskStatus.of(World.WALL.plusMillis(1), TaskState.SHUTDOWN, "shutdown");
     Statuses end = new Statuses(false, List.of(new TaskStatusUpdate(task.id(), ended)));

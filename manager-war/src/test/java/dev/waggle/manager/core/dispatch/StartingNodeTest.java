@@ -66,7 +66,7 @@ class StartingNodeTest {
 
     isDownAfter(100);
     assertThat(world.stored("m2").status().message().orElse(""))
-        .isEqualTo("the node began to start 300 s ago and has not come back");
+        .isEqualTo("the node began starting 300 s ago and has not come back");
   }
 
   @Test

@@ -333,7 +333,7 @@ class ControlPlaneTest {
     Answer<String> late = world.submit(once, FIRST);
     world.settle();
 
-    assertThat(late.refusal()).contains("refused before");
+    assertThat(late.refusal()).contains("earlier attempt of this request was refused");
     assertThat(holds(world.plane().state(), "a")).isFalse();
   }
 

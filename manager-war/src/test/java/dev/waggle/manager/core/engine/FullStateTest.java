@@ -114,7 +114,7 @@ class FullStateTest {
     world.settle();
 
     assertThat(refused.refusal()).contains(FULL);
-    assertThat(late.refusal()).contains("refused before");
+    assertThat(late.refusal()).contains("earlier attempt of this request was refused");
     assertThat(holds(state(), "e")).isFalse();
   }
 

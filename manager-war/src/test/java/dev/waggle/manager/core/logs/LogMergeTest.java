@@ -125,7 +125,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     turn(0);
     says("n1", line("b", "forged\n", 0));
     turn(1);
-    assertThat(frames()).singleElement().asString().contains("node n1 sends what cannot be read");
+    assertThat(frames()).singleElement().asString().contains("node n1 sent unreadable data");
     assertThat(to("n1").hungUp).isTrue();
   }
 
@@ -142,7 +142,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     absent.clear();
     turn(20_000);
     assertThat(frames())
-        .containsExactly("1 one\n", "2 warning: incomplete logs: node n1 has broken off\n");
+        .containsExactly("1 one\n", "2 warning: incomplete logs: node n1 closed the connection\n");
     assertThat(to("n1").asked).containsExactly(new LogQuestion(taskId("a"), FOLLOW.allSince(8)));
   }
 

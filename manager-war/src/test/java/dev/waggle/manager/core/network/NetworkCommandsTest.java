@@ -77,10 +77,10 @@ class NetworkCommandsTest {
     "10.9.0.0/30,,, needs a /29 or larger",
     "10.9.0.0/24, 10.9.0.8/31,, range 10.9.0.8/31 is too small",
     "10.9.0.0/24, 10.9.0.0/16,, does not contain range",
-    "10.9.0.0/24,, 10.9.0.0, no host address",
-    "10.9.0.0/24,, 10.9.0.255, no host address",
+    "10.9.0.0/24,, 10.9.0.0, not a host address",
+    "10.9.0.0/24,, 10.9.0.255, not a host address",
     "127.1.0.0/24,,, reserved",
-    "fd00::/64,,, no IPv6"
+    "fd00::/64,,, do not support IPv6"
   })
   void bad_pools_are_refused(String subnet, String range, String gateway, String words) {
     IpamConfig pool =
@@ -94,11 +94,11 @@ class NetworkCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "mtu, big, one number from",
-    "mtu, 67, one number from",
-    "mtu, 99999999999, one number from",
-    "overlay.vxlanid_list, '5000,5001', one number from",
-    "overlay.vxlanid_list, 16777216, one number from",
+    "mtu, big, a single number from",
+    "mtu, 67, a single number from",
+    "mtu, 99999999999, a single number from",
+    "overlay.vxlanid_list, '5000,5001', a single number from",
+    "overlay.vxlanid_list, 16777216, a single number from",
     "overlay.vxlanid_list, 4096, in use by network ingress"
   })
   void bad_options_are_refused(String option, String value, String words) {
@@ -117,8 +117,8 @@ class NetworkCommandsTest {
             .toList();
     IpamOptions ipam = new IpamOptions(Optional.empty(), Optional.of(two), Extra.NONE);
 
-    assertThat(refusal(overlay("a").withIpamOptions(Optional.of(ipam)))).contains("has one subnet");
-    assertThat(refusal(overlay("a").withIpv6Enabled(Optional.of(true)))).contains("no IPv6");
+    assertThat(refusal(overlay("a").withIpamOptions(Optional.of(ipam)))).contains("can have only one subnet");
+    assertThat(refusal(overlay("a").withIpv6Enabled(Optional.of(true)))).contains("do not support IPv6");
     assertThat(refusal(attachable(overlay("a", "10.9.0.0/28")))).contains("needs a /27");
     assertThat(refusal(ofDriver("weave"))).isEqualTo("plugin \"weave\" not found");
     assertThat(refusal(withOptions("a", Map.of("k", "v".repeat(5_000)))))

@@ -160,7 +160,7 @@ class DelayedStartTest {
     assertThat(desired(draft)).isEqualTo(TaskState.RUNNING);
     assertThat(find(draft.state(), "old").status().err())
         .hasValueSatisfying(
-            err -> assertThat(err).startsWith("has not reported its end in time: task next"));
+            err -> assertThat(err).startsWith("did not report in time that it stopped: task next"));
   }
 
   /** A node that was Down when its task was replaced may be back, with a task that stops slowly. */
@@ -177,7 +177,7 @@ class DelayedStartTest {
     ClusterState after = decide(state, LIMIT).state();
     assertThat(List.of(find(after, "older"), find(after, "old")))
         .allSatisfy(
-            old -> assertThat(old.status().err().orElse("")).contains("reported its end in time"));
+            old -> assertThat(old.status().err().orElse("")).contains("report in time that it stopped"));
   }
 
   @Test

@@ -101,7 +101,7 @@ class PlacementReportTest {
             new Refusal(
                 "constraints",
                 "scheduling constraints not satisfied on 1 node",
-                "node.labels.zone==a, the node has \"b\"; nosuch==x, which no node can have"));
+                "node.labels.zone==a, the node has \"b\"; nosuch==x, no node can have this key"));
   }
 
   @Test
@@ -111,7 +111,7 @@ class PlacementReportTest {
     ClusterState state = clusterWith(service("web"), node("n1"), waiting());
     PlacementReport report = PlacementReport.of(state, find(state, "t"), node -> false);
     assertThat(report.nodes().get(0).refusal().orElseThrow().detail())
-        .startsWith("status ready, availability active, not ready for the leader");
+        .startsWith("status ready, availability active, but the node has no session with the leader");
   }
 
   @Test
@@ -122,14 +122,14 @@ class PlacementReportTest {
     assertThat(
             refusal(service("web").maxReplicasPerNode(1), node("n1"), task("web", 1).on("n1"))
                 .detail())
-        .isEqualTo("1 tasks of the service are there, at most 1 may be");
+        .isEqualTo("1 tasks of the service are on this node, the limit is 1");
     assertThat(refusal(service("web").port("ingress", 80), node("n1")).detail())
         .isEqualTo("no Network plugin overlay");
     Platform arm = new Platform(Optional.of("arm64"), Optional.of("linux"), Extra.NONE);
     assertThat(
             refusal(service("web").placement(p -> p.withPlatforms(List.of(arm))), node("n1"))
                 .detail())
-        .isEqualTo("made for linux/arm64, the node is linux/x86_64");
+        .isEqualTo("the task needs linux/arm64, the node is linux/x86_64");
   }
 
   @Test

@@ -441,7 +441,7 @@ class SchedulerTest {
   void a_task_whose_spec_is_lost_says_so() {
     Draft draft = decide(node("a"), pending("web", 1).named("t"));
     assertThat(find(draft.state(), "t").status().err())
-        .contains("no suitable node (its spec is not kept any more)");
+        .contains("no suitable node (the task's spec is no longer stored)");
   }
 
   @Test

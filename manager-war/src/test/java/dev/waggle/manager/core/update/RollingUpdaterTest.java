@@ -479,7 +479,7 @@ class RollingUpdaterTest {
 
     assertThat(status(draft).state()).isEqualTo(UpdateState.PAUSED);
     assertThat(status(draft).message())
-        .endsWith(taskId("new1") + ", and there is no way back: secret not found: password");
+        .endsWith(taskId("new1") + ", and it cannot be rolled back: secret not found: password");
     assertThat(web(draft).previousSpec()).isPresent();
     assertThat(find(draft.state(), "old2").desiredState()).isEqualTo(TaskState.RUNNING);
   }

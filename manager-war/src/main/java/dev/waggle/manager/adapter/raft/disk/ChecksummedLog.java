@@ -128,7 +128,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
         lost ->
             LOG.log(
                 System.Logger.Level.WARNING,
-                "this manager goes on without entry {0} of the Raft log, unreadable here: {1}",
+                "this manager continues without the unreadable entry {0} of the Raft log: {1}",
                 lost.index(),
                 why));
   }
@@ -154,7 +154,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
       throw new AssertionError(own + " with base " + newBase + " in " + this);
     }
     attempt(
-        "put the snapshot in place",
+        "install the snapshot",
         () -> {
           files.keepPrevious(LogLoader.SNAPSHOT);
           files.adopt(LogLoader.SNAPSHOT);
@@ -254,7 +254,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
 
   private void attempt(String what, Change change) {
     if (dead) {
-      throw new LogFailedException("the Raft log is closed or failed", new IOException(what));
+      throw new LogFailedException("the Raft log is closed or has failed", new IOException(what));
     }
     try {
       change.run();
@@ -282,7 +282,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     }
     if (index > commit) {
       commit = index;
-      attempt("note the commit index", () -> files.note(LogLoader.COMMIT, LogLoader.commit(index)));
+      attempt("write the commit index", () -> files.note(LogLoader.COMMIT, LogLoader.commit(index)));
     }
   }
 

@@ -71,8 +71,8 @@ record EntryRecord(RecordHead head, byte[] context, byte[] sealed, int size) {
       return new LogEntry(head.term(), plain, head.internal());
     } catch (GeneralSecurityException e) {
       throw new DamagedLogException(
-          ("entry %d of the Raft log is intact but not written with a key of this node (%s):"
-                  + " it is another node's, or raft.key is")
+          ("entry %d of the Raft log is intact, but no key of this node decrypts it (%s): the"
+              + " log or raft.key belongs to another node")
               .formatted(head.index(), e.getMessage()),
           e);
     }

@@ -56,7 +56,7 @@ final class LogLoader {
     EntriesFile file = EntriesFile.read(entries.get(), cipher, commit, rules);
     LogContent read = check(LogContent.of(decoded, snapshot, file), snapshot);
     if (!mayBeNew && read.last() == 0 && snapshot.isEmpty()) {
-      throw FileFrame.damaged(ENTRIES, "it is empty, though this member has taken part");
+      throw FileFrame.damaged(ENTRIES, "it is empty, but this manager has already been a member");
     }
     boolean oldMark = decoded.lost().isPresent() && FileFrame.format(known) == FirstFormat.NUMBER;
     LogContent mended = mend(read, file, oldMark);
@@ -130,7 +130,7 @@ final class LogLoader {
     if (log.base() > contained) {
       throw snapshot.isEmpty()
           ? missing(SNAPSHOT)
-          : FileFrame.damaged(SNAPSHOT, "it is older than the log's beginning");
+          : FileFrame.damaged(SNAPSHOT, "it is older than the first entry of the log");
     }
     if (log.last() < log.commit() && !lacksSnapshot(log, snapshot)) {
       throw FileFrame.damaged(

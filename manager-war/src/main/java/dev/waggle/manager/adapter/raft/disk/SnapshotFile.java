@@ -60,9 +60,9 @@ final class SnapshotFile {
       throw FileFrame.damaged("snapshot");
     } catch (GeneralSecurityException e) {
       throw new DamagedLogException(
-          "the Raft snapshot is intact but not written with a key of this node ("
+          "the Raft snapshot is intact, but no key of this node decrypts it ("
               + e.getMessage()
-              + "): it is another node's, or raft.key is",
+              + "): the snapshot or raft.key belongs to another node",
           e);
     }
   }

@@ -556,7 +556,7 @@ class LogContractTest {
         .append(1, List.of(VoterHistory.entry(1, List.of("x.1"))));
     assertThatThrownBy(() -> ChecksummedLog.open(theirs, cipher))
         .isInstanceOf(DamagedLogException.class)
-        .hasMessageContaining("another node's");
+        .hasMessageContaining("belongs to another node");
   }
 
   @Test
