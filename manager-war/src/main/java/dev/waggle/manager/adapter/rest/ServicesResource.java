@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.query.MadeAnew;
+import dev.waggle.manager.core.query.LazyList;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.ServiceList;
 import dev.waggle.manager.core.query.ServiceStatusCounts;
@@ -60,7 +60,7 @@ public class ServicesResource {
     boolean counted =
         !ApiVersionFilter.of(request).isBelow("1.41") && QueryFlag.strict("status", status);
     ClusterState state = proposals.read();
-    return MadeAnew.of(
+    return LazyList.of(
         ServiceList.of(state, FilterParameter.parse(filters)).orThrow(),
         service ->
             counted

@@ -43,7 +43,7 @@ public final class Allocator implements Decider {
    */
   static final String WAITING = "pending network allocation";
 
-  private final Resting resting = new Resting();
+  private final Quarantine quarantine = new Quarantine();
   private final Map<NetworkId, String> unsettledNetworks = new HashMap<>();
   private final Set<NodeId> unsettledNodes = new HashSet<>();
 
@@ -67,8 +67,8 @@ public final class Allocator implements Decider {
       unsettledServices.clear();
       usedByNode.clear();
     }
-    Set<String> freed = resting.look(draft, context.clusterMillis());
-    Pools pools = new Pools(draft, resting);
+    Set<String> freed = quarantine.update(draft, context.clusterMillis());
+    Pools pools = new Pools(draft, quarantine);
     Map<NetworkId, String> reasons = Map.copyOf(unsettledNetworks);
     if (!NetworkUpgrade.isAwaited(draft.state())) {
       networks(draft, context, pools, !freed.isEmpty());
@@ -87,7 +87,7 @@ public final class Allocator implements Decider {
     }
     due.forEach(unsettledNetworks::remove);
     NetworkAllocation allocation =
-        new NetworkAllocation(draft, context, pools, new SubnetChoice(draft, resting, used));
+        new NetworkAllocation(draft, context, pools, new SubnetChoice(draft, quarantine, used));
     // Those that name a subnet come first, or it might be chosen for another.
     due.stream()
         .flatMap(id -> draft.state().networks().get(id).stream())

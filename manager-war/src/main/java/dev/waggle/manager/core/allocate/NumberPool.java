@@ -12,32 +12,32 @@ import java.util.stream.LongStream;
 
 /**
  * The free numbers of one space, for one round, which looks at each at most once. Those that rest
- * come last, the longest rested first: nobody waits while something is free.
+ * come last, the oldest first: nobody waits while something is free.
  */
 final class NumberPool {
   private final String space;
   private final PrimitiveIterator.OfLong candidates;
   private final LongPredicate isFree;
-  private final Resting resting;
-  private final Queue<Rested> passed =
+  private final Quarantine quarantine;
+  private final Queue<Quarantined> passed =
       new PriorityQueue<>(
-          Comparator.comparingLong(Rested::sinceMillis).thenComparingLong(Rested::number));
+          Comparator.comparingLong(Quarantined::sinceMillis).thenComparingLong(Quarantined::number));
   private Optional<NumberPool> reserve = Optional.empty();
   private OptionalLong next = OptionalLong.empty();
 
-  private record Rested(long sinceMillis, long number) {}
+  private record Quarantined(long sinceMillis, long number) {}
 
   /**
    * @param candidates in the order in which they are handed out
    */
-  NumberPool(String space, LongStream candidates, LongPredicate isFree, Resting resting) {
+  NumberPool(String space, LongStream candidates, LongPredicate isFree, Quarantine quarantine) {
     this.space = space;
     this.candidates = candidates.iterator();
     this.isFree = isFree;
-    this.resting = resting;
+    this.quarantine = quarantine;
   }
 
-  /** Goes on with the other pool when even its resting numbers are taken. */
+  /** Goes on with the other pool when even its quarantined numbers are taken. */
   NumberPool before(NumberPool other) {
     reserve = Optional.of(other);
     return this;
@@ -47,10 +47,10 @@ final class NumberPool {
     while (next.isEmpty() && candidates.hasNext()) {
       long number = candidates.nextLong();
       if (isFree.test(number)) {
-        resting
+        quarantine
             .since(new Holding(space, number))
             .ifPresentOrElse(
-                since -> passed.add(new Rested(since, number)),
+                since -> passed.add(new Quarantined(since, number)),
                 () -> next = OptionalLong.of(number));
       }
     }
@@ -67,7 +67,7 @@ final class NumberPool {
     }
     long number = next.orElseThrow();
     next = OptionalLong.empty();
-    resting.took(space, number);
+    quarantine.took(space, number);
     return Optional.of(number);
   }
 }

@@ -23,12 +23,12 @@ final class Pools {
   private static final long LAST_NODE = 65_534;
 
   private final Draft draft;
-  private final Resting resting;
+  private final Quarantine quarantine;
   private final Map<String, NumberPool> pools = new HashMap<>();
 
-  Pools(Draft draft, Resting resting) {
+  Pools(Draft draft, Quarantine quarantine) {
     this.draft = draft;
-    this.resting = resting;
+    this.quarantine = quarantine;
   }
 
   NumberPool ports(PortProtocol protocol) {
@@ -59,10 +59,10 @@ final class Pools {
     return pools.computeIfAbsent(
         space,
         key ->
-            new NumberPool(space, inTurn(space, range.first(), upper - 1), isFree, resting)
+            new NumberPool(space, inTurn(space, range.first(), upper - 1), isFree, quarantine)
                 .before(
                     new NumberPool(
-                        space, LongStream.rangeClosed(upper, range.last()), isFree, resting)));
+                        space, LongStream.rangeClosed(upper, range.last()), isFree, quarantine)));
   }
 
   /**
@@ -110,13 +110,13 @@ final class Pools {
 
   private NumberPool pool(String space, Supplier<LongStream> candidates, LongPredicate isFree) {
     return pools.computeIfAbsent(
-        space, key -> new NumberPool(space, candidates.get(), isFree, resting));
+        space, key -> new NumberPool(space, candidates.get(), isFree, quarantine));
   }
 
   /** From the one after the last that was taken, once around; a new leader goes by the highest. */
   private LongStream inTurn(String space, long first, long last) {
     long before =
-        resting
+        quarantine
             .lastTaken(space)
             .or(() -> draft.base().holdings().highest(space, last))
             .filter(number -> first <= number && number <= last)

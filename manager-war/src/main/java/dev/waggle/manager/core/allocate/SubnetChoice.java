@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *
  * @param used what the hosts have for other ends
  */
-record SubnetChoice(Draft draft, Resting resting, Set<Subnet> used) {
+record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
   private static final int USUAL = 24;
   private static final int ATTACHABLE = 22;
   private static final int ROOMY_POOL = 16;
@@ -51,10 +51,10 @@ record SubnetChoice(Draft draft, Resting resting, Set<Subnet> used) {
 
   /**
    * The lowest that does not rest, so that a swarm stays in one corner of its pool; else the one
-   * that has rested longest.
+   * that was freed first.
    */
   private Optional<Subnet> free(int length) {
-    SortedMap<Long, Subnet> rested = new TreeMap<>();
+    SortedMap<Long, Subnet> quarantined = new TreeMap<>();
     for (Subnet pool : pools()) {
       long at = pool.first();
       while (pool.length() <= length && at <= pool.last()) {
@@ -64,16 +64,16 @@ record SubnetChoice(Draft draft, Resting resting, Set<Subnet> used) {
                 .or(() -> ReservedSubnets.overlapping(candidate))
                 .or(() -> ofHosts(candidate));
         if (obstacle.isEmpty()) {
-          Optional<Long> since = resting.since(Holding.subnet(candidate));
+          Optional<Long> since = quarantine.since(Holding.subnet(candidate));
           if (since.isEmpty()) {
             return Optional.of(candidate);
           }
-          rested.putIfAbsent(since.get(), candidate);
+          quarantined.putIfAbsent(since.get(), candidate);
         }
         at = Math.max(candidate.last(), obstacle.orElse(candidate).last()) + 1;
       }
     }
-    return rested.values().stream().findFirst();
+    return quarantined.values().stream().findFirst();
   }
 
   /** The subnet of another network that overlaps it. */

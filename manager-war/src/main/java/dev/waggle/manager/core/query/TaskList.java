@@ -67,7 +67,7 @@ public final class TaskList {
 
   private static List<Task> tasks(
       ClusterState state, FilteredList list, Set<ServiceId> services, Set<NodeId> nodes) {
-    return MadeAnew.of(
+    return LazyList.of(
         candidates(state, services, nodes).filter(task -> isMeant(state, list, task)).toList(),
         task -> TaskAnswers.filled(state, task));
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.query.MadeAnew;
+import dev.waggle.manager.core.query.LazyList;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -41,7 +41,7 @@ class JsonBodyWriterTest {
   void a_large_answer_is_made_while_it_is_read() throws IOException {
     AtomicInteger made = new AtomicInteger();
     List<Map<String, String>> answer =
-        MadeAnew.of(
+        LazyList.of(
             Collections.nCopies(100_000, LONG), text -> Map.of("T", text + made.incrementAndGet()));
     long[] sent = new long[1];
     OutputStream client =

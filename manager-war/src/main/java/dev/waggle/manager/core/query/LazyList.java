@@ -6,21 +6,21 @@ import java.util.RandomAccess;
 import java.util.function.Function;
 
 /**
- * A list of what is made of each element of another one, whenever it is asked for: who writes it
- * down has one of them in memory, not all.
+ * A mapped view of another list that computes each element on access. A response that streams it
+ * holds one element in memory, not all.
  */
-public final class MadeAnew<T, R> extends AbstractList<R> implements RandomAccess {
+public final class LazyList<T, R> extends AbstractList<R> implements RandomAccess {
   private final List<T> from;
   private final Function<? super T, ? extends R> make;
 
-  private MadeAnew(List<T> from, Function<? super T, ? extends R> make) {
+  private LazyList(List<T> from, Function<? super T, ? extends R> make) {
     this.from = from;
     this.make = make;
   }
 
-  /** Of a list that does not change any more, and whose elements are found at once. */
+  /** {@code from} must not change, and must allow random access. */
   public static <T, R> List<R> of(List<T> from, Function<? super T, ? extends R> make) {
-    return new MadeAnew<T, R>(from, make);
+    return new LazyList<T, R>(from, make);
   }
 
   @Override

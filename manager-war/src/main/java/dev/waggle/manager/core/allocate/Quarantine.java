@@ -10,25 +10,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What was freed a short while ago, and where each space goes on. Only the leader knows it: it says
- * which of the free numbers is best, never whether one is free.
+ * Recently freed addresses, subnets and numbers, and the last number taken in each space. Only the
+ * leader keeps this: it says which free number is best, never whether one is free.
  */
-final class Resting {
+final class Quarantine {
   /** By then nodes and clients have forgotten who had it. */
-  static final long REST_MILLIS = 60_000;
+  static final long QUARANTINE_MILLIS = 60_000;
 
   private static final int MOST_CURSORS = 4_096;
 
   private final Map<Holding, Long> freedMillis = new LinkedHashMap<>();
   private final Map<String, Long> lastTaken = new LinkedHashMap<>();
 
-  /** Takes note of what the entries since the last round have freed; returns the spaces of it. */
-  Set<String> look(Draft draft, long nowMillis) {
+  /** Records what was freed since the last round, and returns the spaces that it belongs to. */
+  Set<String> update(Draft draft, long nowMillis) {
     if (draft.isAboutEverything()) {
       lastTaken.clear(); // another leader may have gone on
     }
     Iterator<Long> oldest = freedMillis.values().iterator();
-    while (oldest.hasNext() && oldest.next() <= nowMillis - REST_MILLIS) {
+    while (oldest.hasNext() && oldest.next() <= nowMillis - QUARANTINE_MILLIS) {
       oldest.remove();
     }
     Set<String> spaces = new HashSet<>();
@@ -46,7 +46,7 @@ final class Resting {
     return spaces;
   }
 
-  /** When it was freed, in cluster time; empty if it has rested enough. */
+  /** When it was freed, in cluster time; empty if its quarantine is over. */
   Optional<Long> since(Holding free) {
     return Optional.ofNullable(freedMillis.get(free));
   }
