@@ -1,7 +1,6 @@
 package dev.waggle.manager.adapter.raft;
 
 import java.util.List;
-import java.util.Set;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
@@ -15,11 +14,6 @@ import org.jgroups.protocols.PerDestinationBundler;
  */
 final class RaftBundler extends PerDestinationBundler {
   private boolean stopped;
-
-  /** Those that have a sender. */
-  Set<Address> destinations() {
-    return Set.copyOf(dests.keySet());
-  }
 
   @Override
   public synchronized void send(Message message) throws Exception {

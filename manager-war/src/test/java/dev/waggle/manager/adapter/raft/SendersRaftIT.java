@@ -39,7 +39,7 @@ class SendersRaftIT {
 
     bundler.send(new EmptyMessage(UUID.randomUUID()));
 
-    assertThat(bundler.destinations()).isEmpty();
+    assertThat(bundler.dests()).isEmpty();
   }
 
   /** A voter is talked to though it is out of the view, and comes back with another address. */
@@ -51,11 +51,11 @@ class SendersRaftIT {
       Address earlier = UUID.randomUUID();
       bundler.send(new EmptyMessage(self));
       bundler.send(new EmptyMessage(earlier));
-      assertThat(bundler.destinations()).contains(self, earlier);
+      assertThat(bundler.dests()).contains(self.toString(), earlier.toString());
 
       bundler.removeLeftMembers(List.of(UUID.randomUUID()));
 
-      assertThat(bundler.destinations()).contains(self).doesNotContain(earlier);
+      assertThat(bundler.dests()).contains(self.toString()).doesNotContain(earlier.toString());
     }
   }
 
