@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * What a node says of itself and its tasks, cut to what the swarm's state has room for: each
- * manager keeps it in memory for every task and node. What is short enough stays as it is, and what
- * was cut is not cut again.
+ * The size limits on what a node reports about itself and its tasks, because each manager keeps
+ * that in memory for every task and node. Short values stay as they are, and truncating twice
+ * changes nothing.
  */
 public final class Brief {
   /** Characters of a text, such as an error of the engine. */

@@ -5,8 +5,8 @@ import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
 
 /**
- * How a start that fails ends: one line for people, and where the script asked for it, the JVM's
- * end.
+ * The handling of a failed start: one line for the operator and, if the script asked for it, the
+ * exit of the JVM.
  */
 final class StartUp {
   private static final Logger LOG = System.getLogger(StartUp.class.getName());

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What an agent answers. Each piece is small, so a manager passes on a line of any length without
- * holding it.
+ * One frame of an agent's log stream. Frames are small, so a manager forwards a line of any length
+ * without buffering it.
  *
  * @param nanos when the line was written, since 1970
  * @param rest how many bytes of the line follow at once, in pieces of the kind {@code MORE}

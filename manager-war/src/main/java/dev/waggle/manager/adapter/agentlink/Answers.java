@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
 
-/** What agents are answered: messages, or errors in Docker's form. */
+/** Responses to agents: protocol messages, or errors in Docker's format. */
 final class Answers {
   static final String ASK_AGAIN = "this manager is temporarily unavailable: try again";
 

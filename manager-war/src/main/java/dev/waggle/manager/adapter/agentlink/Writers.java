@@ -16,9 +16,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The threads that write what agents are told. They are few, for no writing waits for an agent;
- * should one of them get stuck all the same, the nodes must not fall silent one after the other:
- * the log says where the threads stand, and as many more take over what waits.
+ * The thread pool that writes responses to agents. It is small, because no write waits for an
+ * agent. If its threads get stuck anyway, the nodes must not fall silent one by one: the pool logs
+ * the stack traces and doubles its size.
  */
 final class Writers implements Executor {
   static final int FEW = 4;

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the shared database what it lacks of one log and this manager has. The shared database
- * alone says what it lacks, by its gaps and by how far it is written. So any manager may go on at
- * any time, also after the database was restored from a backup. It fails as the databases do.
+ * The copy of one log's history from this manager to the shared database. The shared database alone
+ * says what it lacks, by its gaps and its last index. So any manager can continue at any time, even
+ * after the database was restored from a backup. Database exceptions pass through.
  */
 record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line) {
   static final int BATCH_ROWS = 1_000;

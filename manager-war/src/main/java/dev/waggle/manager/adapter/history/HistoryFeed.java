@@ -12,8 +12,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Where the log of one swarm tells what it has applied, in its order, on its thread. Nothing here
- * waits or throws.
+ * The listener that queues one swarm's applied log entries for the history, in log order and on the
+ * log's thread. It never blocks or throws.
  */
 public final class HistoryFeed {
   private static final Logger LOG = System.getLogger(HistoryFeed.class.getName());

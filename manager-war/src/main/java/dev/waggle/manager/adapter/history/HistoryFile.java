@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Where the database is. One that cannot be used is set aside, and a new one begun. Confined to the
- * thread that writes, but for {@link #exists}.
+ * The file of the history database. An unusable one is moved aside and a new one started. Confined
+ * to the writer thread, except for {@link #exists}.
  */
 final class HistoryFile {
   private static final Logger LOG = System.getLogger(HistoryFile.class.getName());

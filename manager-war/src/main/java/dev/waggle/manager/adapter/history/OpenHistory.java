@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The database as those who read and the one who writes share it: open or not, and what is wrong
- * with it. Opened and closed by the one who writes. Thread-safe.
+ * The database handle that readers and the writer share: whether it is open, and its last failure.
+ * Only the writer opens and closes it. Thread-safe.
  */
 final class OpenHistory {
   private static final Logger LOG = System.getLogger(OpenHistory.class.getName());

@@ -8,9 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes arrivals into one open database, in the order of the log: an entry that is written down
- * already is passed over, entries that are missing become one row. Confined to the thread that
- * writes.
+ * The writer of arrivals into one open database, in log order. It skips entries that are already
+ * stored, and records missing entries as one gap row. Confined to the writer thread.
  */
 final class Projection {
   private final HistoryDatabase database;

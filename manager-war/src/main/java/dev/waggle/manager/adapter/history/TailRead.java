@@ -7,7 +7,7 @@ import dev.waggle.manager.core.history.HistoryTail;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One read forwards in an open database. It fails as the database does. */
+/** One forward read of an open database. Database exceptions pass through. */
 record TailRead(HistoryDatabase database, HistoryLine line) {
   HistoryTail.Found of(HistoryTail.Wanted wanted) {
     long through = database.through(line);

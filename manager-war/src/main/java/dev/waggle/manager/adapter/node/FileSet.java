@@ -19,10 +19,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The files of one directory, which change together or not at all, whenever the process or the
- * machine dies. The {@link MembershipFile} holds them all: renaming a new one into place is the
- * moment of a change. The single files follow; each is mended from it, and it from them, so that no
- * damaged file is missed. Changed by one thread at a time, read by any.
+ * The files of one directory, which change atomically even if the process or the machine dies. The
+ * {@link MembershipFile} holds them all, and renaming a new one into place commits a change. The
+ * single files mirror it. Each is repaired from it, and it from them, so one damaged file loses
+ * nothing. One thread at a time changes the set; any thread may read it.
  */
 final class FileSet {
   private static final Logger LOG = System.getLogger(FileSet.class.getName());

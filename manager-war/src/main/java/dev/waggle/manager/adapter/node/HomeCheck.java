@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Whether a directory can be a node's. */
+/** The checks that a directory must pass to be a node's data directory. */
 final class HomeCheck {
   /** The kernel takes 107; the gate binds under a longer, hidden name first. */
   static final int LONGEST_SOCKET = 100;

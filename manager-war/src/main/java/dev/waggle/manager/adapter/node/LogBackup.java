@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A manager's log as it was before the swarm was made anew from it, beside it in its directory,
- * with the identity that goes with it: what is put back if that fails. The log must be closed. Each
- * call may be repeated after a kill.
+ * A copy of a manager's log and identity from before {@code --force-new-cluster}, kept in the log's
+ * directory and restored if that command fails. The log must be closed. Each call may be repeated
+ * after a kill.
  */
 public final class LogBackup {
   private static final String KEPT = "before-force";

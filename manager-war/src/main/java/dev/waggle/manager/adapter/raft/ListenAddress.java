@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 
-/** Where the Raft port is opened, for an address that the other managers are told. */
+/** The bind address of the Raft port, derived from the advertised address. */
 final class ListenAddress {
   private static final int V4_BYTES = 4;
   private static final int V6_BYTES = 16;

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.raft.VoterHistory;
 import java.lang.System.Logger.Level;
 import java.util.List;
 
-/** Decides at the start about a record that this member lost (R14), by what the operator typed. */
+/** The start-up decision about a damaged last log record (R14), based on {@code --accept-cut}. */
 final class LossAtStart {
   private static final System.Logger LOG = System.getLogger(LossAtStart.class.getName());
 

@@ -7,9 +7,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many large answers are written at once. Each has a thread of the server until its client has
- * read it, and keeps the state that it shows: the rest of the server's threads is for what is
- * small. Thread-safe.
+ * The limit on concurrent large responses. Each holds a server thread and the state that it shows
+ * until its client has read it. The limit keeps the other threads free for small requests.
+ * Thread-safe.
  */
 final class AnswerLimiter {
   /** Of the 64 threads that the server has for requests. */

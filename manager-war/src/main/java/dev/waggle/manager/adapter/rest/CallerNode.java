@@ -7,7 +7,7 @@ import dev.waggle.model.id.NodeId;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 
-/** Which node asks: the gate names it {@code node ID manager|worker CLUSTER}. */
+/** The node that sent a request. The gate names it {@code node ID manager|worker CLUSTER}. */
 final class CallerNode {
   private static final String PREFIX = "node ";
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Translates between the forms of {@code /networks} and the swarm's stored ones. */
+/** The translation between the API's network objects and the swarm's stored ones. */
 final class NetworkForms {
   private NetworkForms() {}
 

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 
-/** Does a chain of certificates lead to the swarm's root? */
+/** The check that a certificate chain leads to the swarm's root. */
 final class ChainCheck {
   /** Node, two cross-signed roots where one rotation overtakes another, root. */
   private static final int LONGEST = 4;

@@ -5,7 +5,9 @@ import java.security.cert.X509Certificate;
 import java.util.function.Predicate;
 import javax.net.ssl.X509TrustManager;
 
-/** Lets clients through the handshake beside nodes. It is for servers, and trusts none. */
+/**
+ * A server-side trust manager that accepts remote clients as well as nodes. It trusts no server.
+ */
 record DoorTrust(SwarmTrust nodes, Predicate<X509Certificate> clients) implements X509TrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {

@@ -28,10 +28,10 @@ import java.util.Optional;
 import javax.net.ssl.KeyManager;
 
 /**
- * Asks a manager for this node's certificate: the first one with a join token, the next ones with
- * the one before. Each call is one attempt and blocks its thread; whether to try again is the
- * caller's decision. The secret of a token is sent only to a manager whose certificate leads to the
- * root that the token's other part tells.
+ * The client that requests this node's certificate from a manager: the first with a join token,
+ * later ones with the current certificate. Each call is one blocking attempt; the caller decides
+ * whether to retry. The token's secret is sent only to a manager whose certificate leads to the
+ * root CA that the token names.
  */
 public final class JoinClient {
 

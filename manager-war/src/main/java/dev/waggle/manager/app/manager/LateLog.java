@@ -6,7 +6,9 @@ import dev.waggle.manager.core.state.Transaction;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Stands for the log until the group is open: the loop is made before it. */
+/**
+ * A stand-in for the log until the Raft group is open, because the control loop is created first.
+ */
 final class LateLog implements ProposalLog {
   private volatile Optional<ProposalLog> opened = Optional.empty();
 

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes the voters of the log those that the state seats, while this manager leads: one {@link
- * RoleStep} at a time, on a thread of its own. Each look starts from what is there then, so that a
- * step that failed or whose end nobody knows is simply looked at again.
+ * The leader's reconciliation of the Raft voters with the managers that the state lists: one {@link
+ * RoleStep} at a time, on its own thread. Each pass starts from the current state, so a step that
+ * failed or has an unknown outcome is simply retried.
  */
 final class RoleManager implements AutoCloseable {
   private static final Logger LOG = System.getLogger(RoleManager.class.getName());

@@ -17,10 +17,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Where this node is reached, while the addresses of its machine change: a new lease, another
- * network. One of several managers moves only once the leader has reached it there and all know it:
- * after a power cut no machine may have its address yet, and they would look for each other in
- * vain. A manager's seat in the log stays the same. On the lifecycle's thread.
+ * The watch that keeps this node's advertised address current when its machine's addresses change
+ * (a new lease, another network). One of several managers moves only after the leader has reached
+ * it at the new address and all know it: after a power cut no machine may have its address yet, and
+ * the managers would never find each other. A manager stays the same Raft member. Confined to the
+ * lifecycle's thread.
  */
 final class AddressWatch {
   private static final Logger LOG = System.getLogger(AddressWatch.class.getName());

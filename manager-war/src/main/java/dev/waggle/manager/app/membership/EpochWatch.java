@@ -27,9 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether the swarm was made anew without this manager: two that come back after a forced
- * new cluster would be a majority of the old one, and go on with it. Asked are the managers that
- * the log does not reach, before it is opened and every few seconds after that.
+ * The watch that detects whether the swarm was recreated without this manager. Two managers that
+ * return after {@code --force-new-cluster} would form a quorum of the old swarm and continue it.
+ * The watch queries the managers that Raft does not reach: before the log is opened, and every few
+ * seconds after that.
  */
 final class EpochWatch implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EpochWatch.class.getName());

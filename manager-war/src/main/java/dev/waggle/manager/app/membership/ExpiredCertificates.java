@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Which certificates this manager's state names: with one of those that has ended a node still gets
- * the next one. What the log has told counts from its first entry on: managers that were all off
- * until their certificates ended have to find a leader with them before one of them is renewed.
- * Safe for use by several threads.
+ * The node certificates that this manager's state lists. A node may renew with a listed certificate
+ * even after it has expired. The state counts from the first applied entry on: managers that were
+ * all down until their certificates expired must elect a leader with those certificates before any
+ * can be renewed. Thread-safe.
  */
 final class ExpiredCertificates {
   private volatile ClusterState told = ClusterState.empty();
@@ -45,7 +45,7 @@ final class ExpiredCertificates {
         : worth;
   }
 
-  /** What a certificate is worth that has ended: the next one, if it was one of its node's last. */
+  /** What an expired certificate is worth: a renewal, if it was one of its node's last. */
   Certificates.Worth worth(X509Certificate ended) {
     try {
       return node(Identity.of(ended), ended.getPublicKey()).isPresent()

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code swarm init --force-new-cluster}: the swarm goes on from this manager's data alone, with
- * all that is in them, in a new epoch whose number is above every one that was heard of.
+ * {@code swarm init --force-new-cluster}: the swarm continues from this manager's data alone and
+ * keeps all of it. The new epoch has a higher number than any that this manager has seen.
  */
 final class ForceNewCluster {
   private final NodeRuntime runtime;

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Gives managers their seats in the log and takes them, on the leader. */
+/** The leader's side of adding managers to the Raft voters and removing them. */
 final class LeaderSeats {
   private static final long SEAT_SECONDS = 6;
   private final CurrentManager current;

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What this node says of itself, as {@code docker info} shows it: its part in a swarm, what keeps
- * it from that, and warnings. Told by the threads of the membership; anybody may ask.
+ * This node's status as {@code docker info} shows it: its swarm state, its error and its warnings.
+ * The membership threads write it; any thread may read it.
  */
 final class LocalStatus {
   private static final Logger LOG = System.getLogger(LocalStatus.class.getName());

@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A manager whose log cannot be trusted: what is left of it is set aside, and the node takes its
- * place again with a fresh copy under a new raft id. Under the old one it would vote as if it had
- * nothing to lose.
+ * The recovery of a manager whose log is damaged. The log is moved aside, and the node rejoins with
+ * a fresh copy under a new raft id. Under the old id it would vote without the entries that it once
+ * acknowledged.
  */
 final class LogRecovery {
   private static final Logger LOG = System.getLogger(LogRecovery.class.getName());

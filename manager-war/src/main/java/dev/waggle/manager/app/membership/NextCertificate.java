@@ -13,8 +13,9 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where a node's next certificate comes from: from itself if it leads, without any connection, for
- * its present one may have ended; else from the leader, through whichever manager answers.
+ * The source of a node's next certificate. A leader signs its own without a connection, because its
+ * current one may have expired. Any other node requests it from the leader, through whichever
+ * manager answers.
  */
 final class NextCertificate implements Renewal.Issuer {
   private static final Logger LOG = System.getLogger(NextCertificate.class.getName());

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Answers at the doors of a machine that asks to become a node, until they are opened for good. By
- * the greeting a manager knows that it reaches this very machine at the addresses that it is told.
+ * Temporary listeners on the ports of a joining node, until the real ones open. Their greeting
+ * proves to a manager that the advertised addresses lead to this very machine.
  */
 final class ReachabilityCheck implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ReachabilityCheck.class.getName());

@@ -27,11 +27,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Keeps this node's certificate young, and fetches the one of another role when the managers have
- * given it one, or those of a root rotation: between half and four fifths of its life, counted on
- * this process's monotonic clock and looked up on the wall clock, or at once. The leader says which
- * role; what this node saw of a change is only a sign to ask. The present certificate stays until
- * the next one is of use.
+ * The renewal of this node's certificate. It renews between half and four fifths of the lifetime,
+ * measured on the monotonic clock and checked against the wall clock. It renews at once after a
+ * role change or in a root rotation. The leader decides the role; a change that this node sees only
+ * triggers the request. The current certificate stays until the next one is usable.
  */
 final class Renewal implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Renewal.class.getName());

@@ -18,7 +18,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the leader, through whichever manager answers, for a seat among the voters or to end it. */
+/**
+ * The client that asks the leader, through any manager, to add this node to the Raft voters or to
+ * remove it.
+ */
 final class SeatClient implements LogRecovery.Leader {
   private static final Logger LOG = System.getLogger(SeatClient.class.getName());
   private static final Duration ANSWER = Duration.ofSeconds(8);

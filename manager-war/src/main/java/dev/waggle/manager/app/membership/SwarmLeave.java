@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code swarm leave}: out of the voters if the rest keeps a majority, then everything of the
- * membership is deleted. The agent sees that and removes this node's tasks.
+ * {@code swarm leave}: a manager leaves the Raft voters if the others keep quorum, then the node
+ * deletes all state of its membership. The agent sees that and removes this node's tasks.
  */
 final class SwarmLeave {
   private static final Logger LOG = System.getLogger(SwarmLeave.class.getName());

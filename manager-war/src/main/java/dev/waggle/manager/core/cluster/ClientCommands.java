@@ -21,8 +21,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Adds clients and revokes them. One that has ended is remembered until its name or its room is
- * needed, so that it can be told why it is refused. Both commands answer the client's name.
+ * The commands that add and revoke remote clients. An expired or revoked client is kept until its
+ * name or its room is needed, so that it can be told why it is refused. Both commands return the
+ * client's name.
  */
 public final class ClientCommands {
   static final int MOST_CLIENTS = 200;

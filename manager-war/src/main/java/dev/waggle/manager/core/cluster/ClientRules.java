@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What a client's certificate is worth, by the state of the swarm and the date. */
+/** The rules for whether a client's certificate is valid, by the swarm's state and the date. */
 public final class ClientRules {
   private ClientRules() {}
 

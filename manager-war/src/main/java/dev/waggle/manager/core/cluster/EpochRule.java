@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a manager makes of the epochs that other managers are in (R11). With a leader it goes on,
- * for what that leader acknowledged is in no other epoch. Without one it is superseded once it
- * hears of a later epoch that it does not know for another swarm's.
+ * The rule for a manager that sees other managers in other epochs (R11). With a leader it
+ * continues, because no other epoch has what that leader acknowledged. Without one it is superseded
+ * by any later epoch that it does not know to be another swarm's.
  *
  * @param epoch this manager's
  * @param notOurs epochs that were begun apart from it

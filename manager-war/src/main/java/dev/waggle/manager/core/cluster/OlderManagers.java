@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps managers of the released version apart from what they would spoil: they would leave the
- * unlock key open on their disks, and drop the clients with their next write of the cluster.
+ * The checks that keep managers of an older version out of a swarm with autolock or remote clients.
+ * They would store the unlock key unencrypted, and drop the clients with their next write of the
+ * cluster.
  */
 public final class OlderManagers {
   static final String AUTOLOCK = "autolock";

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What one reader still wants of one node, and the call that brings it. */
+/** The logs that one reader still wants from one node, and the call that delivers them. */
 final class NodeLogs implements Calls.Hearer {
   /** An agent speaks every second. Only time in which the reader waits for it counts. */
   static final long SILENCE_MILLIS = 5_000;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.raft;
 
 /**
- * The machine as far as the log is applied to it: entry by entry (R8), from a snapshot, into
+ * The application of the log to the state machine: entry by entry (R8), from a snapshot, and into
  * snapshots. Confined to the node's thread.
  */
 final class Applier {
