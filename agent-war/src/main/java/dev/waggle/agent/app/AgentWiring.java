@@ -21,7 +21,6 @@ import dev.waggle.agent.app.logs.LogSender;
 import dev.waggle.agent.app.network.NetworkDesk;
 import dev.waggle.agent.app.network.NetworkKeeper;
 import dev.waggle.agent.app.network.NetworkedEngine;
-import dev.waggle.agent.app.warmup.TaskWarmUp;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogQuestion;
@@ -131,9 +130,6 @@ public class AgentWiring {
                 desk));
     agent = Optional.of(started);
     started.start();
-    if (chosen instanceof DockerEngine docker) {
-      TaskWarmUp.play(docker);
-    }
   }
 
   /** While classes can still be loaded: when the bean is destroyed that is over. */

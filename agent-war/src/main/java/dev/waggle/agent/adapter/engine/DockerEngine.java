@@ -103,11 +103,6 @@ public final class DockerEngine
             patient, questions, "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
   }
 
-  /** The same without an engine behind it: {@link PlayedEngine} answers, and nothing happens. */
-  public DockerEngine played() {
-    return new DockerEngine(clients.played(), files);
-  }
-
   /** From now on tasks that mount the engine's socket get this one. */
   public DockerEngine sharing(SharedSocket socket) {
     sockets = Optional.of(new SocketMounts(socket));

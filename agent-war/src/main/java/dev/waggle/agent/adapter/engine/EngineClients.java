@@ -58,11 +58,6 @@ final class EngineClients {
             .build());
   }
 
-  /** Clients that reach no engine: {@link PlayedEngine} answers. */
-  EngineClients played() {
-    return answeredBy(new PlayedEngine());
-  }
-
   /** Clients whose questions go to {@code engine} instead of over a socket. */
   EngineClients answeredBy(DockerHttpClient engine) {
     return new EngineClients(config, limit -> engine);

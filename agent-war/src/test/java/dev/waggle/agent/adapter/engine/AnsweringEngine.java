@@ -1,7 +1,8 @@
 package dev.waggle.agent.adapter.engine;
 
 import com.github.dockerjava.transport.DockerHttpClient;
-import dev.waggle.agent.adapter.engine.PlayedEngine.Answer;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -53,5 +54,42 @@ final class AnsweringEngine implements DockerHttpClient {
   @Override
   public void close() {
     // Nothing is open.
+  }
+
+  /** An answer that is there at once. */
+  static final class Answer implements Response {
+    private final int status;
+    private final String json;
+    private final Map<String, List<String>> headers;
+
+    Answer(int status, String json) {
+      this(status, json, Map.of("Content-Type", List.of("application/json")));
+    }
+
+    Answer(int status, String json, Map<String, List<String>> headers) {
+      this.status = status;
+      this.json = json;
+      this.headers = headers;
+    }
+
+    @Override
+    public int getStatusCode() {
+      return status;
+    }
+
+    @Override
+    public Map<String, List<String>> getHeaders() {
+      return headers;
+    }
+
+    @Override
+    public InputStream getBody() {
+      return new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() {
+      // Nothing is open.
+    }
   }
 }

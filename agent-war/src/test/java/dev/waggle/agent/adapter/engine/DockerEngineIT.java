@@ -389,7 +389,7 @@ class DockerEngineIT extends EngineContractTest {
           @Override
           public Response execute(Request request) {
             return request.path().equals("/info")
-                ? new PlayedEngine.Answer(
+                ? new AnsweringEngine.Answer(
                     200, "{\"NCPU\":1,\"SecurityOptions\":[\"name=selinux\"]}")
                 : http.execute(request);
           }

@@ -1,30 +1,20 @@
 package dev.waggle.agent.adapter.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.RemoteApiVersion;
-import com.github.dockerjava.transport.DockerHttpClient;
-import dev.waggle.agent.core.task.ContainerView;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a warm-up has found out about docker-java's classes, the real client knows. */
+/** The configuration of docker-java's clients. */
 class EngineClientsTest {
   private static final URI NOWHERE = URI.create("unix:///nowhere");
 
@@ -66,41 +56,6 @@ class EngineClientsTest {
       System.clearProperty("api.version");
       System.clearProperty("registry.email");
       System.setProperty("user.home", before.get("user.home"));
-    }
-  }
-
-  @Test
-  void a_played_engine_makes_and_runs_a_container() throws IOException {
-    EngineClients clients = EngineClients.of(NOWHERE, dir).played();
-    DockerHttpClient connection = clients.connection(Optional.empty());
-    try (DockerClient client = clients.client(connection)) {
-      String id = client.createContainerCmd("none").exec().getId();
-      client.startContainerCmd(id).exec();
-      assertThat(new EngineQuestions(connection).container(id).map(EngineAnswers::view))
-          .contains(ContainerView.running(id, 1));
-    }
-  }
-
-  @Test
-  void a_played_engine_has_no_image_and_gets_it() throws Exception {
-    EngineClients played = EngineClients.of(NOWHERE, dir).played();
-    try (DockerClient client = played.client(played.connection(Optional.empty()))) {
-      assertThatThrownBy(() -> client.inspectImageCmd("none").exec())
-          .isInstanceOf(NotFoundException.class)
-          .hasMessageContaining("No such image");
-      List<String> told = new CopyOnWriteArrayList<>();
-      client
-          .pullImageCmd("none")
-          .exec(
-              new ResultCallback.Adapter<PullResponseItem>() {
-                @Override
-                public void onNext(PullResponseItem item) {
-                  assertThat(item.getErrorDetail()).isNull();
-                  told.add(item.getStatus());
-                }
-              })
-          .awaitCompletion();
-      assertThat(told).containsExactly("Digest: none");
     }
   }
 }
