@@ -1,8 +1,10 @@
 package dev.waggle.agent;
 
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static dev.waggle.arch.Verdict.bites;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.lang.ArchRule;
 import dev.waggle.arch.Layering;
 import dev.waggle.arch.Verdict;
 import org.junit.jupiter.api.Test;
@@ -62,7 +64,39 @@ class ArchitectureTest {
   }
 
   @Test
+  void packages_of_the_engine_import_only_downwards() {
+    engineIsLayered().check(AGENT);
+  }
+
+  @Test
+  void an_import_against_the_layers_of_the_engine_is_found() {
+    bites(
+        engineIsLayered(), "runtimes", "PortKnowsDocker", "HostKnowsDocker", "ProcessKnowsDocker");
+  }
+
+  @Test
   void a_core_class_that_knows_the_engines_client_is_found() {
     bites(Layering.frameworksStayAtTheEdge(), "engineclient", "KnowsDockerJava");
+  }
+
+  /** The port knows no package below it, the host no runtime, and no runtime the other. */
+  private static ArchRule engineIsLayered() {
+    String engine = "dev.waggle..adapter.engine";
+    return layeredArchitecture()
+        .consideringOnlyDependenciesInLayers()
+        .layer("port")
+        .definedBy(engine)
+        .layer("host")
+        .definedBy(engine + ".host..")
+        .layer("docker")
+        .definedBy(engine + ".docker..")
+        .layer("process")
+        .definedBy(engine + ".process..")
+        .whereLayer("host")
+        .mayOnlyBeAccessedByLayers("docker", "process")
+        .whereLayer("docker")
+        .mayNotBeAccessedByAnyLayer()
+        .whereLayer("process")
+        .mayNotBeAccessedByAnyLayer();
   }
 }

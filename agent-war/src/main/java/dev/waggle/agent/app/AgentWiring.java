@@ -1,12 +1,12 @@
 package dev.waggle.agent.app;
 
-import dev.waggle.agent.adapter.engine.DockerEngine;
 import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.agent.adapter.engine.HostFacts;
-import dev.waggle.agent.adapter.engine.ProcessEngine;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.adapter.engine.docker.DockerEngine;
+import dev.waggle.agent.adapter.engine.host.HostFacts;
+import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
 import dev.waggle.agent.adapter.managerlink.NodeTls;

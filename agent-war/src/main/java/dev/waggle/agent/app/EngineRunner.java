@@ -2,9 +2,9 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.agent.adapter.engine.HostFacts;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.content.ContentFault;
 import dev.waggle.agent.core.content.NodeSupply;

@@ -1,7 +1,7 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.engine.EngineFacts;
-import dev.waggle.agent.adapter.engine.HostFacts;
+import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.core.assign.AssignedWork;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.engine.Engine;
-import dev.waggle.agent.adapter.engine.ProcessEngine;
+import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.managerlink.PlainManagers;
 import dev.waggle.agent.adapter.managerlink.TestManager;
 import dev.waggle.agent.adapter.observe.AgentCondition;

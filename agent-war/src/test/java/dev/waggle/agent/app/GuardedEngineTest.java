@@ -3,10 +3,10 @@ package dev.waggle.agent.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.agent.adapter.engine.DockerEngine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.DockerEngine;
 import dev.waggle.agent.core.TestTasks;
 import java.io.IOException;
 import java.nio.file.Path;

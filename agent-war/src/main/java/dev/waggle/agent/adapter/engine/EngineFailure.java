@@ -40,6 +40,12 @@ public abstract sealed class EngineFailure extends RuntimeException {
     return new Temporary(text, null);
   }
 
+  /** A temporary failure. Restores the thread's interrupt flag. */
+  public static EngineFailure interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return temporary("broken off", cause);
+  }
+
   public static EngineFailure unclear(String text, Throwable cause) {
     return new Unclear(text, cause);
   }

@@ -1,3 +1,3 @@
-/** What runs tasks on this host: a Docker Engine, or the operating system itself. */
+/** The port through which the agent runs tasks. The packages below it implement it. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.adapter.engine;

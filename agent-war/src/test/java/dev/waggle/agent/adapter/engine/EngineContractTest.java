@@ -26,8 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What every engine promises. */
-abstract class EngineContractTest {
-  static final Duration BUDGET = Duration.ofSeconds(60);
+public abstract class EngineContractTest {
+  public static final Duration BUDGET = Duration.ofSeconds(60);
 
   /** Apart from those of other test runs on this machine. */
   private static final AtomicInteger NUMBERS =
@@ -36,39 +36,39 @@ abstract class EngineContractTest {
   private final Queue<TaskRef> made = new ConcurrentLinkedQueue<>();
 
   /** The engine under test; each call may give another instance over the same host. */
-  abstract Engine engine();
+  protected abstract Engine engine();
 
   /** An image that has a shell and is there. */
-  abstract String image();
+  protected abstract String image();
 
   @AfterEach
   void remove_what_was_made() {
     made.forEach(ref -> engine().remove(ref, new StopRule(Optional.of(Duration.ZERO))));
   }
 
-  AssignedTask task(ContainerSpec container) {
+  protected AssignedTask task(ContainerSpec container) {
     AssignedTask task = TestTasks.assigned(NUMBERS.incrementAndGet(), TaskState.RUNNING, container);
     made.add(TaskRef.of(task));
     return task;
   }
 
   /** A spec as the API has it, with the image and one field more. */
-  ContainerSpec shellWith(String script, String field) {
+  protected ContainerSpec shellWith(String script, String field) {
     return EngineJson.api()
         .fromJson(
             EngineJson.api().toJson(shell(script)).replaceFirst("\\{", "{" + field + ","),
             ContainerSpec.class);
   }
 
-  ContainerSpec shell(String script) {
+  protected ContainerSpec shell(String script) {
     return ContainerSpec.of(image()).withCommand(List.of("sh", "-c", script));
   }
 
-  AssignedTask running(String script) {
+  protected AssignedTask running(String script) {
     return started(task(shell(script)));
   }
 
-  AssignedTask started(AssignedTask task) {
+  protected AssignedTask started(AssignedTask task) {
     engine().accept(task);
     engine().pull(task);
     engine().create(task);
@@ -76,11 +76,11 @@ abstract class EngineContractTest {
     return task;
   }
 
-  ContainerView view(AssignedTask task) {
+  protected ContainerView view(AssignedTask task) {
     return engine().inspect(TaskRef.of(task)).orElseThrow();
   }
 
-  ContainerView ended(AssignedTask task) {
+  protected ContainerView ended(AssignedTask task) {
     await().atMost(BUDGET).until(() -> view(task).phase() == Phase.EXITED);
     return view(task);
   }

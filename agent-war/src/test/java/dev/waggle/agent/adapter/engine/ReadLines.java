@@ -9,20 +9,20 @@ import java.util.List;
 import org.awaitility.Awaitility;
 
 /** The whole lines that an output gives, those of stderr behind a "!". */
-final class ReadLines implements TaskOutput.Sink {
-  final List<String> lines = new ArrayList<>();
-  final List<Long> times = new ArrayList<>();
+public final class ReadLines implements TaskOutput.Sink {
+  public final List<String> lines = new ArrayList<>();
+  public final List<Long> times = new ArrayList<>();
   private final StringBuilder out = new StringBuilder();
   private final StringBuilder err = new StringBuilder();
 
   /** Reads it to its end and closes it. */
-  static ReadLines of(TaskOutput output) throws IOException {
+  public static ReadLines of(TaskOutput output) throws IOException {
     try (output) {
       return new ReadLines().until(output, TaskOutput.Flow.ENDED);
     }
   }
 
-  ReadLines until(TaskOutput output, TaskOutput.Flow awaited) {
+  public ReadLines until(TaskOutput output, TaskOutput.Flow awaited) {
     Awaitility.await()
         .pollInterval(Duration.ofMillis(1))
         .atMost(EngineContractTest.BUDGET)

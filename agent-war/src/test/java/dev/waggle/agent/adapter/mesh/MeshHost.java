@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.mesh;
 
-import dev.waggle.agent.adapter.engine.ProcessEngine;
+import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.core.mesh.PeerChecks;
 import dev.waggle.agent.core.mesh.PeerChecks.Check;
 import dev.waggle.agent.core.network.DataPlane;

@@ -1,0 +1,126 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import dev.waggle.agent.core.localnet.Machine;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.net.OverlayLabels;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What the engine's network for one overlay network must be like on this machine.
+ *
+ * @param unprotected as {@link #mustBeUnprotected} says
+ */
+record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotected) {
+  private static final String MTU = "com.docker.network.driver.mtu";
+  private static final String BRIDGE = "com.docker.network.bridge.";
+  private static final String GATEWAY_MODE = BRIDGE + "gateway_mode_ipv4";
+  private static final String UNPROTECTED = "nat-unprotected";
+
+  /**
+   * Engines from 28 on (API 1.48) drop what the mesh forwards to a bridge, unless the bridge is
+   * unprotected. The mesh's own rules close the network again.
+   */
+  static boolean mustBeUnprotected(NetworkForm form, EngineQuestions questions) {
+    return form == NetworkForm.MESH && questions.speaks("1.48");
+  }
+
+  static boolean isUnprotected(EngineNetwork network) {
+    return network.option(GATEWAY_MODE).equals(UNPROTECTED);
+  }
+
+  /**
+   * An engine before 28 looks for a container's host name in the order of its networks' names.
+   * Ingress must come last: tasks do not reach each other there.
+   */
+  String name() {
+    return row.ingress() ? "zz-" + row.name() : row.name();
+  }
+
+  /** The request that makes it, but for the name. */
+  Map<String, Object> settings() {
+    Map<String, String> pool =
+        Map.of("Subnet", row.subnet(), "Gateway", row.gateway(), "IPRange", ranges().get(0));
+    return Map.of(
+        "Driver", "bridge",
+        "Internal", row.internal(),
+        "IPAM", Map.of("Driver", "default", "Config", List.of(pool)),
+        "Options", options(),
+        "Labels", labels());
+  }
+
+  /** Whether tasks can join it, though it may be out of date in other ways. */
+  boolean isUsable(EngineNetwork network) {
+    return network.subnet().equals(row.subnet()) && network.gateway().equals(row.gateway());
+  }
+
+  boolean isMetBy(EngineNetwork network) {
+    return isMetButForOptions(network)
+        && !isBlockedOn(network)
+        // Ingress carries connections though no container is on it.
+        && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())));
+  }
+
+  /** Whether it is from before the engine's upgrade, so that the engine's firewall guards it. */
+  boolean isBlockedOn(EngineNetwork network) {
+    return unprotected && !isUnprotected(network);
+  }
+
+  boolean isMetButForOptions(EngineNetwork network) {
+    return network.standsFor(row.id())
+        && isUsable(network)
+        && ranges().contains(network.range())
+        && network.label(OverlayLabels.FORM).equals(formWord());
+  }
+
+  /**
+   * What the engine may hand out: the slice of any node that shares it. Without a slice that is the
+   * gateway alone, which is taken. With no range at all it would hand out the tasks' addresses.
+   */
+  private List<String> ranges() {
+    List<String> slices =
+        Machine.nodes(site).stream()
+            .flatMap(node -> Stream.ofNullable(row.slices().get(node.value())))
+            .toList();
+    return slices.isEmpty() ? List.of(row.gateway() + "/32") : slices;
+  }
+
+  private Map<String, String> options() {
+    Map<String, String> options = new TreeMap<>();
+    options.put(BRIDGE + "name", Devices.bridge(row.id()));
+    options.put(MTU, Integer.toString(row.mtu()));
+    if (unprotected) {
+      options.put(GATEWAY_MODE, UNPROTECTED);
+    }
+    if (form == NetworkForm.LOCAL && row.ingress()) {
+      // Else all tasks that publish a port would reach each other.
+      options.put(BRIDGE + "enable_icc", "false");
+    }
+    return options;
+  }
+
+  private Map<String, String> labels() {
+    Map<String, String> labels = new TreeMap<>();
+    labels.put(OverlayLabels.NETWORK, row.id().value());
+    labels.put(OverlayLabels.SWARM, site.swarm().value());
+    labels.put(OverlayLabels.NAME, row.name());
+    labels.put(OverlayLabels.FORM, formWord());
+    if (row.attachable()) {
+      labels.put(OverlayLabels.ATTACHABLE, "true");
+    }
+    if (row.ingress()) {
+      labels.put(OverlayLabels.INGRESS, "true");
+    }
+    return labels;
+  }
+
+  private String formWord() {
+    return form.name().toLowerCase(Locale.ROOT);
+  }
+}

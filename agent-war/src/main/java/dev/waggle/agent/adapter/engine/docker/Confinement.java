@@ -1,0 +1,50 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What an engine does to containers that the files of secrets and configs must follow.
+ *
+ * @param selinux whether a container reads only files that have its label
+ * @param rootUid the host's user that is root in a container; 0 without {@code userns-remap}
+ * @param rootGid likewise
+ */
+record Confinement(boolean selinux, int rootUid, int rootGid) {
+  static final Confinement NONE = new Confinement(false, 0, 0);
+
+  /** The API tells the remapped root only as the name of the engine's data directory. */
+  private static final Pattern REMAPPED = Pattern.compile("/([0-9]{1,10})\\.([0-9]{1,10})$");
+
+  /** Of the engine's {@code /info}. */
+  static Confinement of(JsonNode info) {
+    boolean selinux = has(info, "selinux");
+    if (!has(info, "userns")) {
+      return new Confinement(selinux, 0, 0);
+    }
+    String directory = info.path("DockerRootDir").asText("");
+    Matcher root = REMAPPED.matcher(directory);
+    if (!root.find()) {
+      throw EngineFailure.fatal(
+          "secrets and configs cannot get their owner: the engine remaps users, but its directory "
+              + directory
+              + " does not end in UID.GID");
+    }
+    // Ids are unsigned, and so the kernel reads them.
+    return new Confinement(
+        selinux, (int) Long.parseLong(root.group(1)), (int) Long.parseLong(root.group(2)));
+  }
+
+  boolean remapsUsers() {
+    return rootUid != 0;
+  }
+
+  /** An option is {@code name=seccomp,profile=builtin} or just {@code name=userns}. */
+  private static boolean has(JsonNode info, String name) {
+    return info.path("SecurityOptions")
+        .valueStream()
+        .anyMatch(option -> (option.asText("") + ",").startsWith("name=" + name + ","));
+  }
+}

@@ -1,0 +1,86 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Task;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.StreamSupport;
+
+/** Name and labels by which people and we find the container of a task. */
+final class ContainerName {
+  static final String TASK_LABEL = "com.docker.swarm.task.id";
+  static final String NODE_LABEL = "com.docker.swarm.node.id";
+  private static final String PREFIX = "com.docker.swarm.";
+  private static final String NAME_LABEL = PREFIX + "task.name";
+
+  private ContainerName() {}
+
+  /** {@code service.slot.task}; where there is no slot, the node takes its place. */
+  static String of(AssignedTask assigned) {
+    Task task = assigned.task();
+    return task.name()
+        .filter(name -> !name.isEmpty())
+        .orElseGet(
+            () -> {
+              String place =
+                  task.slot() > 0
+                      ? Long.toString(task.slot())
+                      : task.nodeId().map(Object::toString).orElse("");
+              return assigned.serviceName() + "." + place + "." + task.id();
+            });
+  }
+
+  /** The spec's labels, then the task's, then the system's, which always win. */
+  static SortedMap<String, String> labels(AssignedTask assigned) {
+    Task task = assigned.task();
+    SortedMap<String, String> labels = new TreeMap<>();
+    task.spec().ifPresent(s -> labels.putAll(s.containerOrEmpty().labels().orElse(Map.of())));
+    labels.putAll(task.labels());
+    labels.put(PREFIX + "task", "");
+    labels.put(TASK_LABEL, task.id().value());
+    labels.put(NAME_LABEL, of(assigned));
+    task.nodeId().ifPresent(node -> labels.put(NODE_LABEL, node.value()));
+    task.serviceId().ifPresent(service -> labels.put(PREFIX + "service.id", service.value()));
+    labels.put(PREFIX + "service.name", assigned.serviceName());
+    return Collections.unmodifiableSortedMap(labels);
+  }
+
+  /**
+   * The task that the labels of a container tell of; empty if they tell of none.
+   *
+   * @param listed as the engine lists it
+   */
+  static Optional<TaskRef> taskOf(JsonNode listed) {
+    String node = listed.path("Labels").path(NODE_LABEL).asText("");
+    String task = listed.path("Labels").path(TASK_LABEL).asText("");
+    return Ids.isWellFormed(node) && Ids.isWellFormed(task)
+        ? Optional.of(new TaskRef(new NodeId(node), new TaskId(task)))
+        : Optional.empty();
+  }
+
+  /** What {@code docker commit} has copied from a task's container; empty in all other images. */
+  static String taskLabelOfImage(JsonNode image) {
+    return image.path("Config").path("Labels").path(TASK_LABEL).asText("");
+  }
+
+  /**
+   * Whether a container that is labelled as a task's has the name of that task, too. Labels alone
+   * say little: {@code docker commit} copies them into an image, and from there they come to
+   * whatever somebody runs of it.
+   *
+   * @param listed as the engine lists it
+   */
+  static boolean isTasks(JsonNode listed) {
+    String name = "/" + listed.path("Labels").path(NAME_LABEL).asText("");
+    return StreamSupport.stream(listed.path("Names").spliterator(), false)
+        .anyMatch(given -> given.asText("").equals(name));
+  }
+}

@@ -1,0 +1,171 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.dispatch.logs.LogWish;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.concurrent.Flow;
+
+/**
+ * A container's logs as the engine streams them. Not through docker-java, which needs a thread for
+ * each stream.
+ */
+final class ContainerOutput implements TaskOutput {
+  private static final int FIRST_BYTES = 4 << 10;
+
+  /** An engine cuts lines at 16 KB, unless its log driver says otherwise. */
+  private static final int MOST_BYTES = 1 << 20;
+
+  private static final int HEADER_BYTES = 8;
+  private static final int STDERR = 2;
+  private static final int ENGINE_ERROR = 3;
+
+  private final ReadableByteChannel engine;
+  private final boolean terminal;
+  private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES);
+  private boolean inBody;
+
+  /** Podman ignores the wish for details, and is known by a header of its own. */
+  private boolean hasDetails = true;
+
+  ContainerOutput(ReadableByteChannel engine, boolean terminal) {
+    this.engine = engine;
+    this.terminal = terminal;
+  }
+
+  static ContainerOutput open(URI engine, String container, boolean terminal, LogWish wish)
+      throws IOException {
+    Instant since = Instant.EPOCH.plusNanos(wish.sinceNanos());
+    // HTTP/1.0: the answer has no chunks.
+    String request =
+        String.format(
+            Locale.ROOT,
+            "GET /containers/%s/logs?timestamps=1&details=1&stdout=%b&stderr=%b&follow=%b&tail=%s"
+                + "&since=%d.%09d HTTP/1.0\r\nHost: localhost\r\n\r\n",
+            container,
+            wish.stdout(),
+            wish.stderr(),
+            wish.follow(),
+            wish.tail() < 0 ? "all" : Long.toString(wish.tail()),
+            since.getEpochSecond(),
+            since.getNano());
+    SocketChannel channel = EngineClients.connect(engine);
+    try {
+      channel.write(StandardCharsets.US_ASCII.encode(request));
+      channel.configureBlocking(false);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+    return new ContainerOutput(channel, terminal);
+  }
+
+  @Override
+  public Flow read(Sink sink) throws IOException {
+    int read = engine.read(buffer);
+    if (read == 0) {
+      if (buffer.position() == 0 && buffer.capacity() > FIRST_BYTES) {
+        buffer = ByteBuffer.allocate(FIRST_BYTES);
+      }
+      return Flow.IDLE;
+    }
+    boolean ended = read < 0;
+    String text = new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
+    buffer.flip();
+    boolean more = inBody || head(text, ended);
+    while (more && buffer.hasRemaining()) {
+      more = terminal ? plain(text, ended, sink) : frame(text, sink);
+    }
+    if (ended && buffer.hasRemaining()) {
+      throw new IOException("the engine broke off");
+    }
+    if (buffer.remaining() == MOST_BYTES) {
+      throw new IOException("the engine sends a message of more than 1 MB");
+    }
+    buffer =
+        buffer.remaining() == buffer.capacity()
+            ? ByteBuffer.allocate(2 * buffer.capacity()).put(buffer)
+            : buffer.compact();
+    return ended ? Flow.ENDED : Flow.MOVED;
+  }
+
+  private boolean head(String text, boolean ended) throws IOException {
+    String[] parts = text.split("\r\n\r\n", 2);
+    String status = parts.length == 2 ? parts[0].replaceFirst("(?s)\\S+ (\\d+).*", "$1") : "";
+    inBody = status.equals("200");
+    if (inBody) {
+      hasDetails = !parts[0].toLowerCase(Locale.ROOT).contains("\r\nlibpod-api-version:");
+      buffer.position(text.length() - parts[1].length());
+    } else if (ended && (status.equals("404") || status.equals("409"))) {
+      buffer.position(buffer.limit()); // it is being removed
+    } else if (ended) {
+      throw new IOException(
+          status.isEmpty()
+              ? "the engine broke off"
+              : parts[1].strip().replaceFirst("^\\{\"message\":\"(.*)\"}$", "$1"));
+    }
+    return inBody;
+  }
+
+  private boolean frame(String text, Sink sink) throws IOException {
+    int at = buffer.position();
+    if (buffer.remaining() < HEADER_BYTES
+        || buffer.remaining() - HEADER_BYTES < Integer.toUnsignedLong(buffer.getInt(at + 4))) {
+      return false;
+    }
+    int end = at + HEADER_BYTES + buffer.getInt(at + 4);
+    if (buffer.get(at) == ENGINE_ERROR) {
+      throw new IOException(text.substring(at + HEADER_BYTES, end).strip());
+    }
+    message(text, at + HEADER_BYTES, end, buffer.get(at) == STDERR, sink);
+    return true;
+  }
+
+  /** Without frames, the parts of a long line are known by their time, which is the same. */
+  private boolean plain(String text, boolean ended, Sink sink) throws IOException {
+    int at = buffer.position();
+    int newline = text.indexOf('\n', at);
+    String line = text.substring(at, newline < 0 ? text.length() : newline + 1);
+    int space = line.indexOf(' ');
+    int again = space < 0 ? -1 : line.indexOf(line.substring(0, space + 1), space + 1);
+    if (again < 0 && newline < 0 && !ended) {
+      return false;
+    }
+    message(text, at, at + (again < 0 ? line.length() : again), false, sink);
+    return true;
+  }
+
+  private void message(String text, int from, int to, boolean stderr, Sink sink)
+      throws IOException {
+    int time = text.indexOf(' ', from);
+    int details = hasDetails ? text.indexOf(' ', time + 1) : time;
+    if (time < 0 || details < 0 || details >= to) {
+      throw new IOException("the engine sends a line without time and details");
+    }
+    long nanos;
+    try {
+      nanos = Duration.between(Instant.EPOCH, Instant.parse(text.substring(from, time))).toNanos();
+    } catch (DateTimeParseException | ArithmeticException e) {
+      throw new IOException("the engine says: " + text.substring(from, to).strip(), e);
+    }
+    sink.part(
+        stderr,
+        nanos,
+        hasDetails ? text.substring(time + 1, details) : "",
+        buffer.slice(details + 1, to - details - 1));
+    buffer.position(to);
+  }
+
+  @Override
+  public void close() throws IOException {
+    engine.close();
+  }
+}

@@ -1,0 +1,50 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.dispatch.logs.LogWish;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Opens the logs of containers. A started container is inspected for its first reader only, so that
+ * many clients leave the engine time for its tasks. Shared between threads.
+ */
+final class ContainerOutputs {
+  private static final int MOST_REMEMBERED = 4_000;
+
+  private final EngineQuestions questions;
+  private final URI engine;
+
+  /** Whether a started container has a terminal, by its id. */
+  private final Map<String, Boolean> terminals = new ConcurrentHashMap<>();
+
+  ContainerOutputs(EngineQuestions questions, URI engine) {
+    this.questions = questions;
+    this.engine = engine;
+  }
+
+  /** As {@link TaskOutput.Source#output}. */
+  Optional<TaskOutput> open(String container, LogWish wish) throws IOException {
+    Boolean terminal = terminals.get(container);
+    if (terminal == null) {
+      Optional<JsonNode> shown = questions.container(container);
+      if (shown.isEmpty()) {
+        return Optional.of(TaskOutput.none());
+      }
+      if (EngineAnswers.view(shown.get()).phase() == Phase.CREATED) {
+        return Optional.empty();
+      }
+      if (terminals.size() >= MOST_REMEMBERED) {
+        terminals.clear();
+      }
+      terminal = shown.get().path("Config").path("Tty").asBoolean();
+      terminals.put(container, terminal);
+    }
+    return Optional.of(ContainerOutput.open(engine, container, terminal, wish));
+  }
+}

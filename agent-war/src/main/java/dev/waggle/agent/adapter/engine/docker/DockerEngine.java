@@ -1,0 +1,510 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.BadRequestException;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.transport.DockerHttpClient;
+import dev.waggle.agent.adapter.engine.Engine;
+import dev.waggle.agent.adapter.engine.EngineFacts;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.StopRule;
+import dev.waggle.agent.adapter.engine.TaskContainers;
+import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.core.localnet.TaskAliases;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.node.SharedSocket;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.URI;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs tasks as containers of a Docker Engine, through docker-java. */
+public final class DockerEngine
+    implements Engine, TaskOutput.Source, TaskContainers, AutoCloseable {
+  private static final Logger LOG = System.getLogger(DockerEngine.class.getName());
+
+  /** How long the engine may take to begin an answer that needs no waiting for anything. */
+  private static final Duration QUICK = Duration.ofSeconds(30);
+
+  private final EngineClients clients;
+  private final DockerHttpClient quick;
+  private final EngineQuestions questions;
+
+  /** For changes: each takes as long as it takes, and who asked for it may give it up. */
+  private final DockerClient patient;
+
+  private final NetworkRequests patientRequests;
+  private final ImagePuller images;
+  private final MemoryFiles files;
+
+  private final ContainerOwners owners;
+  private final ContainerOutputs outputs;
+  private volatile boolean tellsPull;
+  private volatile Optional<SocketMounts> sockets = Optional.empty();
+  private volatile Optional<TaskNetworks> networks = Optional.empty();
+
+  /** Made by this process and never asked to start: what the engine would show is known. */
+  private final Set<TaskRef> unstarted = ConcurrentHashMap.newKeySet();
+
+  /** Made with the engine's own socket, since it could not mount this node's. */
+  private final Set<TaskRef> withTheEngines = ConcurrentHashMap.newKeySet();
+
+  /** Starts that this process has asked for: what the engine tells of them is known. */
+  private final Set<TaskId> starting = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Connects when first used.
+   *
+   * @param address such as {@code unix:///var/run/docker.sock}
+   * @param configuration a directory that holds no Docker configuration: what the operator's own
+   *     client is set to is not for the node
+   */
+  public DockerEngine(URI address, Path configuration) {
+    this(address, configuration, MemoryFiles.ofHost());
+  }
+
+  DockerEngine(URI address, Path configuration, MemoryFiles files) {
+    this(EngineClients.of(address, configuration), files);
+  }
+
+  DockerEngine(EngineClients clients, MemoryFiles files) {
+    this.files = files;
+    this.clients = clients;
+    this.quick = clients.connection(Optional.of(QUICK));
+    this.questions = new EngineQuestions(quick);
+    this.owners = new ContainerOwners(questions);
+    this.outputs = new ContainerOutputs(questions, clients.address());
+    DockerHttpClient unlimited = clients.connection(Optional.empty());
+    this.patient = clients.client(unlimited);
+    this.patientRequests = new NetworkRequests(unlimited, clients.mapper());
+    this.images =
+        new ImagePuller(
+            patient, questions, "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
+  }
+
+  /** From now on tasks that mount the engine's socket get this one. */
+  public DockerEngine sharing(SharedSocket socket) {
+    sockets = Optional.of(new SocketMounts(socket));
+    return this;
+  }
+
+  /** From now on tasks may have networks of the swarm, which this node carries in that form. */
+  public DockerEngine networked(NetworkForm form) {
+    networks = Optional.of(new TaskNetworks(form, questions, patientRequests));
+    return this;
+  }
+
+  /**
+   * The engine's side of overlay networks, a new one with each call. Connects when first used.
+   *
+   * @throws IllegalStateException before {@link #networked}
+   */
+  public Bridges bridges() {
+    TaskNetworks ofTasks =
+        networks.orElseThrow(() -> new IllegalStateException("the engine is not networked"));
+    NetworkWatch watch = new NetworkWatch(patient, owners);
+    ofTasks.whenAmiss(watch::hint);
+    return new EngineBridges(
+        ofTasks.form(),
+        questions,
+        new NetworkRequests(quick, clients.mapper()),
+        watch,
+        new EngineAudit(questions, owners));
+  }
+
+  /** The engine's side of names in the small form, a new one with each call. */
+  public TaskAliases aliases() {
+    return new EngineAliases(questions, new NetworkRequests(quick, clients.mapper()), owners);
+  }
+
+  @Override
+  public EngineFacts describe() {
+    JsonNode info = questions.info();
+    tellsPull = EngineAnswers.tellsPull(info.path("ServerVersion").asText(""));
+    return EngineAnswers.facts(info);
+  }
+
+  @Override
+  public void accept(AssignedTask task) {
+    ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
+    translator.accept();
+    if (networksOf(task).isEmpty()) {
+      translator.acceptPredefinedNetworks();
+    }
+  }
+
+  @Override
+  public void pull(AssignedTask task) {
+    images.pull(task, new ContainerSpecTranslator(task).image());
+  }
+
+  @Override
+  public ContainerView create(AssignedTask task) {
+    new ContainerSpecTranslator(task).acceptEngine(questions::highestApi);
+    try {
+      return made(task, TaskRef.of(task));
+    } catch (RuntimeException e) {
+      throw TaskNetworks.judged(task, EngineAnswers.failure("", e));
+    }
+  }
+
+  @Override
+  public ContainerView start(AssignedTask task, List<ContainerFile> contents) {
+    TaskRef ref = TaskRef.of(task);
+    Optional<ContainerView> made =
+        owners.known(ref).filter(id -> unstarted.remove(ref)).map(ContainerView::created);
+    ContainerView found = made.or(() -> inspect(ref)).orElseThrow(() -> missing(task));
+    if (found.phase() != Phase.CREATED) {
+      return found;
+    }
+    files.write(ref, contents, confinement(contents.size()));
+    starting.add(ref.task());
+    try {
+      networksOf(task).ifPresent(own -> own.connect(task, found.id()));
+      if (!withTheEngines.contains(ref)) {
+        sockets.ifPresent(own -> own.link(task, patient, found.id()));
+      }
+      patient.startContainerCmd(found.id()).exec();
+    } catch (NotModifiedException e) {
+      return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
+    } catch (RuntimeException e) {
+      EngineFailure refused = EngineAnswers.failure("starting container failed: ", e);
+      return runningAllTheSame(ref, TaskNetworks.judged(task, refused));
+    }
+    return inspect(ref).orElseThrow(() -> missing(task));
+  }
+
+  /** A refused start is final only if nothing runs: else two containers would do one's work. */
+  private ContainerView runningAllTheSame(TaskRef task, EngineFailure refused) {
+    if (refused.isTemporary()) {
+      throw refused;
+    }
+    return inspect(task).filter(view -> view.phase() == Phase.RUNNING).orElseThrow(() -> refused);
+  }
+
+  @Override
+  public void recall(TaskRef task, String container) {
+    owners.recall(task, container);
+  }
+
+  @Override
+  public Optional<ContainerView> inspect(TaskRef task) {
+    Optional<ContainerView> view =
+        owners.known(task).flatMap(this::inspect).or(() -> find(task).flatMap(this::inspect));
+    if (view.filter(seen -> seen.phase() == Phase.EXITED).isPresent()) {
+      files.remove(task); // it is never started again
+    }
+    return view;
+  }
+
+  @Override
+  public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
+    Optional<ContainerView> found = inspect(task);
+    if (found.isEmpty() || found.get().phase() != Phase.RUNNING) {
+      return found;
+    }
+    asked(
+        "",
+        () -> {
+          stopContainer(found.get().id(), isInVain(rule, found.get()) ? StopRule.DEFAULT : rule);
+          return found;
+        });
+    Optional<ContainerView> after = inspect(task);
+    if (after.filter(view -> view.phase() == Phase.RUNNING).isPresent()) {
+      throw EngineFailure.temporary("container " + found.get().id() + " does not stop");
+    }
+    networks.ifPresent(TaskNetworks::release);
+    return after;
+  }
+
+  @Override
+  public void remove(TaskRef task, StopRule rule) {
+    Optional<ContainerView> stopped = stop(task, rule);
+    stopped.ifPresent(
+        view ->
+            asked(
+                "",
+                () -> {
+                  removeContainer(view.id());
+                  return view;
+                }));
+    files.remove(task);
+    networks.ifPresent(TaskNetworks::release);
+    owners.forget(task);
+    starting.remove(task.task());
+    unstarted.remove(task);
+    withTheEngines.remove(task);
+  }
+
+  @Override
+  public Set<TaskId> tasksOf(NodeId node) {
+    Set<TaskId> tasks = new TreeSet<>(files.tasksOf(node));
+    containers(node).keySet().forEach(ref -> tasks.add(ref.task()));
+    return tasks;
+  }
+
+  @Override
+  public SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node) {
+    SortedMap<NodeId, Set<TaskId>> found = new TreeMap<>();
+    for (TaskRef ref : containers(List.of(ContainerName.NODE_LABEL)).keySet()) {
+      found.computeIfAbsent(ref.node(), id -> new TreeSet<>()).add(ref.task());
+    }
+    found.remove(node);
+    return found;
+  }
+
+  @Override
+  public Map<TaskId, Boolean> runningOf(NodeId node) {
+    Map<TaskId, Boolean> tasks = new TreeMap<>();
+    containers(node)
+        .forEach(
+            (ref, listed) -> {
+              if (EngineAnswers.runs(listed)) {
+                tasks.put(ref.task(), EngineAnswers.runsWell(listed));
+              }
+            });
+    return tasks;
+  }
+
+  @Override
+  public Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
+    EventWatch watch = new EventWatch(starting, changed, broken);
+    asked(
+        "",
+        () ->
+            patient
+                .eventsCmd()
+                .withEventTypeFilter("container")
+                .withEventFilter(EventWatch.TELLING)
+                .withLabelFilter(Map.of(ContainerName.NODE_LABEL, node.value()))
+                .exec(watch));
+    return watch::end;
+  }
+
+  @Override
+  public Optional<TaskOutput> output(TaskRef task, LogWish wish) throws IOException {
+    Optional<String> container = containerOf(task);
+    return container.isEmpty()
+        ? Optional.of(TaskOutput.none())
+        : outputs.open(container.get(), wish);
+  }
+
+  @Override
+  public Optional<String> containerOf(TaskRef task) {
+    return owners.known(task).or(() -> find(task));
+  }
+
+  @Override
+  public Optional<String> containerOfExec(String exec) {
+    return questions.exec(exec).map(shown -> shown.path("ContainerID").asText(""));
+  }
+
+  @Override
+  public ExecFrame.Ready apiVersions() {
+    return questions.apiVersions();
+  }
+
+  @Override
+  public SocketChannel connect() throws IOException {
+    return EngineClients.connect(clients.address());
+  }
+
+  @Override
+  public void close() throws IOException {
+    quick.close();
+    patient.close();
+  }
+
+  private Optional<TaskNetworks> networksOf(AssignedTask task) {
+    return networks.filter(any -> TaskNetworks.areNeededBy(task));
+  }
+
+  private ContainerView made(AssignedTask task, TaskRef ref) {
+    Optional<SocketMounts> own = sockets.filter(shared -> shared.isAskedBy(task));
+    try {
+      return made(task, ref, own);
+    } catch (BadRequestException refused) {
+      if (own.isEmpty()) {
+        throw refused;
+      }
+      ContainerView made = made(task, ref, Optional.empty()); // a fault of the task is told again
+      LOG.log(
+          Level.WARNING,
+          "the engine cannot mount this node''s socket, its own is left to task {0}: {1}",
+          ref.task(),
+          refused.getMessage());
+      withTheEngines.add(ref);
+      return made;
+    }
+  }
+
+  private ContainerView made(AssignedTask task, TaskRef ref, Optional<SocketMounts> own) {
+    ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
+    int needed = translator.filePlaces().size();
+    CreateContainerCmd request = request(translator, files.reserve(ref, needed));
+    own.ifPresent(shared -> shared.swap(task, request));
+    try {
+      String id =
+          networksOf(task)
+              .map(on -> on.create(task, request))
+              .orElseGet(() -> request.exec().getId());
+      owners.know(ref, id);
+      unstarted.add(ref);
+      return ContainerView.created(id);
+    } catch (NotFoundException e) {
+      throw notFound(translator.image(), e);
+    } catch (ConflictException e) {
+      // The name is taken: by somebody else's container, or by the call before this one, which goes
+      // on though nobody waits for it. An engine takes the name first and shows the container last.
+      boolean shown = questions.container(ContainerName.of(task)).isPresent();
+      return inspect(ref)
+          .orElseThrow(
+              () ->
+                  shown
+                      ? EngineAnswers.failure("", e)
+                      : EngineFailure.unclear("the engine is still making the container", e));
+    }
+  }
+
+  /** Without an image newer engines' own swarms give the pull's error as the reason. */
+  private EngineFailure notFound(ImageRef image, NotFoundException refused) {
+    return (tellsPull ? images.whyNot(image) : Optional.<String>empty())
+        .filter(why -> !questions.hasImage(image.name()))
+        .map(why -> EngineFailure.fatal(why, refused))
+        .orElseGet(() -> EngineAnswers.failure("", refused));
+  }
+
+  private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> mounted) {
+    CreateContainerCmd request = patient.createContainerCmd(translator.image().name());
+    translator.fill(request, mounted, confinement(mounted.size()).selinux());
+    return request;
+  }
+
+  /** Asked anew for each task with files: the engine may have been restarted with other options. */
+  private Confinement confinement(int files) {
+    return files == 0 ? Confinement.NONE : Confinement.of(questions.info());
+  }
+
+  private Optional<ContainerView> inspect(String id) {
+    Optional<JsonNode> shown = questions.container(id);
+    networks.ifPresent(own -> shown.ifPresent(own::check));
+    return shown.map(EngineAnswers::view);
+  }
+
+  /** Only a list that lacks it says that a container is gone. */
+  private Optional<String> find(TaskRef task) {
+    Optional<String> found =
+        questions
+            .containers(
+                List.of(
+                    ContainerName.NODE_LABEL + "=" + task.node(),
+                    ContainerName.TASK_LABEL + "=" + task.task()))
+            .stream()
+            .filter(listed -> owners.isOf(task, listed))
+            .map(EngineAnswers::id)
+            .findFirst();
+    found.ifPresent(id -> owners.know(task, id));
+    return found;
+  }
+
+  private Map<TaskRef, JsonNode> containers(NodeId node) {
+    return containers(List.of(ContainerName.NODE_LABEL + "=" + node));
+  }
+
+  /** Containers of tasks, as the engine lists them. */
+  private Map<TaskRef, JsonNode> containers(List<String> labels) {
+    Map<TaskRef, JsonNode> found = new HashMap<>();
+    for (JsonNode listed : questions.containers(labels)) {
+      ContainerName.taskOf(listed)
+          .filter(ref -> isSurelyOf(ref, listed))
+          .ifPresent(ref -> found.put(ref, listed));
+    }
+    return found;
+  }
+
+  /** One answer that fails costs the others nothing, and who is listed by mistake is removed. */
+  private boolean isSurelyOf(TaskRef task, JsonNode listed) {
+    try {
+      return owners.isOf(task, listed);
+    } catch (EngineFailure.Unclear e) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether it is no use to wait for long. An image that names another signal than TERM hears it.
+   */
+  private boolean isInVain(StopRule rule, ContainerView container) {
+    return rule.guessed()
+        && FirstProcess.isDeaf(container.pid())
+        && questions
+            .container(container.id())
+            .map(shown -> shown.path("Config").path("StopSignal").asText(""))
+            .filter(signal -> signal.isEmpty() || signal.equals("SIGTERM"))
+            .isPresent();
+  }
+
+  private void stopContainer(String id, StopRule rule) {
+    try {
+      var request = patient.stopContainerCmd(id);
+      rule.grace().ifPresent(grace -> request.withTimeout(seconds(grace)));
+      request.exec();
+    } catch (NotModifiedException | NotFoundException e) {
+      return; // it has stopped, or is gone: what was wanted
+    }
+  }
+
+  /** More than the engine can be told is told as the most that it can: 68 years. */
+  private static int seconds(Duration grace) {
+    return (int) Math.min(Integer.MAX_VALUE, grace.toSeconds());
+  }
+
+  private void removeContainer(String id) {
+    try {
+      patient.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
+    } catch (NotFoundException e) {
+      return; // it is gone: what was wanted
+    }
+  }
+
+  private static <T> T asked(String prefix, Supplier<T> question) {
+    try {
+      return question.get();
+    } catch (RuntimeException e) {
+      throw EngineAnswers.failure(prefix, e);
+    }
+  }
+
+  private static EngineFailure missing(AssignedTask task) {
+    return EngineFailure.fatal(
+        "starting container failed: No such container: " + ContainerName.of(task));
+  }
+}

@@ -1,0 +1,122 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.localnet.TaskAliases;
+import dev.waggle.agent.core.localnet.TaskAliases.Connected;
+import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.OverlayLabels;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reads and changes the aliases of tasks on a Docker Engine. */
+final class EngineAliases implements TaskAliases {
+  private final EngineQuestions questions;
+  private final NetworkRequests requests;
+  private final ContainerOwners owners;
+
+  /**
+   * By their endpoints as listed, whose ids are new with each connect: it saves an inspect each.
+   */
+  private Map<List<JsonNode>, Connected> known = Map.of();
+
+  EngineAliases(EngineQuestions questions, NetworkRequests requests, ContainerOwners owners) {
+    this.questions = questions;
+    this.requests = requests;
+    this.owners = owners;
+  }
+
+  @Override
+  public Map<String, Connected> look(List<MemberRow> tasks) {
+    Set<String> wanted = tasks.stream().map(MemberRow::id).collect(Collectors.toSet());
+    Map<String, Connected> found = new HashMap<>();
+    Map<List<JsonNode>, Connected> seen = new HashMap<>();
+    try {
+      List<JsonNode> running = questions.runningContainers();
+      List<EngineNetwork> networks = questions.networks();
+      for (JsonNode listed : running) {
+        Optional<TaskRef> task =
+            ContainerName.taskOf(listed)
+                .filter(ref -> wanted.contains(ref.task().value()) && owners.isOf(ref, listed));
+        if (task.isPresent()) {
+          List<JsonNode> key = List.of(listed.path("Id"), ContainerEndpoint.allOf(listed));
+          Optional<Connected> now =
+              Optional.ofNullable(known.get(key)).or(() -> inspect(listed, networks));
+          now.ifPresent(connected -> seen.put(key, connected));
+          now.ifPresent(connected -> found.put(task.get().task().value(), connected));
+        }
+      }
+    } catch (EngineFailure e) {
+      throw new NetworkFailure(e.text(), e);
+    }
+    known = seen;
+    return found;
+  }
+
+  @Override
+  public Optional<String> reconnect(Reconnect step) {
+    try {
+      Optional<EngineNetwork> network =
+          EngineNetwork.find(step.network().id(), questions.networks());
+      if (network.isEmpty()) {
+        return Optional.of("the engine does not have it");
+      }
+      questions
+          .container(step.container())
+          .ifPresent(shown -> reconnect(step, network.get(), shown));
+      return Optional.empty();
+    } catch (EngineFailure.Fatal refused) {
+      return Optional.of(refused.text());
+    } catch (EngineFailure e) {
+      throw new NetworkFailure(e.text(), e);
+    }
+  }
+
+  private void reconnect(Reconnect step, EngineNetwork network, JsonNode shown) {
+    JsonNode held = ContainerEndpoint.allOf(shown).path(network.name());
+    Map<String, String> options = new TreeMap<>();
+    held.path("DriverOpts")
+        .properties()
+        .forEach(o -> options.put(o.getKey(), o.getValue().asText("")));
+    if (!held.isMissingNode()) {
+      requests.disconnect(step.container(), network.name());
+    }
+    requests.connect(
+        step.container(),
+        new ContainerEndpoint(
+            network.name(),
+            network.id(),
+            Optional.of(step.ip()),
+            step.network().ingress(),
+            step.aliases(),
+            options));
+  }
+
+  private Optional<Connected> inspect(JsonNode listed, List<EngineNetwork> networks) {
+    return questions.container(EngineAnswers.id(listed)).map(shown -> connected(shown, networks));
+  }
+
+  private static Connected connected(JsonNode shown, List<EngineNetwork> networks) {
+    Map<NetworkId, List<String>> aliases = new HashMap<>();
+    for (EngineNetwork network : networks) {
+      JsonNode endpoint = ContainerEndpoint.allOf(shown).path(network.name());
+      String id = network.label(OverlayLabels.NETWORK);
+      // A connect that failed may leave an endpoint without an address.
+      if (Ids.isWellFormed(id) && !endpoint.path("IPAddress").asText("").isEmpty()) {
+        aliases.put(new NetworkId(id), ContainerEndpoint.aliasesOf(endpoint));
+      }
+    }
+    return new Connected(
+        EngineAnswers.id(shown), !shown.at("/HostConfig/PortBindings").isEmpty(), aliases);
+  }
+}

@@ -1,0 +1,246 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.dockerjava.api.exception.DockerException;
+import dev.waggle.agent.adapter.engine.EngineFacts;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.host.HostFacts;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.ContainerView.Health;
+import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.object.EngineDescription;
+import dev.waggle.model.object.PluginDescription;
+import dev.waggle.model.spec.GenericResource;
+import dev.waggle.model.spec.Platform;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.PublishMode;
+import dev.waggle.model.spec.Resources;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** From what the engine answers to our words. */
+final class EngineAnswers {
+  /** Refusals that pass by themselves. */
+  private static final int TOO_MANY = 429;
+
+  private static final int UNAVAILABLE = 503;
+
+  /** Containers of this product are not attached to it: its driver here is Docker's own. */
+  private static final String OVERLAY = OverlayLabels.DRIVER;
+
+  private static final Pattern VERSION = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
+  private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private EngineAnswers() {}
+
+  /** The failure behind what docker-java threw; {@code prefix} comes before the engine's words. */
+  static EngineFailure failure(String prefix, RuntimeException thrown) {
+    if (thrown instanceof EngineFailure failure) {
+      return failure;
+    }
+    if (thrown instanceof DockerException refused && refused.getHttpStatus() >= 300) {
+      String text = prefix + message(refused);
+      boolean passing =
+          refused.getHttpStatus() == TOO_MANY || refused.getHttpStatus() == UNAVAILABLE;
+      return passing ? EngineFailure.temporary(text, refused) : EngineFailure.fatal(text, refused);
+    }
+    List<Throwable> causes = causes(thrown);
+    String why = causes.get(causes.size() - 1).getMessage();
+    boolean answered = causes.stream().anyMatch(EngineAnswers::isMisread);
+    return answered
+        ? EngineFailure.unclear("the engine's answer cannot be read: " + why, thrown)
+        : EngineFailure.temporary(
+            "the engine does not answer" + (why == null ? "" : ": " + why), thrown);
+  }
+
+  /** All else is silence: no connection, a broken one, the end of our patience. */
+  private static boolean isMisread(Throwable cause) {
+    return cause instanceof JsonProcessingException
+        || cause instanceof IllegalArgumentException
+        || cause instanceof NullPointerException
+        || cause instanceof ClassCastException;
+  }
+
+  private static List<Throwable> causes(Throwable thrown) {
+    List<Throwable> causes = new ArrayList<>();
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      causes.add(cause);
+    }
+    return causes;
+  }
+
+  /**
+   * Whether a swarm of engines of that version says why an image could not be pulled, and not only
+   * that there is none: those from 29.7 on do.
+   */
+  static boolean tellsPull(String version) {
+    return isAtLeast(version, 29, 7);
+  }
+
+  /** False for a version that does not begin with numbers. */
+  private static boolean isAtLeast(String version, int wantedMajor, int wantedMinor) {
+    Matcher numbers = VERSION.matcher(version);
+    if (!numbers.lookingAt()) {
+      return false;
+    }
+    int major = Integer.parseInt(numbers.group(1));
+    return major > wantedMajor
+        || (major == wantedMajor && Integer.parseInt(numbers.group(2)) >= wantedMinor);
+  }
+
+  static String id(JsonNode container) {
+    return container.path("Id").asText("");
+  }
+
+  /** Of a container as the engine shows it alone. */
+  static ContainerView view(JsonNode container) {
+    JsonNode state = container.path("State");
+    return new ContainerView(
+        id(container),
+        phase(state.path("Status").asText("")),
+        state.path("Pid").asLong(),
+        state.path("ExitCode").asLong(),
+        health(state.path("Health").path("Status").asText("")),
+        text(state, "Error"),
+        ports(container.path("NetworkSettings").path("Ports")));
+  }
+
+  /** Paused is running, too: it holds what it has. */
+  private static Phase phase(String status) {
+    return switch (status) {
+      case "" -> throw EngineFailure.unclear("the engine shows no state of a container");
+      case "created" -> Phase.CREATED;
+      case "exited", "dead", "removing" -> Phase.EXITED;
+      default -> Phase.RUNNING;
+    };
+  }
+
+  static EngineFacts facts(JsonNode info) {
+    return new EngineFacts(
+        text(info, "Name").orElseGet(HostFacts::hostname),
+        new Platform(text(info, "Architecture"), text(info, "OSType"), Extra.NONE),
+        info.path("NCPU").asLong() * 1_000_000_000L,
+        info.path("MemTotal").asLong(),
+        genericResources(info.path("GenericResources")),
+        new EngineDescription(
+            text(info, "ServerVersion"),
+            labels(info.path("Labels")),
+            Optional.of(plugins(info.path("Plugins")))));
+  }
+
+  private static Optional<String> text(JsonNode object, String field) {
+    return Optional.of(object.path(field).asText("")).filter(text -> !text.isEmpty());
+  }
+
+  private static List<GenericResource> genericResources(JsonNode listed) {
+    JsonNode resources =
+        JSON.createObjectNode()
+            .set("GenericResources", listed.isArray() ? listed : JSON.createArrayNode());
+    return EngineJson.api().fromJson(resources.toString(), Resources.class).genericOrEmpty();
+  }
+
+  private static Optional<Map<String, String>> labels(JsonNode labels) {
+    Map<String, String> map = new TreeMap<>();
+    for (JsonNode label : labels) {
+      String[] parts = label.asText("").split("=", 2);
+      map.put(parts[0], parts.length == 2 ? parts[1] : "");
+    }
+    return Optional.of(map).filter(some -> !some.isEmpty());
+  }
+
+  private static List<PluginDescription> plugins(JsonNode plugins) {
+    List<PluginDescription> all = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> type : plugins.properties()) {
+      type.getValue()
+          .forEach(name -> all.add(new PluginDescription(type.getKey(), name.asText(""))));
+    }
+    all.removeIf(p -> p.type().equals("Network") && p.name().equals(OVERLAY));
+    all.sort(Comparator.comparing(PluginDescription::type).thenComparing(PluginDescription::name));
+    return all;
+  }
+
+  /** Whether a container runs at all, as a list shows it. */
+  static boolean runs(JsonNode listed) {
+    String state = listed.path("State").asText("");
+    return !state.isEmpty() && phase(state) == Phase.RUNNING;
+  }
+
+  /** As a list shows it: {@code Up 3 minutes (unhealthy)} is all that it says of the health. */
+  static boolean runsWell(JsonNode listed) {
+    return listed.path("State").asText("").equals("running")
+        && !listed.path("Status").asText("").contains("(unhealthy)");
+  }
+
+  private static Health health(String status) {
+    return switch (status) {
+      case "starting" -> Health.STARTING;
+      case "healthy" -> Health.HEALTHY;
+      case "unhealthy" -> Health.UNHEALTHY;
+      default -> Health.NONE;
+    };
+  }
+
+  /**
+   * In an order of our own, the engine has none. As with Docker a port that is bound for both
+   * families of addresses is there twice. A range of exposed ports is bound to nothing.
+   */
+  private static List<PortConfig> ports(JsonNode ports) {
+    List<PortConfig> bound = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> exposed : ports.properties()) {
+      String[] parts = exposed.getKey().split("/", 2);
+      Optional<Long> target = number(parts[0]);
+      if (target.isPresent()) {
+        String protocol = parts.length == 2 ? parts[1] : "tcp";
+        exposed.getValue().forEach(host -> bound.add(port(target.get(), protocol, host)));
+      }
+    }
+    bound.sort(
+        Comparator.comparing(PortConfig::targetPortOrZero)
+            .thenComparing(port -> port.protocol().orElse(""))
+            .thenComparing(PortConfig::publishedPortOrZero));
+    return bound;
+  }
+
+  private static PortConfig port(long target, String protocol, JsonNode host) {
+    return new PortConfig(
+        Optional.empty(),
+        Optional.of(protocol),
+        Optional.of(target),
+        number(host.path("HostPort").asText("")),
+        Optional.of(PublishMode.HOST.apiName()),
+        Extra.NONE);
+  }
+
+  private static Optional<Long> number(String digits) {
+    return PORT.matcher(digits).matches() ? Optional.of(Long.valueOf(digits)) : Optional.empty();
+  }
+
+  /** The engine's own words out of {@code Status 404: {"message":"…"}}. */
+  private static String message(DockerException refused) {
+    String text = Optional.ofNullable(refused.getMessage()).orElse("");
+    int json = text.indexOf('{');
+    if (json >= 0) {
+      try {
+        JsonNode message = JSON.readTree(text.substring(json)).get("message");
+        if (message != null) {
+          return message.asText();
+        }
+      } catch (JsonProcessingException e) {
+        return text; // not JSON after all: the whole text is what the engine said
+      }
+    }
+    return text;
+  }
+}

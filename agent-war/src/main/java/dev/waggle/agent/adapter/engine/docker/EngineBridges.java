@@ -1,0 +1,204 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.OverlayLabels;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a bridge network of a Docker Engine for each overlay network. Nodes may share the engine.
+ */
+final class EngineBridges implements Bridges {
+  /** How long a network is left alone that another node has made, maybe from a newer table. */
+  private static final Duration SPARED = Duration.ofSeconds(30);
+
+  private final NetworkForm form;
+  private final EngineQuestions questions;
+  private final NetworkRequests requests;
+  private final NetworkWatch events;
+  private final EngineAudit tasks;
+
+  /** When each of the swarm's networks may be removed, in nanoseconds, by the engine's ids. */
+  private final Map<String, Long> removableAt = new HashMap<>();
+
+  private boolean looked;
+
+  /** The engine's networks after the last {@link #keep}, and what is wrong with them. */
+  private List<EngineNetwork> kept = List.of();
+
+  private List<String> troubles = List.of();
+
+  EngineBridges(
+      NetworkForm form,
+      EngineQuestions questions,
+      NetworkRequests requests,
+      NetworkWatch events,
+      EngineAudit tasks) {
+    this.form = form;
+    this.questions = questions;
+    this.requests = requests;
+    this.events = events;
+    this.tasks = tasks;
+  }
+
+  @Override
+  public Map<NetworkId, String> keep(Site site) {
+    List<NetworkRow> rows = site.table().networks();
+    try {
+      if (!rows.isEmpty()) {
+        events.resume();
+      }
+      boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(form, questions);
+      List<BridgeSpec> wanted =
+          rows.stream().map(row -> new BridgeSpec(site, row, form, unprotected)).toList();
+      List<EngineNetwork> all = withoutUnwanted(site, wanted);
+      Map<NetworkId, String> refusals = new HashMap<>();
+      for (BridgeSpec spec : wanted) {
+        if (EngineNetwork.find(spec.row().id(), all).isEmpty()) {
+          make(spec, all).ifPresent(why -> refusals.put(spec.row().id(), why));
+          all = questions.networks(); // also after a refusal: another node may have been first
+        }
+      }
+      events.follow(all);
+      kept = all;
+      troubles = blocked(wanted, all);
+      return unready(wanted, all, refusals);
+    } catch (EngineFailure e) {
+      throw new NetworkFailure(e.text(), e);
+    }
+  }
+
+  @Override
+  public List<MemberRow> guests(Site site) {
+    try {
+      return EngineGuests.of(site, questions);
+    } catch (EngineFailure e) {
+      throw new NetworkFailure(e.text(), e);
+    }
+  }
+
+  @Override
+  public Audit audit(Site site) {
+    Set<String> ids =
+        kept.stream()
+            .filter(network -> network.label(OverlayLabels.SWARM).equals(site.swarm().value()))
+            .map(EngineNetwork::id)
+            .collect(Collectors.toSet());
+    try {
+      return tasks.ofTasks(site, kept).withBridges(ids, troubles);
+    } catch (EngineFailure e) {
+      throw new NetworkFailure(e.text(), e);
+    }
+  }
+
+  @Override
+  public boolean needsFirewallRules() {
+    return false;
+  }
+
+  @Override
+  public void watch(Runnable changed) {
+    events.tell(changed);
+  }
+
+  @Override
+  public void whenWatchBreaks(Runnable broken) {
+    events.whenBroken(broken);
+  }
+
+  @Override
+  public void close() {
+    events.end();
+  }
+
+  /** Removes the swarm's networks that are not as wanted, and returns all that the engine keeps. */
+  private List<EngineNetwork> withoutUnwanted(Site site, List<BridgeSpec> wanted) {
+    List<EngineNetwork> left = new ArrayList<>();
+    for (EngineNetwork network : questions.networks()) {
+      boolean unwanted =
+          network.label(OverlayLabels.SWARM).equals(site.swarm().value())
+              && wanted.stream()
+                  .noneMatch(spec -> spec.isMetBy(network) || staysForGuests(spec, network));
+      if (!unwanted || isSpared(network) || !requests.remove(network)) {
+        left.add(network);
+      }
+    }
+    looked = true;
+    removableAt
+        .keySet()
+        .retainAll(left.stream().map(EngineNetwork::id).collect(Collectors.toSet()));
+    return left;
+  }
+
+  private boolean staysForGuests(BridgeSpec spec, EngineNetwork network) {
+    return spec.isMetButForOptions(network) && EngineGuests.dependOn(network, questions);
+  }
+
+  private boolean isSpared(EngineNetwork network) {
+    long now = System.nanoTime();
+    long until =
+        removableAt.computeIfAbsent(network.id(), id -> looked ? now + SPARED.toNanos() : now);
+    return until - now > 0;
+  }
+
+  /** Returns the engine's words if it refuses. */
+  private Optional<String> make(BridgeSpec spec, List<EngineNetwork> all) {
+    try {
+      requests.create(EngineNetwork.freeName(spec.name(), spec.row().id(), all), spec.settings());
+      return Optional.empty();
+    } catch (EngineFailure.Fatal refused) {
+      return Optional.of(refused.text());
+    }
+  }
+
+  /** One line for all: after an engine's upgrade it is true of many networks. */
+  private static List<String> blocked(List<BridgeSpec> wanted, List<EngineNetwork> all) {
+    String names =
+        wanted.stream()
+            .filter(
+                spec ->
+                    EngineNetwork.find(spec.row().id(), all).filter(spec::isBlockedOn).isPresent())
+            .map(spec -> spec.row().name())
+            .collect(Collectors.joining(", "));
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            "the engine's firewall may drop packets of networks that were created before engine 28 (%s): drain this node for a moment and remove other containers from them, so that they are recreated"
+                .formatted(names));
+  }
+
+  private Map<NetworkId, String> unready(
+      List<BridgeSpec> wanted, List<EngineNetwork> all, Map<NetworkId, String> refusals) {
+    Map<NetworkId, String> unready = new HashMap<>();
+    for (BridgeSpec spec : wanted) {
+      NetworkRow row = spec.row();
+      Optional<EngineNetwork> found = EngineNetwork.find(row.id(), all);
+      if (found.isEmpty()) {
+        String why = refusals.getOrDefault(row.id(), "somebody has just removed it");
+        unready.put(row.id(), "the engine has no network for " + row.subnet() + ": " + why);
+      } else if (spec.isMetBy(found.get())) {
+        removableAt.put(found.get().id(), System.nanoTime());
+      } else if (!spec.isUsable(found.get())) {
+        unready.put(
+            row.id(),
+            "the engine's network %s still has the subnet %s: stop the containers on it"
+                .formatted(found.get().name(), found.get().subnet()));
+      }
+    }
+    return unready;
+  }
+}

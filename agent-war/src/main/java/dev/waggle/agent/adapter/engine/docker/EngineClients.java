@@ -1,0 +1,104 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.AuthConfig;
+import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.github.dockerjava.core.DockerClientConfig;
+import com.github.dockerjava.core.DockerClientImpl;
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Makes docker-java's clients of one engine. They read and write JSON with the same mapper, so that
+ * what one has learned about a class the others know.
+ */
+final class EngineClients {
+  private static final Duration CONNECT = Duration.ofSeconds(5);
+
+  private final DockerClientConfig config;
+  private final Function<Optional<Duration>, DockerHttpClient> transport;
+
+  private EngineClients(
+      DockerClientConfig config, Function<Optional<Duration>, DockerHttpClient> transport) {
+    this.config = config;
+    this.transport = transport;
+  }
+
+  /**
+   * @param address such as {@code unix:///var/run/docker.sock}
+   * @param configuration a directory that holds no Docker configuration
+   */
+  static EngineClients of(URI address, Path configuration) {
+    DockerClientConfig config = config(address, configuration);
+    return new EngineClients(config, limit -> http(config, limit));
+  }
+
+  /**
+   * Without what docker-java finds in the operator's home directory, environment and system
+   * properties: a login there would be shown to every registry, a version there may be none of the
+   * engine's.
+   */
+  static DockerClientConfig config(URI address, Path configuration) {
+    return new OneMapperConfig(
+        new DefaultDockerClientConfig.Builder()
+            .withDockerHost(address.toString())
+            .withDockerTlsVerify(false)
+            .withDockerConfig(configuration.toString())
+            .withRegistryUrl(AuthConfig.DEFAULT_SERVER_ADDRESS)
+            .build());
+  }
+
+  /** Clients whose questions go to {@code engine} instead of over a socket. */
+  EngineClients answeredBy(DockerHttpClient engine) {
+    return new EngineClients(config, limit -> engine);
+  }
+
+  /** Over a connection that others may use, too; closing the client closes it. */
+  DockerClient client(DockerHttpClient connection) {
+    return DockerClientImpl.getInstance(config, connection);
+  }
+
+  /** A blocking connection without docker-java. */
+  static SocketChannel connect(URI engine) throws IOException {
+    return SocketChannel.open(
+        "unix".equals(engine.getScheme())
+            ? UnixDomainSocketAddress.of(engine.getPath())
+            : new InetSocketAddress(engine.getHost(), engine.getPort()));
+  }
+
+  URI address() {
+    return config.getDockerHost();
+  }
+
+  ObjectMapper mapper() {
+    return config.getObjectMapper();
+  }
+
+  /**
+   * Connects when first used.
+   *
+   * @param limit how long an answer may take to begin; empty: forever
+   */
+  DockerHttpClient connection(Optional<Duration> limit) {
+    return transport.apply(limit);
+  }
+
+  private static DockerHttpClient http(DockerClientConfig config, Optional<Duration> limit) {
+    ZerodepDockerHttpClient.Builder http =
+        new ZerodepDockerHttpClient.Builder()
+            .dockerHost(config.getDockerHost())
+            .connectionTimeout(CONNECT);
+    limit.ifPresent(http::responseTimeout);
+    return http.build();
+  }
+}

@@ -1,0 +1,105 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayLabels;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the containers that users have put on attachable networks. */
+final class EngineGuests {
+  private static final int SHORT_ID = 12;
+
+  private EngineGuests() {}
+
+  /** In the order of their ids. Asks nothing where no network is attachable. */
+  static List<MemberRow> of(Site site, EngineQuestions questions) {
+    List<NetworkRow> rows =
+        site.table().networks().stream().filter(NetworkRow::attachable).toList();
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    List<EngineNetwork> all = questions.networks();
+    Map<String, NetworkId> networks = new HashMap<>();
+    for (NetworkRow row : rows) {
+      EngineNetwork.find(row.id(), all).ifPresent(found -> networks.put(found.id(), row.id()));
+    }
+    return questions.runningContainers().stream()
+        .filter(listed -> isGuest(site, listed, addresses(listed, networks)))
+        .flatMap(listed -> questions.container(EngineAnswers.id(listed)).stream())
+        .map(shown -> guest(site.self(), shown, addresses(shown, networks)))
+        .filter(guest -> !guest.addresses().isEmpty())
+        .sorted(Comparator.comparing(MemberRow::id))
+        .toList();
+  }
+
+  /** A stopped container knows its network by id, and could not start on a recreated one. */
+  static boolean dependOn(EngineNetwork network, EngineQuestions questions) {
+    return network.label(OverlayLabels.ATTACHABLE).equals("true")
+        && questions.allContainers().stream()
+            .filter(listed -> !ContainerName.isTasks(listed))
+            .anyMatch(listed -> ContainerEndpoint.allOf(listed).has(network.name()));
+  }
+
+  /** A copy of a task has its labels, and a task may be renamed: then the address tells. */
+  private static boolean isGuest(Site site, JsonNode listed, List<MemberRow.Address> addresses) {
+    if (addresses.isEmpty() || ContainerName.isTasks(listed)) {
+      return false;
+    }
+    MemberRow.Address first = addresses.get(0);
+    return site.table().members().stream()
+        .filter(member -> member.service().isPresent())
+        .noneMatch(task -> task.addressOn(first.network()).equals(Optional.of(first.ip())));
+  }
+
+  private static List<MemberRow.Address> addresses(
+      JsonNode container, Map<String, NetworkId> networks) {
+    List<MemberRow.Address> addresses = new ArrayList<>();
+    for (JsonNode endpoint : ContainerEndpoint.allOf(container)) {
+      NetworkId network = networks.get(endpoint.path("NetworkID").asText(""));
+      String ip = endpoint.path("IPAddress").asText("");
+      if (network != null && Ipv4.parse(ip).isPresent()) {
+        Optional<String> mac =
+            Optional.of(endpoint.path("MacAddress").asText(""))
+                .filter(own -> !own.isEmpty() && !own.equals(Ipv4.mac(ip)));
+        List<String> aliases = new ArrayList<>(ContainerEndpoint.aliasesOf(endpoint));
+        aliases.removeAll(names(container));
+        addresses.add(new MemberRow.Address(network, ip, mac, aliases));
+      }
+    }
+    return addresses;
+  }
+
+  private static MemberRow guest(NodeId node, JsonNode shown, List<MemberRow.Address> addresses) {
+    return new MemberRow(
+        EngineAnswers.id(shown),
+        Optional.empty(),
+        node,
+        MemberRow.Duty.SERVING,
+        addresses,
+        names(shown),
+        shown.at("/HostConfig/Dns").valueStream().map(JsonNode::asText).toList(),
+        List.of());
+  }
+
+  private static List<String> names(JsonNode shown) {
+    String id = EngineAnswers.id(shown);
+    return Stream.of(
+            shown.path("Name").asText("").replaceFirst("^/", ""),
+            shown.path("Config").path("Hostname").asText(""),
+            id.substring(0, Math.min(SHORT_ID, id.length())))
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,65 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.OverlayLabels;
+import java.util.List;
+import java.util.Optional;
+
+/** A network as the engine lists it. */
+record EngineNetwork(JsonNode listed) {
+  private static final int OF_ID = 12;
+
+  /** The swarm's name for a network, or one with its id if the engine has given that away. */
+  static String freeName(String name, NetworkId id, List<EngineNetwork> all) {
+    boolean taken = all.stream().anyMatch(network -> network.name().equals(name));
+    return taken ? name + "-" + id.value().substring(0, OF_ID) : name;
+  }
+
+  /** The one that stands for a network of the swarm. */
+  static Optional<EngineNetwork> find(NetworkId id, List<EngineNetwork> all) {
+    return all.stream().filter(network -> network.standsFor(id)).findFirst();
+  }
+
+  boolean standsFor(NetworkId id) {
+    return label(OverlayLabels.NETWORK).equals(id.value());
+  }
+
+  String id() {
+    return EngineAnswers.id(listed);
+  }
+
+  String name() {
+    return listed.path("Name").asText("");
+  }
+
+  /** Empty text if it has none; so for all that follow. */
+  String label(String name) {
+    return listed.path("Labels").path(name).asText("");
+  }
+
+  String option(String name) {
+    return listed.path("Options").path(name).asText("");
+  }
+
+  String configFrom() {
+    return listed.path("ConfigFrom").path("Network").asText("");
+  }
+
+  String subnet() {
+    return pool("Subnet");
+  }
+
+  String gateway() {
+    return pool("Gateway");
+  }
+
+  /** The addresses that the engine hands out by itself. */
+  String range() {
+    return pool("IPRange");
+  }
+
+  private String pool(String field) {
+    return listed.path("IPAM").path("Config").path(0).path(field).asText("");
+  }
+}

@@ -1,0 +1,163 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.model.api.ApiVersion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Asks an engine how things are, and changes nothing. The answers are read as JSON: docker-java's
+ * classes refuse all of an answer for one form in it that they do not know, such as a range of
+ * exposed ports. A question that fails says nothing about what was asked for: none of its failures
+ * is fatal.
+ */
+final class EngineQuestions {
+  private static final int NOT_FOUND = 404;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final DockerHttpClient http;
+
+  EngineQuestions(DockerHttpClient http) {
+    this.http = http;
+  }
+
+  /** What the engine is and has; of a machine without processors the managers would move tasks. */
+  JsonNode info() {
+    return ask("/info", "")
+        .filter(info -> info.path("NCPU").asLong() > 0)
+        .orElseThrow(() -> EngineFailure.unclear("the engine does not say what it has"));
+  }
+
+  /**
+   * A container in whatever state; empty if there is none.
+   *
+   * @param reference its id or name
+   */
+  Optional<JsonNode> container(String reference) {
+    return ask("/containers/" + reference + "/json", "");
+  }
+
+  /**
+   * All containers that have these labels. Only a list says that there is none: what answers while
+   * an engine starts may know no such question.
+   *
+   * @param labels each {@code name} or {@code name=value}
+   */
+  List<JsonNode> containers(List<String> labels) {
+    String filters = JSON.valueToTree(Map.of("label", labels)).toString();
+    return list("containers", "/containers/json", "all=true&filters=" + filters);
+  }
+
+  Optional<JsonNode> exec(String id) {
+    return ask("/exec/" + id + "/json", "");
+  }
+
+  /** For {@code /version} an engine starts programs, and those before 29 serve all old versions. */
+  ExecFrame.Ready apiVersions() {
+    Optional<ApiVersion> highest = highestApi();
+    Optional<JsonNode> told =
+        highest.filter(it -> !it.isBelow("1.52")).flatMap(any -> ask("/version", ""));
+    return new ExecFrame.Ready(
+        told.map(it -> it.path("MinAPIVersion").asText("")).orElse(""),
+        highest.map(ApiVersion::text).orElse(""));
+  }
+
+  Optional<ApiVersion> highestApi() {
+    return apiVersion().flatMap(ApiVersion::parse);
+  }
+
+  /** Whether the engine has this version of the API, or a later one. */
+  boolean speaks(String api) {
+    return highestApi().filter(highest -> !highest.isBelow(api)).isPresent();
+  }
+
+  private Optional<String> apiVersion() {
+    try (Response pong =
+        http.execute(Request.builder().method(Request.Method.GET).path("/_ping").build())) {
+      return Optional.ofNullable(pong.getHeader("Api-Version"));
+    } catch (RuntimeException e) {
+      throw EngineFailure.temporary(EngineAnswers.failure("", e).text(), e);
+    }
+  }
+
+  List<JsonNode> allContainers() {
+    return list("containers", "/containers/json", "all=true");
+  }
+
+  List<JsonNode> runningContainers() {
+    return list("containers", "/containers/json", "");
+  }
+
+  List<EngineNetwork> networks() {
+    return list("networks", "/networks", "").stream().map(EngineNetwork::new).toList();
+  }
+
+  private List<JsonNode> list(String what, String path, String query) {
+    List<JsonNode> listed = new ArrayList<>();
+    ask(path, query)
+        .filter(JsonNode::isArray)
+        .orElseThrow(() -> EngineFailure.unclear("the engine does not list its " + what))
+        .forEach(listed::add);
+    return listed;
+  }
+
+  boolean hasImage(String name) {
+    return image(name).isPresent();
+  }
+
+  /**
+   * An image; empty if there is none.
+   *
+   * @param reference its id or name
+   */
+  Optional<JsonNode> image(String reference) {
+    return ask("/images/" + reference + "/json", "");
+  }
+
+  private Optional<JsonNode> ask(String path, String query) {
+    Request request =
+        Request.builder().method(Request.Method.GET).path(target(path, query)).build();
+    try (Response response = http.execute(request);
+        InputStream body = response.getBody()) {
+      int status = response.getStatusCode();
+      if (status == NOT_FOUND) {
+        return Optional.empty();
+      }
+      if (status >= 300) {
+        String words = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        throw new DockerException(words, status);
+      }
+      return Optional.of(JSON.readTree(body));
+    } catch (JsonProcessingException e) {
+      throw EngineFailure.unclear("the engine's answer is no JSON: " + e.getOriginalMessage(), e);
+    } catch (IOException e) {
+      throw EngineAnswers.failure("", new RuntimeException(e));
+    } catch (RuntimeException e) {
+      EngineFailure failure = EngineAnswers.failure("", e);
+      throw failure.isTemporary() ? failure : EngineFailure.unclear(failure.text(), e);
+    }
+  }
+
+  private static String target(String path, String query) {
+    try {
+      return new URI(null, null, path, query.isEmpty() ? null : query, null).toASCIIString();
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+}

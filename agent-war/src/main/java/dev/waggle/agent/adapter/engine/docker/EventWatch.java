@@ -1,0 +1,92 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.model.Event;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.TaskId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** Listens to what an engine tells. */
+final class EventWatch extends ResultCallback.Adapter<Event> {
+  private static final String START = "start";
+
+  /** What may change a task without this node's doing. */
+  static final String[] TELLING = {START, "die", "oom", "destroy", "health_status"};
+
+  private final Consumer<Event> heard;
+  private final Runnable broken;
+  private final AtomicBoolean over = new AtomicBoolean();
+  private volatile boolean ended;
+
+  /**
+   * Of the containers of a node.
+   *
+   * @param starting tasks whose containers the node has had started: what the engine tells of that
+   *     is known, and taken out here
+   */
+  EventWatch(Set<TaskId> starting, Consumer<TaskId> changed, Runnable broken) {
+    this(event -> tellTask(event, starting, changed), broken);
+  }
+
+  EventWatch(Consumer<Event> heard, Runnable broken) {
+    this.heard = heard;
+    this.broken = broken;
+  }
+
+  /** The engine begins to answer, which opens again what was closed before. */
+  @Override
+  public void onStart(Closeable stream) {
+    super.onStart(stream);
+    if (ended) {
+      end();
+    }
+  }
+
+  @Override
+  public void onNext(Event event) {
+    heard.accept(event);
+  }
+
+  private static void tellTask(Event event, Set<TaskId> starting, Consumer<TaskId> changed) {
+    if (event.getActor() != null && event.getActor().getAttributes() != null) {
+      Optional.ofNullable(event.getActor().getAttributes().get(ContainerName.TASK_LABEL))
+          .filter(Ids::isWellFormed)
+          .map(TaskId::new)
+          .filter(task -> !starting.remove(task) || !START.equals(event.getAction()))
+          .ifPresent(changed);
+    }
+  }
+
+  @Override
+  public void onError(Throwable thrown) {
+    tellBroken(); // not to super, which would log a stack trace
+  }
+
+  @Override
+  public void onComplete() {
+    super.onComplete();
+    tellBroken();
+  }
+
+  void end() {
+    ended = true;
+    over.set(true);
+    try {
+      close();
+    } catch (IOException e) {
+      throw EngineFailure.temporary("closing the engine's events: " + e.getMessage(), e);
+    }
+  }
+
+  private void tellBroken() {
+    if (over.compareAndSet(false, true)) {
+      broken.run();
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The first process of a container, as this machine's {@code /proc/PID/status} tells of it. */
+final class FirstProcess {
+  private static final long TERM = 1L << 14;
+
+  /** It has a number here, and number 1 in its container: any other process is not meant. */
+  private static final Pattern FIRST = Pattern.compile("(?m)^NSpid:(\\s+[0-9]+)+\\s+1$");
+
+  private static final Pattern HEARD = Pattern.compile("(?m)^Sig(?:Cgt|Blk):\\s+([0-9a-f]{16})$");
+
+  private FirstProcess() {}
+
+  /**
+   * Whether a container's first process does not hear {@code SIGTERM}: unlike others it is not
+   * ended by a signal that it does not handle. False if that is not known.
+   */
+  static boolean isDeaf(long pid) {
+    try {
+      Path status = Path.of("/proc", Long.toString(pid), "status");
+      return isDeaf(Files.readString(status, StandardCharsets.ISO_8859_1));
+    } catch (IOException e) {
+      return false; // it has ended, or runs on another machine
+    }
+  }
+
+  static boolean isDeaf(String status) {
+    long heard = 0;
+    Matcher signals = HEARD.matcher(status);
+    while (signals.find()) {
+      heard |= Long.parseUnsignedLong(signals.group(1), 16);
+    }
+    return FIRST.matcher(status).find() && (heard & TERM) == 0;
+  }
+}

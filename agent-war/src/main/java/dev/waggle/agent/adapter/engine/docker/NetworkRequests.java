@@ -1,0 +1,124 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.BadRequestException;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Changes an engine's networks and who is on them. The requests are plain JSON, since docker-java's
+ * classes lack fields that we need. Calls throw {@link EngineFailure} unless they say otherwise.
+ */
+final class NetworkRequests {
+  private final DockerHttpClient http;
+  private final ObjectMapper json;
+
+  NetworkRequests(DockerHttpClient http, ObjectMapper json) {
+    this.http = http;
+    this.json = json;
+  }
+
+  /**
+   * @param settings all but the name
+   */
+  void create(String name, Map<String, Object> settings) {
+    Map<String, Object> body = new TreeMap<>(settings);
+    body.put("Name", name);
+    body.put("CheckDuplicate", true);
+    change(post("/networks/create", body));
+  }
+
+  /** False if the engine refuses, as it does while a container runs on the network. */
+  boolean remove(EngineNetwork network) {
+    try {
+      change(
+          Request.builder()
+              .method(Request.Method.DELETE)
+              .path("/networks/" + network.id())
+              .build());
+      return true;
+    } catch (EngineFailure.Fatal refused) {
+      return refused.getCause() instanceof NotFoundException;
+    }
+  }
+
+  void connect(String container, ContainerEndpoint endpoint) {
+    change(
+        post(
+            "/networks/" + escaped(endpoint.network()) + "/connect",
+            Map.of("Container", container, "EndpointConfig", endpoint.settings())));
+  }
+
+  /**
+   * @param network its name; it may be gone
+   */
+  void disconnect(String container, String network) {
+    change(
+        post(
+            "/networks/" + escaped(network) + "/disconnect",
+            Map.of("Container", container, "Force", true)));
+  }
+
+  /** Creates a container on these networks and returns its id. Throws what docker-java would. */
+  String createContainer(CreateContainerCmd request, List<ContainerEndpoint> endpoints) {
+    ObjectNode body = json.valueToTree(request);
+    body.withObjectProperty("HostConfig").put("NetworkMode", endpoints.get(0).network());
+    ObjectNode configs = body.putObject("NetworkingConfig").putObject("EndpointsConfig");
+    endpoints.forEach(each -> configs.set(each.network(), json.valueToTree(each.settings())));
+    String name = escaped(String.valueOf(request.getName()));
+    return EngineAnswers.id(send(post("/containers/create?name=" + name, body)));
+  }
+
+  private Request post(String path, Object body) {
+    return Request.builder()
+        .method(Request.Method.POST)
+        .path(path)
+        .putHeader("Content-Type", "application/json")
+        .bodyBytes(json.valueToTree(body).toString().getBytes(StandardCharsets.UTF_8))
+        .build();
+  }
+
+  private void change(Request request) {
+    try {
+      send(request);
+    } catch (RuntimeException e) {
+      throw EngineAnswers.failure("", e);
+    }
+  }
+
+  private JsonNode send(Request request) {
+    try (Response response = http.execute(request);
+        InputStream body = response.getBody()) {
+      String words = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+      return switch (response.getStatusCode()) {
+        case 200, 201, 204 -> json.readTree(words);
+        case 400 -> throw new BadRequestException(words);
+        case 404 -> throw new NotFoundException(words);
+        case 409 -> throw new ConflictException(words);
+        default -> throw new DockerException(words, response.getStatusCode());
+      };
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String escaped(String name) {
+    return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+}

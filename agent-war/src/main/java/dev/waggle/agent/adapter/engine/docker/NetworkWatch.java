@@ -1,0 +1,104 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.Event;
+import com.github.dockerjava.api.model.EventActor;
+import com.github.dockerjava.api.model.EventType;
+import dev.waggle.model.net.OverlayLabels;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/** Tells when an engine makes or removes a network, and when a guest comes or goes. */
+final class NetworkWatch {
+  private static final String CONTAINER = "container";
+
+  private final DockerClient engine;
+  private final ContainerOwners owners;
+  private final AtomicBoolean listening = new AtomicBoolean();
+  private volatile Optional<Runnable> listener = Optional.empty();
+  private volatile Runnable broken = () -> {};
+  private volatile Optional<EventWatch> stream = Optional.empty();
+  private volatile Set<String> attachable = Set.of();
+
+  NetworkWatch(DockerClient engine, ContainerOwners owners) {
+    this.engine = engine;
+    this.owners = owners;
+  }
+
+  void tell(Runnable changed) {
+    listener = Optional.of(changed);
+  }
+
+  void whenBroken(Runnable told) {
+    broken = told;
+  }
+
+  /** Tells the listener that it is time to look. */
+  void hint() {
+    listener.ifPresent(Runnable::run);
+  }
+
+  /** These are the engine's networks now. */
+  void follow(List<EngineNetwork> all) {
+    attachable =
+        all.stream()
+            .filter(network -> network.label(OverlayLabels.ATTACHABLE).equals("true"))
+            .map(EngineNetwork::id)
+            .collect(Collectors.toSet());
+  }
+
+  /** Begins to listen unless it does. The engine repeats what happens until it answers. */
+  void resume() {
+    if (listener.isPresent() && listening.compareAndSet(false, true)) {
+      Instant now = Instant.now();
+      stream =
+          Optional.of(
+              engine
+                  .eventsCmd()
+                  .withSince(
+                      String.format(Locale.ROOT, "%d.%09d", now.getEpochSecond(), now.getNano()))
+                  .withEventTypeFilter("network", CONTAINER)
+                  .withEventFilter("create", "destroy", "connect", "disconnect", "start")
+                  .exec(new EventWatch(this::heard, this::broke)));
+    }
+  }
+
+  void end() {
+    listener = Optional.empty();
+    stream.ifPresent(EventWatch::end);
+    listening.set(false);
+  }
+
+  private void broke() {
+    listening.set(false);
+    broken.run();
+  }
+
+  private void heard(Event event) {
+    if (event.getType() == EventType.CONTAINER ? startsGuest(event) : changesNetwork(event)) {
+      hint();
+    }
+  }
+
+  /** A container that starts joins its networks before the engine lists it as running. */
+  private boolean startsGuest(Event event) {
+    return "start".equals(event.getAction())
+        && !attachable.isEmpty()
+        && Optional.ofNullable(event.getActor())
+            .map(EventActor::getId)
+            .filter(owners::isKnown)
+            .isEmpty();
+  }
+
+  private boolean changesNetwork(Event event) {
+    Optional<EventActor> network = Optional.ofNullable(event.getActor());
+    Optional<String> container = network.map(EventActor::getAttributes).map(a -> a.get(CONTAINER));
+    boolean open = network.map(EventActor::getId).filter(attachable::contains).isPresent();
+    return container.isEmpty() || (open && !owners.isKnown(container.get()));
+  }
+}

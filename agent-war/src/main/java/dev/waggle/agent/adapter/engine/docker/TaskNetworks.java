@@ -1,0 +1,243 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.localnet.ServiceAliases;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.Healthcheck;
+import dev.waggle.model.spec.PublishMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Puts the container of a task on the swarm's networks. Calls may be repeated, on any thread. */
+final class TaskNetworks {
+  /** The capital letter tells a container's address from a port of the host. */
+  private static final Pattern PASSING =
+      Pattern.compile(
+          "(^|: )Address already in use$|network \\S+ (not found|is ambiguous)"
+              + "|[Nn]o such network|could not find a network matching");
+
+  private final NetworkForm form;
+  private final EngineQuestions questions;
+  private final NetworkRequests requests;
+  private final OnDemandNetworks onDemand;
+  private volatile Runnable amiss = () -> {};
+
+  TaskNetworks(NetworkForm form, EngineQuestions questions, NetworkRequests requests) {
+    this.form = form;
+    this.questions = questions;
+    this.requests = requests;
+    this.onDemand = new OnDemandNetworks(questions, requests);
+  }
+
+  /** Whether the task has a network that not every host has by itself. */
+  static boolean areNeededBy(AssignedTask task) {
+    return task.task().attachmentsOrEmpty().stream().anyMatch(a -> !isPredefined(a.network()));
+  }
+
+  /** A refusal for a network that was just pruned, or an address that is still held, will pass. */
+  static EngineFailure judged(AssignedTask task, EngineFailure failure) {
+    return areNeededBy(task) && PASSING.matcher(failure.text()).find()
+        ? EngineFailure.unclear(failure.text(), failure)
+        : failure;
+  }
+
+  static EngineFailure notYet(Network network) {
+    return EngineFailure.unclear("network " + network.name() + " is not on this node yet");
+  }
+
+  static String driver(Network network) {
+    return Stream.of(network.driverState(), network.spec().driverConfiguration())
+        .flatMap(driver -> driver.flatMap(Driver::name).stream())
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .orElse(OverlayLabels.DRIVER);
+  }
+
+  NetworkForm form() {
+    return form;
+  }
+
+  /**
+   * Creates the container and returns its id. All networks go into the request, since engines 28.0
+   * to 29.2 ignore the MAC address in a later connect. Engines before 25 take only one.
+   */
+  String create(AssignedTask task, CreateContainerCmd request) {
+    List<EngineNetwork> all = questions.networks();
+    List<ContainerEndpoint> endpoints = endpoints(task, all);
+    if (form == NetworkForm.MESH) {
+      HostConfig host = Objects.requireNonNull(request.getHostConfig());
+      nameserver(task, all).ifPresent(host::withDns);
+      if (endpoints.size() > 1 && endpoints.stream().anyMatch(ContainerEndpoint::ingress)) {
+        allowOtherWayBack(host);
+      }
+    }
+    boolean takesAll = endpoints.size() == 1 || questions.speaks("1.44");
+    return requests.createContainer(request, takesAll ? endpoints : endpoints.subList(0, 1));
+  }
+
+  /**
+   * Connects a container that has not started to all its networks. One of them may have been pruned
+   * and made again since the container was made, even under another name.
+   */
+  void connect(AssignedTask task, String container) {
+    List<ContainerEndpoint> wanted = endpoints(task, questions.networks());
+    Optional<JsonNode> shown = questions.container(container).map(ContainerEndpoint::allOf);
+    if (shown.isEmpty()) {
+      return; // the start says that it is gone
+    }
+    JsonNode held = shown.get();
+    for (Map.Entry<String, JsonNode> endpoint : held.properties()) {
+      String network = endpoint.getKey();
+      if (wanted.stream().noneMatch(own -> own.network().equals(network) && own.isAmong(held))) {
+        requests.disconnect(container, network);
+      }
+    }
+    wanted.stream()
+        .filter(own -> !own.isAmong(held))
+        .forEach(own -> requests.connect(container, own));
+  }
+
+  /** Tells, on any thread, when the bridges should be kept and audited without delay. */
+  void whenAmiss(Runnable listener) {
+    amiss = listener;
+  }
+
+  /** Checks a container that the engine shows, as it does after each start. */
+  void check(JsonNode shown) {
+    if (form == NetworkForm.MESH
+        && ContainerEndpoint.allOf(shown).valueStream().anyMatch(ContainerEndpoint::isAmiss)) {
+      amiss.run();
+    }
+  }
+
+  /** A container has stopped: networks that were made for it alone go. */
+  void release() {
+    onDemand.sweep();
+  }
+
+  private List<ContainerEndpoint> endpoints(AssignedTask task, List<EngineNetwork> all) {
+    boolean named = form == NetworkForm.LOCAL && isNamedFromTheStart(task);
+    List<ContainerEndpoint> endpoints = new ArrayList<>();
+    for (NetworkAttachment attachment : task.task().attachmentsOrEmpty()) {
+      EngineNetwork network = onEngine(attachment, all);
+      endpoints.add(
+          new ContainerEndpoint(
+              network.name(),
+              network.id(),
+              address(attachment),
+              attachment.network().spec().isIngress(),
+              named && hasNames(attachment.network())
+                  ? ServiceAliases.of(task.serviceName(), attachment.aliases().orElse(List.of()))
+                  : List.of(),
+              attachment.driverOpts().orElse(Map.of())));
+    }
+    return endpoints;
+  }
+
+  private EngineNetwork onEngine(NetworkAttachment attachment, List<EngineNetwork> all) {
+    Network network = attachment.network();
+    if (isPredefined(network)) {
+      return all.stream()
+          .filter(own -> own.name().equals(network.name()))
+          .findFirst()
+          .orElseThrow(() -> EngineFailure.fatal("the engine has no network " + network.name()));
+    }
+    if (!isOverlay(network)) {
+      return onDemand.provide(network);
+    }
+    long address = Ipv4.number(address(attachment).orElseThrow(() -> notYet(network)));
+    EngineNetwork found =
+        EngineNetwork.find(network.id(), all)
+            .filter(own -> Subnet.parse(own.subnet()).filter(s -> s.contains(address)).isPresent())
+            .orElseThrow(() -> notYet(network));
+    if (removeIfBlocked(found)) {
+      amiss.run();
+      throw notYet(network);
+    }
+    return found;
+  }
+
+  /**
+   * A bridge from before engine 28 must be recreated, and the first task on it would prevent that.
+   * If the engine refuses, it is in use already, and the task may as well join it.
+   */
+  private boolean removeIfBlocked(EngineNetwork bridge) {
+    return !BridgeSpec.isUnprotected(bridge)
+        && BridgeSpec.mustBeUnprotected(form, questions)
+        && !EngineGuests.dependOn(bridge, questions)
+        && requests.remove(bridge);
+  }
+
+  /**
+   * Clients come by ingress, and answers may leave by another network. A container inherits the
+   * host's reverse path filter, and a strict one would drop those clients.
+   */
+  private static void allowOtherWayBack(HostConfig host) {
+    Map<String, String> sysctls = new TreeMap<>(Map.of("net.ipv4.conf.all.rp_filter", "2"));
+    Optional.ofNullable(host.getSysctls()).ifPresent(sysctls::putAll);
+    host.withSysctls(sysctls);
+  }
+
+  /** The mesh answers names at each gateway. */
+  private static Optional<String> nameserver(AssignedTask task, List<EngineNetwork> all) {
+    return task.task().attachmentsOrEmpty().stream()
+        .map(NetworkAttachment::network)
+        .filter(TaskNetworks::hasNames)
+        .sorted(Comparator.comparing(network -> network.spec().isInternal()))
+        .findFirst()
+        .flatMap(network -> EngineNetwork.find(network.id(), all))
+        .map(EngineNetwork::gateway);
+  }
+
+  /**
+   * To get aliases later a container leaves its network for a moment. That is worth it only to wait
+   * for a health check, and it would close the ports that the engine has opened for the container.
+   */
+  private boolean isNamedFromTheStart(AssignedTask task) {
+    if (task.ports().stream().anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {
+      return true;
+    }
+    String image = new ContainerSpecTranslator(task).image().name();
+    return task.task()
+        .spec()
+        .flatMap(spec -> spec.containerOrEmpty().healthcheck())
+        .flatMap(Healthcheck::test)
+        .flatMap(test -> test.stream().findFirst())
+        .or(() -> questions.image(image).map(i -> i.at("/Config/Healthcheck/Test/0").asText("")))
+        .filter(kind -> kind.startsWith("CMD"))
+        .isEmpty();
+  }
+
+  private static Optional<String> address(NetworkAttachment attachment) {
+    return attachment.addresses().stream().findFirst().map(Ipv4::withoutLength);
+  }
+
+  private static boolean hasNames(Network network) {
+    return isOverlay(network) && !network.spec().isIngress();
+  }
+
+  private static boolean isOverlay(Network network) {
+    return driver(network).equals(OverlayLabels.DRIVER);
+  }
+
+  private static boolean isPredefined(Network network) {
+    return ContainerSpecTranslator.PREDEFINED_NETWORKS.contains(network.name());
+  }
+}

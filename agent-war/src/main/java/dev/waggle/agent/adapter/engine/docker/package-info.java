@@ -1,0 +1,3 @@
+/** Tasks as containers of a Docker Engine. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.agent.adapter.engine.docker;

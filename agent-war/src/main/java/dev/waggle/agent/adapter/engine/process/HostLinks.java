@@ -1,0 +1,90 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.core.network.NetworkFailure;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The host's network devices, by {@code ip}. Calls block and throw {@link NetworkFailure}. */
+final class HostLinks {
+  private static final Pattern LINK =
+      Pattern.compile(
+          "(?m)^\\d+: ([^:@]+)\\S* <(.*?)> mtu (\\d+)(?:.*? master (\\S+))?(?:.* alias (.*))?");
+  private static final Pattern ADDRESS = Pattern.compile("(?m)^\\d+: (\\S+) +inet (\\S+)");
+
+  /** A device; its master and its alias are empty if it has none. */
+  record Link(String name, boolean up, int mtu, String master, String alias) {}
+
+  private final List<String> enter;
+
+  /**
+   * @param enter runs the command that follows it in the host's network; empty for this JVM's
+   */
+  HostLinks(List<String> enter) {
+    this.enter = List.copyOf(enter);
+  }
+
+  List<Link> links() {
+    return LINK.matcher(run(List.of("link show")))
+        .results()
+        .map(
+            line ->
+                new Link(
+                    line.group(1),
+                    List.of(line.group(2).split(",")).contains("UP"),
+                    Integer.parseInt(line.group(3)),
+                    Objects.toString(line.group(4), ""),
+                    Objects.toString(line.group(5), "")))
+        .toList();
+  }
+
+  /** Each as {@code ip} takes it: {@code 10.0.1.1/24 dev eth0}. */
+  Set<String> addresses() {
+    return ADDRESS
+        .matcher(run(List.of("address show")))
+        .results()
+        .map(line -> line.group(2) + " dev " + line.group(1))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Deletes a device; fine if it is gone. */
+  void delete(String name) {
+    try {
+      run(List.of("link delete " + name));
+    } catch (NetworkFailure e) {
+      if (links().stream().anyMatch(link -> link.name().equals(name))) {
+        throw e;
+      }
+    }
+  }
+
+  /** Runs commands of {@code ip} until one fails, and returns what they print. */
+  String run(List<String> commands) {
+    List<String> line = new ArrayList<>(enter);
+    line.addAll(List.of("timeout", "-s", "KILL", "30", "ip", "-oneline", "-batch", "-"));
+    ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
+    builder.environment().put("PATH", ProcessLaunch.PATH);
+    try {
+      Process ip = builder.start();
+      try (OutputStream in = ip.getOutputStream()) {
+        in.write((String.join("\n", commands) + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+      String said = new String(ip.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (ip.waitFor() != 0) {
+        throw new NetworkFailure("ip failed: " + said.lines().findFirst().orElse("no answer"));
+      }
+      return said;
+    } catch (IOException e) {
+      throw new NetworkFailure("ip failed: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NetworkFailure("ip was broken off", e);
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one stream of a process: the older file, the present one, and those that follow it. */
+final class OutputFile implements Closeable {
+  private static final int BUFFER_BYTES = 4 << 10;
+
+  private final Path log;
+  private final boolean stderr;
+  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).flip();
+  private final Deque<OutputTimes.Mark> ahead = new ArrayDeque<>();
+  private @Nullable FileChannel file;
+  private long inode = -1;
+  private long position;
+  private OutputTimes.Mark mark = new OutputTimes.Mark(0, 0);
+  private int partBytes;
+
+  OutputFile(Path log, boolean stderr) {
+    this.log = log;
+    this.stderr = stderr;
+  }
+
+  static Path older(Path file) {
+    return file.resolveSibling(file.getFileName() + ".1");
+  }
+
+  boolean isStderr() {
+    return stderr;
+  }
+
+  /** Whether a line, or a part of one, can be taken now. */
+  boolean hasPart() throws IOException {
+    if (partBytes == 0 && (buffer.hasRemaining() || fill())) {
+      do {
+        partBytes++;
+      } while (partBytes < buffer.remaining()
+          && buffer.get(buffer.position() + partBytes - 1) != '\n');
+      if (mark.length() <= position) {
+        mark = nextMark();
+      }
+    }
+    return partBytes > 0;
+  }
+
+  private OutputTimes.Mark nextMark() {
+    while (!ahead.isEmpty() && ahead.getFirst().length() <= position) {
+      ahead.removeFirst();
+    }
+    if (ahead.isEmpty()) {
+      OutputTimes.note(log);
+      ahead.addAll(OutputTimes.reaching(log, inode, position + 1));
+    }
+    return ahead.isEmpty() ? lastWrite() : ahead.removeFirst();
+  }
+
+  /** When that part was begun. */
+  long nanos() {
+    return mark.nanosAt(position);
+  }
+
+  /** That part; valid until {@link #hasPart} is asked. */
+  ByteBuffer take() {
+    ByteBuffer part = buffer.slice(buffer.position(), partBytes);
+    buffer.position(buffer.position() + partBytes);
+    position += partBytes;
+    partBytes = 0;
+    return part;
+  }
+
+  private OutputTimes.Mark lastWrite() {
+    try {
+      for (Path name : List.of(log, older(log))) {
+        if (inodeOf(name) == inode) {
+          return new OutputTimes.Mark(
+              Files.size(name), Files.getLastModifiedTime(name).to(TimeUnit.NANOSECONDS));
+        }
+      }
+    } catch (IOException e) {
+      // It is deleted, and read to its end all the same.
+    }
+    long end = position + buffer.remaining();
+    return new OutputTimes.Mark(
+        end,
+        mark.nanos() == 0
+            ? TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())
+            : mark.nanosAt(end));
+  }
+
+  private boolean fill() throws IOException {
+    // Asked before the read: a file that was set aside by then does not grow any more.
+    while (inodeOf(log) != inode) {
+      if (read()) {
+        return true;
+      }
+      long older = inodeOf(older(log));
+      if (!open(older < 0 || older == inode ? log : older(log))) {
+        return false;
+      }
+    }
+    return read();
+  }
+
+  private boolean read() throws IOException {
+    if (file != null) {
+      file.read(buffer.clear());
+      buffer.flip();
+    }
+    return buffer.hasRemaining();
+  }
+
+  private boolean open(Path name) throws IOException {
+    long found = inodeOf(name);
+    FileChannel next;
+    try {
+      next = FileChannel.open(name);
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+    if (found < 0 || inodeOf(name) != found) {
+      next.close();
+      return true; // renamed just now: the caller looks again
+    }
+    close();
+    file = next;
+    inode = found;
+    position = 0;
+    ahead.clear();
+    mark = new OutputTimes.Mark(0, mark.nanos());
+    return true;
+  }
+
+  private static long inodeOf(Path name) throws IOException {
+    try {
+      return (Long) Files.getAttribute(name, "unix:ino");
+    } catch (NoSuchFileException e) {
+      return -1;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (file != null) {
+      file.close();
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * When a process wrote what. Its supervisor is a shell, for which a time on each line would cost a
+ * process. So the agent notes how long the file was at which time, whenever it finds it longer.
+ *
+ * <p>{@code X.times} has pairs of numbers: first the inode of {@code X} and 0, then a length and
+ * the time of the last write in nanoseconds. Shared between threads.
+ */
+final class OutputTimes {
+  private static final int PAIR = 2 * Long.BYTES;
+
+  /** A slow task has a note for each line: a search for each would take longer than reading. */
+  private static final int AT_ONCE = 256;
+
+  private OutputTimes() {}
+
+  /** What is to run often while the process does; a silent one costs a look at the length. */
+  static Runnable watch(Path log) {
+    AtomicLong seen = new AtomicLong();
+    return () -> {
+      long length = log.toFile().length();
+      if (seen.getAndSet(length) != length) {
+        note(log);
+      }
+    };
+  }
+
+  /** Notes the file's length if that is news. Without room on the disk, times are less exact. */
+  static synchronized void note(Path log) {
+    try {
+      Map<String, Object> now = Files.readAttributes(log, "unix:ino,size,lastModifiedTime");
+      if (now.get("ino") instanceof Long inode
+          && now.get("size") instanceof Long size
+          && size > 0
+          && now.get("lastModifiedTime") instanceof FileTime time) {
+        long nanos = time.to(TimeUnit.NANOSECONDS);
+        if (!add(log, inode, size, nanos)) {
+          Files.move(notes(log), OutputFile.older(notes(log)), StandardCopyOption.ATOMIC_MOVE);
+          add(log, inode, size, nanos);
+        }
+      }
+    } catch (IOException e) {
+      // The lines get the time of the next note, or that of the file.
+    }
+  }
+
+  /** Runs while nothing is noted: a new file would keep a directory from being deleted. */
+  static synchronized void withoutNotes(Runnable action) {
+    action.run();
+  }
+
+  /** False if the notes are those of an earlier file. */
+  private static boolean add(Path log, long inode, long size, long nanos) throws IOException {
+    try (FileChannel notes =
+        FileChannel.open(
+            notes(log),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE)) {
+      long pairs = notes.size() / PAIR;
+      if (pairs < 2) {
+        notes.write(
+            ByteBuffer.allocate(2 * PAIR)
+                .putLong(inode)
+                .putLong(0)
+                .putLong(size)
+                .putLong(nanos)
+                .flip(),
+            0);
+        return true;
+      }
+      Mark last = pair(notes, pairs - 1);
+      if (pair(notes, 0).length() != inode || size < last.length()) {
+        return false;
+      }
+      if (size > last.length()) {
+        long later = Math.max(nanos, last.nanosAt(size));
+        notes.write(ByteBuffer.allocate(PAIR).putLong(size).putLong(later).flip(), pairs * PAIR);
+      }
+      return true;
+    }
+  }
+
+  /**
+   * The first note by which the file of that inode, now or before {@code log}, was so long, and
+   * some of those after it; none if there is no such note.
+   */
+  static synchronized List<Mark> reaching(Path log, long inode, long length) {
+    List<Mark> found = search(notes(log), inode, length);
+    return found.isEmpty() ? search(OutputFile.older(notes(log)), inode, length) : found;
+  }
+
+  private static List<Mark> search(Path file, long inode, long length) {
+    try (FileChannel notes = FileChannel.open(file)) {
+      long pairs = notes.size() / PAIR;
+      long low = 1;
+      long high = pairs;
+      while (low < high) {
+        long middle = (low + high) / 2;
+        if (pair(notes, middle).length() < length) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return low < pairs && pair(notes, 0).length() == inode
+          ? pairs(notes, low, (int) Math.min(AT_ONCE, pairs - low))
+          : List.of();
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  private static List<Mark> pairs(FileChannel notes, long first, int most) throws IOException {
+    ByteBuffer pairs = ByteBuffer.allocate(most * PAIR);
+    notes.read(pairs, first * PAIR);
+    List<Mark> marks = new ArrayList<>();
+    for (pairs.flip(); pairs.remaining() >= PAIR; ) {
+      marks.add(new Mark(pairs.getLong(), pairs.getLong()));
+    }
+    return marks;
+  }
+
+  private static Mark pair(FileChannel notes, long index) throws IOException {
+    ByteBuffer pair = ByteBuffer.allocate(PAIR);
+    notes.read(pair, index * PAIR);
+    return new Mark(pair.getLong(0), pair.getLong(Long.BYTES));
+  }
+
+  private static Path notes(Path log) {
+    return log.resolveSibling(log.getFileName() + ".times");
+  }
+
+  /** The file had that length at that time. */
+  record Mark(long length, long nanos) {
+    /** A byte counts as a nanosecond: no two lines have one time, so a reader can go on by it. */
+    long nanosAt(long position) {
+      return nanos - (length - position);
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.adapter.engine.process.HostLinks.Link;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Subnet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Bridges for tasks that run as processes. A bridge's alias names its swarm. */
+final class ProcessBridges implements Bridges {
+  private final HostLinks host;
+
+  ProcessBridges(HostLinks host) {
+    this.host = host;
+  }
+
+  @Override
+  public Map<NetworkId, String> keep(Site site) {
+    String owner = "waggle:" + site.swarm().value();
+    List<Link> links = host.links();
+    removeUnused(site, owner, links);
+    if (site.table().networks().isEmpty()) {
+      return Map.of();
+    }
+    Set<String> addresses = host.addresses();
+    Map<NetworkId, String> failed = new HashMap<>();
+    for (NetworkRow network : site.table().networks()) {
+      List<String> steps = steps(network, owner, links, addresses);
+      try {
+        if (!steps.isEmpty()) {
+          host.run(steps);
+        }
+      } catch (NetworkFailure e) {
+        failed.put(network.id(), e.text());
+      }
+    }
+    return failed;
+  }
+
+  private void removeUnused(Site site, String owner, List<Link> links) {
+    Set<String> used = new HashSet<>();
+    site.table().networks().forEach(network -> used.add(Devices.bridge(network.id())));
+    links.stream().filter(ProcessBridges::isOfTask).forEach(link -> used.add(link.master()));
+    links.stream()
+        .filter(link -> link.alias().equals(owner) && !used.contains(link.name()))
+        .forEach(link -> host.delete(link.name()));
+  }
+
+  private static List<String> steps(
+      NetworkRow network, String owner, List<Link> links, Set<String> addresses) {
+    String bridge = Devices.bridge(network.id());
+    List<String> steps = new ArrayList<>();
+    if (links.stream().noneMatch(link -> link.name().equals(bridge))) {
+      steps.add("link add " + bridge + " type bridge");
+    }
+    if (!links.contains(new Link(bridge, true, network.mtu(), "", owner))) {
+      steps.add("link set " + bridge + " alias " + owner + " mtu " + network.mtu() + " up");
+    }
+    String address =
+        network.gateway() + "/" + Subnet.of(network.subnet()).length() + " dev " + bridge;
+    if (!addresses.contains(address)) {
+      steps.add("address replace " + address);
+    }
+    links.stream()
+        .filter(link -> isOfTask(link) && link.alias().equals(bridge) && link.master().isEmpty())
+        .forEach(link -> steps.add("link set " + link.name() + " master " + bridge));
+    return steps;
+  }
+
+  private static boolean isOfTask(Link link) {
+    return link.name().startsWith(ProcessNetworks.LINKS);
+  }
+
+  @Override
+  public List<MemberRow> guests(Site site) {
+    return List.of();
+  }
+
+  @Override
+  public boolean needsFirewallRules() {
+    return true;
+  }
+
+  @Override
+  public void watch(Runnable changed) {
+    // Only tasks join these bridges, and each brings its link in order itself.
+  }
+
+  @Override
+  public void close() {
+    // Nothing is watched.
+  }
+}

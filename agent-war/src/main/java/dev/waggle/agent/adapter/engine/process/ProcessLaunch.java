@@ -1,0 +1,188 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.host.OwnUser;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.spec.ContainerSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a task that runs as a process begins with: command, environment, directory, user. */
+final class ProcessLaunch {
+  /** Found on every process of a task, also one that left its session. */
+  static final String MARK = "WAGGLE_TASK_ID";
+
+  /**
+   * The user of tasks where the agent is root and the service names no user: as root a task could
+   * read the node's key, and rule the swarm with it. By number, since a host may lack the name.
+   */
+  private static final String NOBODY = "65534";
+
+  static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  /** Run as the task's user: sets the variables that {@code launch.sh} holds open, and goes on. */
+  private static final List<String> WITH_VARIABLES =
+      List.of(
+          "/bin/sh", "-c", "set=$(cat <&3) && eval \"$set\" && exec \"$@\" 3<&-", "waggle-launch");
+
+  private final AssignedTask task;
+  private final ContainerSpec container;
+  private final String hostname;
+  private final Path setpriv;
+
+  ProcessLaunch(AssignedTask task, String hostname) {
+    this(task, hostname, Path.of("/usr/bin/setpriv"));
+  }
+
+  /**
+   * @param setpriv the program of util-linux that changes the user
+   */
+  ProcessLaunch(AssignedTask task, String hostname, Path setpriv) {
+    this.task = task;
+    this.container = ProcessRules.container(task);
+    this.hostname = hostname;
+    this.setpriv = setpriv;
+  }
+
+  /** Shell text that sets the environment; nothing of the agent's own gets in. */
+  String environmentScript() {
+    StringBuilder script = new StringBuilder();
+    variables()
+        .forEach(
+            (k, v) ->
+                script.append("export ").append(k).append('=').append(quoted(v)).append('\n'));
+    return script.toString();
+  }
+
+  /** The name of the stop signal without SIG, or its number. */
+  String stopSignal() {
+    String signal = container.stopSignal().filter(s -> !s.isBlank()).orElse("TERM");
+    return signal.toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
+  }
+
+  /**
+   * What {@code launch.sh} is given: the directory, the change of user, the command.
+   *
+   * @throws EngineFailure if there is no such command, directory or user
+   */
+  List<String> command() {
+    List<String> command = ProcessRules.command(task);
+    requireDirectory();
+    Path executable = executable(command.get(0));
+    Optional<String> user = container.user().filter(u -> !u.isBlank());
+    List<String> line = new ArrayList<>(List.of(directory()));
+    if (user.map(name -> !isOwn(name)).orElseGet(OwnUser::isRoot)) {
+      if (user.isEmpty()) {
+        requireOpenToAll(command.get(0), executable);
+      }
+      line.addAll(userSwitch(user.orElse(NOBODY + ":" + NOBODY)));
+    }
+    line.addAll(WITH_VARIABLES);
+    line.addAll(command);
+    return line;
+  }
+
+  private static boolean isOwn(String user) {
+    return user.equals(System.getProperty("user.name")) || user.equals("root") && OwnUser.isRoot();
+  }
+
+  /** Else the task would end with a number that tells nobody why. */
+  private static void requireOpenToAll(String name, Path executable) {
+    try {
+      for (Path path = executable.toRealPath(); path != null; path = path.getParent()) {
+        if (!Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+          throw notStarted(
+              "exec: \""
+                  + name
+                  + "\": "
+                  + path
+                  + " is not open to the user nobody, as whom a service runs here that names no"
+                  + " other (--user)");
+        }
+      }
+    } catch (IOException e) {
+      throw notStarted("exec: \"" + name + "\": " + e.getMessage());
+    }
+  }
+
+  private Map<String, String> variables() {
+    Map<String, String> variables = new LinkedHashMap<>();
+    variables.put("PATH", PATH);
+    variables.put("HOSTNAME", container.hostname().filter(h -> !h.isBlank()).orElse(hostname));
+    for (String variable : container.env().orElse(List.of())) {
+      String[] parts = variable.split("=", 2);
+      if (parts.length == 2) {
+        variables.put(parts[0], parts[1]);
+      } else {
+        variables.remove(parts[0]);
+      }
+    }
+    variables.put(MARK, task.id().value());
+    return variables;
+  }
+
+  private String directory() {
+    return container.dir().filter(d -> !d.isBlank()).orElse("/");
+  }
+
+  private void requireDirectory() {
+    if (!Files.isDirectory(Path.of(directory()))) {
+      throw notStarted("no such directory: " + directory());
+    }
+  }
+
+  private Path executable(String name) {
+    if (name.contains("/")) {
+      Path file = Path.of(directory()).resolve(name);
+      if (!Files.isRegularFile(file)) {
+        throw notStarted("exec: \"" + name + "\": no such file or directory");
+      }
+      if (!Files.isExecutable(file)) {
+        throw notStarted("exec: \"" + name + "\": permission denied");
+      }
+      return file;
+    }
+    for (String directory : variables().getOrDefault("PATH", PATH).split(":")) {
+      Path file = Path.of(directory).resolve(name);
+      if (!name.isEmpty() && Files.isRegularFile(file) && Files.isExecutable(file)) {
+        return file;
+      }
+    }
+    throw notStarted("exec: \"" + name + "\": executable file not found in $PATH");
+  }
+
+  private List<String> userSwitch(String user) {
+    if (!OwnUser.isRoot()) {
+      throw notStarted("cannot become user " + user + ": the agent does not run as root");
+    }
+    if (!Files.isExecutable(setpriv)) {
+      throw notStarted(
+          "cannot become user "
+              + user
+              + ": "
+              + setpriv
+              + " is missing: install util-linux on this node, or run the service as root"
+              + " (--user root)");
+    }
+    String[] parts = user.split(":", 2);
+    String group = parts.length == 2 ? parts[1] : Passwd.groupOf(parts[0]).orElse("0");
+    return List.of(
+        setpriv.toString(), "--reuid=" + parts[0], "--regid=" + group, "--clear-groups", "--");
+  }
+
+  private static EngineFailure notStarted(String why) {
+    return EngineFailure.fatal("starting container failed: " + why);
+  }
+
+  private static String quoted(String text) {
+    return "'" + text.replace("'", "'\\''") + "'";
+  }
+}

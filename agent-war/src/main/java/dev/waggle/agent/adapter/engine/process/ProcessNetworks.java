@@ -1,0 +1,77 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.spec.IpamOptions;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How a task that runs as a process is linked to the bridges of its overlay networks. */
+final class ProcessNetworks {
+  /** Begins the name of the host's end of each link. */
+  static final String LINKS = "wp-";
+
+  /** Of the 15 characters of a device's name, two are left for the link's number. */
+  private static final int OF_ID = 10;
+
+  private ProcessNetworks() {}
+
+  /**
+   * Deletes the links of a task that has ended: a connection can hold its namespace for minutes.
+   */
+  static void unlink(TaskId task, HostLinks host) {
+    try {
+      host.links().stream()
+          .map(HostLinks.Link::name)
+          .filter(name -> name.startsWith(linksOf(task)))
+          .forEach(host::delete);
+    } catch (NetworkFailure e) {
+      throw EngineFailure.unclear(e.text(), e);
+    }
+  }
+
+  private static String linksOf(TaskId task) {
+    return LINKS + task.value().substring(task.value().length() - OF_ID);
+  }
+
+  /** Those of its attachments for which the managers gave it an address. */
+  static List<NetworkAttachment> overlays(AssignedTask task) {
+    return task.task().attachmentsOrEmpty().stream().filter(a -> !a.addresses().isEmpty()).toList();
+  }
+
+  /** What {@code attach.sh} is told of the networks of a task that has some. */
+  static List<String> arguments(AssignedTask task) {
+    List<NetworkAttachment> overlays = overlays(task);
+    List<String> words = new ArrayList<>(List.of(gateway(overlays.get(0)), router(overlays)));
+    for (int i = 0; i < overlays.size(); i++) {
+      String address = overlays.get(i).addresses().get(0);
+      words.add(Devices.bridge(overlays.get(i).network().id()));
+      words.add(linksOf(task.id()) + Integer.toString(i, Character.MAX_RADIX));
+      words.add(Ipv4.mac(Ipv4.withoutLength(address)));
+      words.add(address);
+    }
+    words.add("--");
+    return words;
+  }
+
+  private static String router(List<NetworkAttachment> overlays) {
+    return overlays.stream()
+        .filter(overlay -> !overlay.network().spec().isInternal())
+        .findFirst()
+        .map(ProcessNetworks::gateway)
+        .orElse("");
+  }
+
+  private static String gateway(NetworkAttachment overlay) {
+    return overlay.network().ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
+        .flatMap(pool -> pool.gateway().stream())
+        .findFirst()
+        .orElseThrow(
+            () -> EngineFailure.fatal("network " + overlay.network().name() + " has no gateway"));
+  }
+}

@@ -1,0 +1,162 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.dispatch.logs.LogWish;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Flow;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The two streams of a process in the order of their times. For a tail they are read twice, first
+ * to count the lines: they have 40 MB at most.
+ */
+final class ProcessOutput implements TaskOutput {
+  private static final int PARTS_AT_ONCE = 512;
+  private static final Duration LOOK = Duration.ofSeconds(1);
+
+  /** A task may fill its files faster than they are counted. */
+  private static final int MOST_RECOUNTS = 3;
+
+  private final TaskDirectory directory;
+  private final LogWish wish;
+  private final BooleanSupplier hasEnded;
+  private final List<OutputFile> files = new ArrayList<>();
+
+  /** Of each stream that is in the middle of a line, whether that line is wanted. */
+  private final Map<OutputFile, Boolean> begun = new HashMap<>();
+
+  /** How much may still be read without following: a task may write faster than anybody reads. */
+  private final Map<OutputFile, Long> left = new HashMap<>();
+
+  private final Map<Path, Long> lengths = new HashMap<>();
+  private List<Long> counted = List.of();
+  private int recounts;
+  private boolean counting;
+  private long toSkip;
+  private boolean ended;
+  private long lookedNanos = System.nanoTime();
+
+  ProcessOutput(TaskDirectory directory, LogWish wish, BooleanSupplier hasEnded) {
+    this.directory = directory;
+    this.wish = wish;
+    this.hasEnded = hasEnded;
+    begin();
+  }
+
+  private void begin() {
+    counting = wish.tail() >= 0;
+    toSkip = counting ? -wish.tail() : 0;
+    lengths.clear();
+    counted = olderFiles();
+    rewind();
+  }
+
+  /** Tells the older files from those that take their place. */
+  private List<Long> olderFiles() {
+    return Stream.of(false, true)
+        .map(stderr -> OutputFile.older(directory.outputFile(stderr)).toFile())
+        .flatMap(file -> Stream.of(file.lastModified(), file.length()))
+        .toList();
+  }
+
+  private void rewind() {
+    files.clear();
+    begun.clear();
+    left.clear();
+    for (boolean stderr : List.of(false, true)) {
+      if (stderr ? wish.stderr() : wish.stdout()) {
+        Path log = directory.outputFile(stderr);
+        OutputFile file = new OutputFile(log, stderr);
+        files.add(file);
+        long length =
+            lengths.computeIfAbsent(
+                log, it -> it.toFile().length() + OutputFile.older(it).toFile().length());
+        left.put(file, wish.follow() && !counting ? Long.MAX_VALUE : length);
+      }
+    }
+  }
+
+  @Override
+  public Flow read(Sink sink) throws IOException {
+    Set<OutputFile> dry = new HashSet<>();
+    for (int parts = 0; parts < PARTS_AT_ONCE; parts++) {
+      OutputFile next = earliest(dry);
+      if (next == null) {
+        return parts > 0 ? Flow.MOVED : atTheEnd();
+      }
+      long nanos = next.nanos();
+      Boolean known = begun.remove(next);
+      boolean wanted = known == null ? beginLine(nanos) : known;
+      ByteBuffer part = next.take();
+      left.merge(next, (long) -part.remaining(), Long::sum);
+      if (part.get(part.limit() - 1) != '\n') {
+        begun.put(next, wanted);
+      }
+      if (wanted) {
+        sink.part(next.isStderr(), nanos, "", part);
+      }
+    }
+    return Flow.MOVED;
+  }
+
+  private boolean beginLine(long nanos) {
+    toSkip += counting ? 1 : -1;
+    return !counting && toSkip < 0 && nanos >= wish.sinceNanos();
+  }
+
+  private @Nullable OutputFile earliest(Set<OutputFile> dry) throws IOException {
+    OutputFile first = null;
+    for (OutputFile file : files) {
+      if (left.getOrDefault(file, 0L) > 0 && !dry.contains(file)) {
+        if (!file.hasPart()) {
+          dry.add(file);
+        } else if (first == null || file.nanos() < first.nanos()) {
+          first = file;
+        }
+      }
+    }
+    return first;
+  }
+
+  private Flow atTheEnd() throws IOException {
+    if (counting) {
+      counting = false;
+      toSkip = Math.max(0, toSkip);
+      close();
+      rewind();
+      earliest(new HashSet<>()); // opens the files, which keeps their lines
+      if (!counted.equals(olderFiles()) && ++recounts <= MOST_RECOUNTS) {
+        close();
+        begin();
+      }
+      return Flow.MOVED;
+    }
+    if (ended || !wish.follow()) {
+      return Flow.ENDED;
+    }
+    toSkip = 0;
+    if (System.nanoTime() - lookedNanos > LOOK.toNanos()) {
+      lookedNanos = System.nanoTime();
+      ended = hasEnded.getAsBoolean(); // its last words are read once more
+    }
+    return Flow.IDLE;
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (OutputFile file : files) {
+      file.close();
+    }
+  }
+}

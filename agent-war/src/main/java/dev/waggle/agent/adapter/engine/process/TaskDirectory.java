@@ -1,0 +1,254 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.host.ProcStat;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.PublishMode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory of one task that runs as a process: what it is, who supervises it, how it ended.
+ * The supervisor writes {@code started/} and {@code exit}, this class the rest.
+ */
+final class TaskDirectory {
+  private static final String NODE = "node";
+  private static final String BOOT = "boot";
+  private static final String SIGNAL = "stop-signal";
+  private static final String ENVIRONMENT = "env";
+  private static final String PORTS = "ports";
+  private static final Pattern PORT = Pattern.compile("([0-9]{1,5})/(tcp|udp|sctp)");
+  private static final String EXIT = "exit";
+
+  /** More than a supervisor needs from its first act to its second. */
+  private static final Duration BEGIN_LIMIT = Duration.ofSeconds(10);
+
+  private final Path path;
+
+  private TaskDirectory(Path path) {
+    this.path = path;
+  }
+
+  static TaskDirectory of(Path tasks, TaskId task) {
+    return new TaskDirectory(tasks.resolve(task.value()));
+  }
+
+  /** The task of a directory; empty if its name is not the one of a task. */
+  static Optional<TaskId> taskOf(Path directory) {
+    String name = directory.getFileName().toString();
+    return Ids.isWellFormed(name) ? Optional.of(new TaskId(name)) : Optional.empty();
+  }
+
+  Path path() {
+    return path;
+  }
+
+  Path outputFile(boolean stderr) {
+    return path.resolve(stderr ? "stderr.log" : "stdout.log");
+  }
+
+  Path exitFile() {
+    return path.resolve(EXIT);
+  }
+
+  /** The node whose task it is; empty if it was never made wholly. */
+  Optional<NodeId> node() {
+    return readTwice(NODE).filter(Ids::isWellFormed).map(NodeId::new);
+  }
+
+  /** Makes it; the node's name comes last and makes it valid. */
+  void make(NodeId node, String stopSignal, String environment) {
+    try {
+      Files.createDirectories(path);
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+      writeTwice(SIGNAL, stopSignal);
+      write(ENVIRONMENT, environment);
+      writeTwice(NODE, node.value());
+    } catch (IOException e) {
+      throw EngineFailure.temporary("making " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  String stopSignal() {
+    return readTwice(SIGNAL).orElse("TERM");
+  }
+
+  /** Notes the machine's life in which it is started: pids mean nothing in another one. */
+  void noteBoot(String bootId) {
+    try {
+      writeTwice(BOOT, bootId);
+    } catch (IOException e) {
+      throw EngineFailure.temporary("writing to " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Notes the ports of the host on which the task listens itself. */
+  void notePorts(List<PortConfig> ports) {
+    if (ports.isEmpty()) {
+      return;
+    }
+    try {
+      write(
+          PORTS,
+          ports.stream()
+              .map(port -> port.targetPortOrZero() + "/" + port.protocolOrDefault().apiName())
+              .collect(Collectors.joining(" ")));
+    } catch (IOException e) {
+      throw EngineFailure.temporary("writing to " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  List<PortConfig> ports() {
+    return PORT.matcher(read(path.resolve(PORTS)).orElse(""))
+        .results()
+        .map(
+            port -> {
+              Optional<Long> number = Optional.of(Long.valueOf(port.group(1)));
+              return new PortConfig(
+                  Optional.empty(),
+                  Optional.of(port.group(2)),
+                  number,
+                  number,
+                  Optional.of(PublishMode.HOST.apiName()),
+                  Extra.NONE);
+            })
+        .toList();
+  }
+
+  boolean hasJoinedNetworks() {
+    return Files.exists(path.resolve("started").resolve("resolv.conf"));
+  }
+
+  /** Why a task that has ended never got its networks. */
+  Optional<String> networkError() {
+    return read(path.resolve("started").resolve("error"))
+        .map(said -> "joining its networks: " + said.lines().findFirst().orElse("broken off"));
+  }
+
+  boolean isOfBoot(String bootId) {
+    return readTwice(BOOT).filter(bootId::equals).isPresent();
+  }
+
+  boolean isStarted() {
+    return Files.isDirectory(path.resolve("started"));
+  }
+
+  /** Whether its supervisor may not have had the time to write itself down. */
+  boolean isJustStarted() {
+    try {
+      Instant started = Files.getLastModifiedTime(path.resolve("started")).toInstant();
+      return Instant.now().isBefore(started.plus(BEGIN_LIMIT));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Its supervisor, once that has written itself down. */
+  Optional<ProcStat> supervisor() {
+    return read(path.resolve("started").resolve("supervisor")).flatMap(ProcStat::parse);
+  }
+
+  /** The process of the task itself, once it has begun. */
+  Optional<ProcStat> process() {
+    return read(path.resolve("started").resolve("task")).flatMap(ProcStat::parse);
+  }
+
+  /** How it ended, as its supervisor wrote down. */
+  Optional<Integer> exitCode() {
+    return read(exitFile()).flatMap(TaskDirectory::number);
+  }
+
+  void delete() {
+    if (!Files.exists(path)) {
+      return;
+    }
+    try {
+      Files.deleteIfExists(path.resolve(NODE)); // first: half a directory is nobody's task
+      Files.walkFileTree(path, new Deleting());
+    } catch (IOException e) {
+      throw EngineFailure.temporary("deleting " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Two equal lines, each with its checksum: by a changed byte a task that runs would be nobody's,
+   * or of another life of the machine.
+   */
+  private void writeTwice(String name, String word) throws IOException {
+    write(name, summed(word).repeat(2));
+  }
+
+  /** The word that stands before its checksum somewhere; older versions wrote the word alone. */
+  private Optional<String> readTwice(String name) {
+    String text = read(path.resolve(name)).orElse("");
+    return Stream.of(text.split("\\s"))
+        .filter(word -> text.contains(summed(word).strip()))
+        .findFirst()
+        .or(() -> Optional.of(text).filter(word -> word.matches("\\S+")));
+  }
+
+  private static String summed(String word) {
+    CRC32C sum = new CRC32C();
+    sum.update(word.getBytes(StandardCharsets.ISO_8859_1));
+    return "%s %08x\n".formatted(word, sum.getValue());
+  }
+
+  private void write(String name, String text) throws IOException {
+    Path fresh = path.resolve(name + ".new");
+    Files.writeString(fresh, text);
+    Files.move(fresh, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static Optional<Integer> number(String text) {
+    return text.matches("[0-9]{1,3}") ? Optional.of(Integer.valueOf(text)) : Optional.empty();
+  }
+
+  private static Optional<String> read(Path file) {
+    try {
+      return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1).strip());
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw EngineFailure.temporary("reading " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static final class Deleting extends SimpleFileVisitor<Path> {
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+      Files.deleteIfExists(file);
+      return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure)
+        throws IOException {
+      if (failure != null) {
+        throw failure;
+      }
+      Files.deleteIfExists(directory);
+      return FileVisitResult.CONTINUE;
+    }
+  }
+}

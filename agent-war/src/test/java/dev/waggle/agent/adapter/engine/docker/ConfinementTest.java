@@ -1,0 +1,32 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import org.junit.jupiter.api.Test;
+
+class ConfinementTest {
+  private static Confinement of(String options, String directory) throws JsonProcessingException {
+    String info = "{'SecurityOptions':%s,'DockerRootDir':'%s'}".formatted(options, directory);
+    return Confinement.of(new ObjectMapper().readTree(info.replace('\'', '"')));
+  }
+
+  @Test
+  void only_the_security_options_say_that_containers_are_confined() throws JsonProcessingException {
+    assertThat(of("['name=seccomp,profile=/etc/name=selinux']", "/data/1.2"))
+        .isEqualTo(Confinement.NONE);
+    assertThat(of("null", "/var/lib/docker")).isEqualTo(Confinement.NONE);
+    assertThat(of("['name=selinux','name=userns']", "/var/lib/docker/100000.200000"))
+        .isEqualTo(new Confinement(true, 100_000, 200_000));
+  }
+
+  @Test
+  void a_remapped_root_that_the_engine_does_not_tell_is_not_guessed() {
+    assertThatThrownBy(() -> of("['name=userns']", "/var/lib/docker"))
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessageContaining("remaps users");
+  }
+}

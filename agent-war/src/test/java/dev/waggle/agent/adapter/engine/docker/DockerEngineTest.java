@@ -1,0 +1,328 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import static dev.waggle.agent.core.TestTasks.NODE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.StopRule;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.Mount;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.node.SharedSocket;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is made of answers that a healthy engine rarely gives. */
+class DockerEngineTest {
+  private static final String LIST = "GET /containers/json";
+  private static final String FAULT = "{\"message\":\"out of luck\"}";
+
+  private final AnsweringEngine answering = new AnsweringEngine();
+  private final AssignedTask task = TestTasks.assigned(1, TaskState.RUNNING);
+  private final TaskRef ref = TaskRef.of(task);
+  private final String name = ContainerName.of(task);
+  private DockerEngine engine;
+
+  @BeforeEach
+  void connect(@TempDir Path nowhere) {
+    engine =
+        new DockerEngine(
+            EngineClients.of(URI.create("unix:///nowhere"), nowhere).answeredBy(answering),
+            new MemoryFiles(List.of(), true));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    engine.close();
+  }
+
+  private void shows(String id, String status) {
+    answering.answers(
+        "GET /containers/" + id + "/json",
+        200,
+        "{\"Id\":\"" + id + "\",\"State\":{\"Status\":\"" + status + "\",\"Pid\":7}}");
+  }
+
+  /** One of the engine's list that carries the labels of the task. */
+  private String labelled(String id, String name) {
+    return """
+    {"Id":"%s","Names":["/%s"],"State":"running","Status":"Up 2 seconds","Labels":{
+      "com.docker.swarm.node.id":"%s","com.docker.swarm.task.id":"%s",
+      "com.docker.swarm.task.name":"%s"}}\
+    """
+        .formatted(id, name, NODE, task.id(), this.name);
+  }
+
+  private void lists(String... containers) {
+    answering.answers(LIST, 200, "[" + String.join(",", containers) + "]");
+  }
+
+  private void make() {
+    answering.answers("POST /containers/create", 201, "{\"Id\":\"c1\",\"Warnings\":[]}");
+    engine.create(task);
+  }
+
+  @Test
+  void a_start_that_succeeded_has_not_failed_because_the_look_after_it_did() {
+    make();
+    answering.answers("POST /containers/c1/start", 204, "");
+    answering.answers("GET /containers/c1/json", 500, FAULT);
+    assertThatThrownBy(() -> engine.start(task))
+        .isInstanceOf(EngineFailure.Unclear.class)
+        .hasMessage("out of luck");
+    shows("c1", "running");
+    assertThat(engine.start(task)).isEqualTo(ContainerView.running("c1", 7));
+    assertThat(answering.asked).containsOnlyOnce("POST /containers/c1/start");
+  }
+
+  @Test
+  void a_task_that_mounts_the_engines_socket_gets_the_nodes_before_it_starts(@TempDir Path data)
+      throws IOException {
+    SharedSocket socket = shared(data);
+    AssignedTask tool =
+        TestTasks.assigned(
+            1,
+            TaskState.RUNNING,
+            ContainerSpec.of("tool")
+                .withMounts(
+                    List.of(
+                        bind("/data", "/data"), bind("/run/engine.sock", "/var/run/docker.sock"))));
+    answering.answers("POST /containers/create", 201, "{\"Id\":\"c1\",\"Warnings\":[]}");
+    answering.answers("PUT /containers/c1/archive", 200, "");
+    answering.answers("POST /containers/c1/start", 204, "");
+    shows("c1", "running");
+    engine.create(tool);
+    assertThat(answering.bodies)
+        .last()
+        .asString()
+        .contains("\"/data\"", "\"" + socket.directory() + "\"", "\"/run/waggle\"")
+        .doesNotContain("/run/engine.sock", "docker.sock");
+
+    engine.start(tool);
+    assertThat(answering.asked)
+        .containsSubsequence("PUT /containers/c1/archive", "POST /containers/c1/start");
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(new ByteArrayInputStream(socket.link("/var/run/a")))) {
+      TarArchiveEntry link = tar.getNextEntry();
+      assertThat(link.getName()).isEqualTo("var/run/a");
+      assertThat(link.isSymbolicLink()).isTrue();
+      assertThat(link.isCheckSumOK()).isTrue();
+      assertThat(link.getLinkName()).isEqualTo("/run/waggle/sock");
+      assertThat(tar.getNextEntry()).isNull();
+    }
+  }
+
+  @Test
+  void an_engine_that_does_not_see_the_nodes_socket_leaves_its_own_to_containers(@TempDir Path data)
+      throws IOException {
+    SharedSocket socket = shared(data);
+    answering.refuses(socket.directory().toString());
+    answering.answers("POST /containers/create", 201, "{\"Id\":\"c1\",\"Warnings\":[]}");
+    ContainerSpec tool =
+        ContainerSpec.of("tool")
+            .withMounts(List.of(bind("/run/engine.sock", "/var/run/docker.sock")));
+
+    engine.create(TestTasks.assigned(1, TaskState.RUNNING, tool));
+
+    assertThat(answering.bodies).last().asString().contains("/run/engine.sock");
+  }
+
+  /** The node's socket in the place of the engine's, /run/engine.sock. */
+  private SharedSocket shared(Path data) throws IOException {
+    SharedSocket socket = new SharedSocket(data, Path.of("/run/engine.sock"));
+    Files.createDirectory(socket.directory());
+    engine.sharing(socket);
+    return socket;
+  }
+
+  private static Mount bind(String source, String target) {
+    return new Mount(
+        Optional.of("bind"),
+        Optional.of(source),
+        Optional.of(target),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Extra.NONE);
+  }
+
+  @Test
+  void a_refused_start_is_final_only_if_nothing_runs() {
+    make();
+    answering.answers("POST /containers/c1/start", 500, FAULT);
+    shows("c1", "running");
+    assertThat(engine.start(task)).isEqualTo(ContainerView.running("c1", 7));
+    shows("c1", "created");
+    assertThatThrownBy(() -> engine.start(task))
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessage("starting container failed: out of luck");
+  }
+
+  @Test
+  void a_container_that_is_still_being_made_is_waited_for_and_somebody_elses_is_not() {
+    answering.answers("POST /containers/create", 409, "{\"message\":\"the name is in use\"}");
+    lists();
+    assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
+    shows(name, "running");
+    assertThatThrownBy(() -> engine.create(task))
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessage("the name is in use");
+    lists(labelled("c1", name));
+    shows("c1", "created");
+    assertThat(engine.create(task).id()).isEqualTo("c1");
+  }
+
+  /** As the engine's own swarm has it. */
+  @ParameterizedTest
+  @CsvSource({
+    "20.10.24+dfsg1, No such image: alpine",
+    "28.5.2, No such image: alpine",
+    "29.6.1, No such image: alpine",
+    "29.7.0, unauthorized",
+    "29.10.0-rc.1, unauthorized",
+    "30.0.0, unauthorized"
+  })
+  void without_an_image_the_reason_is_the_one_of_the_engines_version(
+      String version, String reason) {
+    answering
+        .answers("GET /info", 200, "{\"NCPU\":1,\"ServerVersion\":\"" + version + "\"}")
+        .answers("POST /images/create", 500, "{\"message\":\"unauthorized\"}")
+        .answers("POST /containers/create", 404, "{\"message\":\"No such image: alpine\"}");
+    engine.describe();
+    engine.pull(task);
+    assertThatThrownBy(() -> engine.create(task))
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessage(reason);
+  }
+
+  @Test
+  void an_answer_to_create_that_cannot_be_read_is_asked_for_again() {
+    answering.answers("POST /containers/create", 201, "{\"Id\":");
+    assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
+  }
+
+  /** What stands in the engine's place while it starts, such as a proxy, may answer like this. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          404 | {"message":"page not found"}
+          200 | ''
+          200 | {}
+          200 | null
+          """)
+  void an_answer_that_lists_nothing_does_not_say_that_there_is_no_container(
+      int status, String body) {
+    lists(labelled("c1", name));
+    shows("c1", "running");
+    assertThat(engine.inspect(ref)).isPresent();
+    answering.answers(LIST, status, body);
+    answering.answers("GET /containers/c1/json", 404, "{\"message\":\"page not found\"}");
+    assertThatThrownBy(() -> engine.inspect(ref)).isInstanceOf(EngineFailure.Unclear.class);
+    assertThatThrownBy(() -> engine.runningOf(NODE)).isInstanceOf(EngineFailure.Unclear.class);
+    assertThatThrownBy(() -> engine.remove(ref, StopRule.DEFAULT))
+        .isInstanceOf(EngineFailure.Unclear.class);
+  }
+
+  @Test
+  void an_engine_that_does_not_say_what_it_has_is_none_without_processors() {
+    answering.answers("GET /info", 200, "{}");
+    assertThatThrownBy(engine::describe).isInstanceOf(EngineFailure.Unclear.class);
+    answering.answers("GET /info", 200, "{\"NCPU\":2,\"MemTotal\":1024}");
+    assertThat(engine.describe().nanoCpus()).isEqualTo(2_000_000_000L);
+  }
+
+  @Test
+  void what_only_has_the_labels_of_a_task_is_somebodys_own() {
+    lists(labelled("copy", "eager_lamarr"));
+    shows("copy", "running");
+    assertThat(engine.inspect(ref)).isEmpty();
+    assertThat(engine.tasksOf(NODE)).isEmpty();
+    assertThat(engine.runningOf(NODE)).isEmpty();
+    assertThat(engine.tasksBeside(new NodeId("f".repeat(25)))).isEmpty();
+    engine.remove(ref, StopRule.DEFAULT);
+    assertThat(answering.asked).allMatch(request -> request.startsWith("GET"));
+    lists(labelled("copy", "eager_lamarr"), labelled("c1", name));
+    shows("c1", "running");
+    assertThat(engine.inspect(ref)).contains(ContainerView.running("c1", 7));
+    assertThat(engine.runningOf(NODE)).containsExactly(Map.entry(task.id(), true));
+    lists(labelled("c1", name).replace("2 seconds", "3 minutes (unhealthy)"));
+    assertThat(engine.runningOf(NODE)).containsExactly(Map.entry(task.id(), false));
+    lists(labelled("c1", name).replace("\"running\"", "\"exited\""));
+    assertThat(engine.runningOf(NODE)).isEmpty();
+  }
+
+  @Test
+  void a_container_that_was_renamed_by_hand_is_found_by_the_id_that_was_kept() {
+    lists(labelled("copy", "eager_lamarr"), labelled("c1", "mine"));
+    shows("c1", "running");
+    engine.recall(ref, "c1");
+    assertThat(engine.inspect(ref)).contains(ContainerView.running("c1", 7));
+    engine.recall(ref, "c2");
+    assertThat(engine.tasksOf(NODE)).as("found before").containsExactly(task.id());
+  }
+
+  @Test
+  void who_is_given_the_name_of_a_tasks_container_is_not_the_tasks() {
+    lists(labelled("c1", name));
+    shows("c1", "running");
+    assertThat(engine.inspect(ref)).isPresent();
+    answering.answers("GET /containers/c1/json", 404, "{}");
+    lists(labelled("copy", name));
+    shows("copy", "running");
+    isLeftAlone();
+  }
+
+  @Test
+  void who_has_name_and_labels_of_a_task_from_an_image_is_not_the_tasks() {
+    lists(labelled("copy", name).replaceFirst("\\{", "{\"ImageID\":\"sha256:1\","));
+    shows("copy", "running");
+    answering.answers(
+        "GET /images/sha256:1/json",
+        200,
+        "{\"Config\":{\"Labels\":{\"com.docker.swarm.task.id\":\"" + task.id() + "\"}}}");
+    isLeftAlone();
+    isLeftAlone(); // also once the task is forgotten
+  }
+
+  @Test
+  void an_image_that_cannot_be_looked_at_hides_its_container_only() {
+    lists(labelled("c1", name).replaceFirst("\\{", "{\"ImageID\":\"sha256:1\","));
+    answering.answers("GET /images/sha256:1/json", 500, FAULT);
+    assertThat(engine.tasksOf(NODE)).isEmpty();
+    assertThatThrownBy(() -> engine.inspect(ref)).isInstanceOf(EngineFailure.Unclear.class);
+  }
+
+  private void isLeftAlone() {
+    assertThat(engine.inspect(ref)).isEmpty();
+    assertThat(engine.tasksOf(NODE)).isEmpty();
+    engine.remove(ref, StopRule.DEFAULT);
+    assertThat(answering.asked).allMatch(request -> request.startsWith("GET"));
+  }
+}

@@ -1,0 +1,195 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import static dev.waggle.agent.adapter.engine.docker.Attached.task;
+import static dev.waggle.agent.adapter.engine.docker.Attached.to;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.site;
+import static dev.waggle.dispatch.network.NetworkForm.MESH;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.NetworkRow;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a node does about an engine whose containers or bridges are not as it asked. */
+class EngineAuditTest {
+  private static final String ENGINE_27 = "1.47";
+  private static final String ENGINE_28 = "1.48";
+  private static final String RANDOM_MAC = "aa:eb:39:5e:f3:b9";
+  private static final AssignedTask TASK = task(5, to(INGRESS, 5), to(APP, 5));
+
+  private final AnsweringEngine answering = new AnsweringEngine();
+  private final DockerEngine engine;
+  private final Bridges bridges;
+
+  EngineAuditTest(@TempDir Path nowhere) {
+    EngineClients clients = EngineClients.of(URI.create("unix:///nowhere"), nowhere);
+    engine = new DockerEngine(clients.answeredBy(answering), new MemoryFiles(List.of(), true));
+    bridges = engine.networked(MESH).bridges();
+    answering.speaks(ENGINE_28);
+    answers("GET /containers/json", "[]");
+    answers("POST /containers/create", "{'Id':'c1'}");
+    hasBridges(true, INGRESS, APP);
+  }
+
+  private void answers(String request, String json) {
+    answering.answers(request, 200, json.replace('\'', '"'));
+  }
+
+  private void hasBridges(boolean unprotected, NetworkRow... rows) {
+    answers(
+        "GET /networks", Stream.of(rows).map(row -> bridge(row, unprotected)).toList().toString());
+  }
+
+  private static String bridge(NetworkRow row, boolean unprotected) {
+    ObjectNode listed =
+        new ObjectMapper()
+            .valueToTree(new BridgeSpec(site(row), row, MESH, unprotected).settings());
+    return listed.put("Id", row.name() + "-id").put("Name", row.name()).toString();
+  }
+
+  /** The task runs, rightly on ingress, and so on {@code app}. */
+  private void runsWith(String ip, String mac) {
+    String container =
+        """
+        {'Id':'c1','Names':['/t'],'State':{'Status':'running'},
+         'Labels':{'com.docker.swarm.node.id':'%s','com.docker.swarm.task.id':'%s','com.docker.swarm.task.name':'t'},
+         'NetworkSettings':{'Networks':{
+           'ingress':{'IPAddress':'10.9.0.5','MacAddress':'02:42:0a:09:00:05'},
+           'app':{'IPAMConfig':{'IPv4Address':'10.9.1.5'},'IPAddress':'%s','MacAddress':'%s'}}}}
+        """
+            .formatted(TestTasks.NODE, TASK.id(), ip, mac);
+    answers("GET /containers/json", "[" + container + "]");
+    answers("GET /containers/c1/json", container);
+  }
+
+  private Audit audit(Site site) {
+    assertThat(bridges.keep(site)).as("networks that no task can join").isEmpty();
+    return bridges.audit(site);
+  }
+
+  private static Site withTask(Duty duty) {
+    return LocalSites.web(List.of(), LocalSites.member(5, duty));
+  }
+
+  @Test
+  void a_wrong_mac_address_goes_into_the_table_and_the_task_runs_on() {
+    Site site = withTask(Duty.SERVING);
+    runsWith("10.9.1.5", "02:42:0a:09:01:05");
+    assertThat(audit(site).corrected(site.table())).isEqualTo(site.table());
+
+    runsWith("10.9.1.5", RANDOM_MAC);
+    Audit audit = audit(site);
+    assertThat(audit.corrected(site.table()).members().get(0).addresses())
+        .extracting(MemberRow.Address::mac)
+        .containsExactly(Optional.empty(), Optional.of(RANDOM_MAC));
+    assertThat(audit.troubles()).isEmpty();
+    assertThat(answering.asked).allMatch(request -> request.startsWith("GET "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10.9.1.77", "''"})
+  void a_task_without_its_address_is_told_unless_it_is_stopping(String ip) {
+    runsWith(ip, RANDOM_MAC);
+    assertThat(audit(withTask(Duty.SERVING)).troubles())
+        .singleElement()
+        .asString()
+        .contains("network app", TASK.id().value(), "10.9.1.5", "remove the container");
+    assertThat(audit(withTask(Duty.DRAINED)).troubles()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"02:42:0a:09:01:05,0", RANDOM_MAC + ",1"})
+  void a_container_with_a_wrong_address_asks_for_an_audit_at_once(String mac, int hints) {
+    AtomicInteger told = new AtomicInteger();
+    bridges.watch(told::incrementAndGet);
+    runsWith("10.9.1.5", mac);
+    engine.inspect(TaskRef.of(TASK));
+    assertThat(told).hasValue(hints);
+  }
+
+  @Test
+  void the_end_of_the_event_stream_is_told() {
+    AtomicInteger breaks = new AtomicInteger();
+    answers("GET /events", "");
+    bridges.watch(() -> {});
+    bridges.whenWatchBreaks(breaks::incrementAndGet);
+    bridges.keep(site(INGRESS, APP));
+    await().atMost(Duration.ofSeconds(60)).until(() -> breaks.get() == 1);
+  }
+
+  @Test
+  void bridges_from_before_engine_28_are_told_while_they_are_in_use_and_take_tasks() {
+    hasBridges(false, INGRESS, APP);
+    Stream.of("ingress", "app")
+        .forEach(name -> answering.answers("DELETE /networks/" + name + "-id", 403, "{}"));
+    assertThat(audit(site(INGRESS, APP)).troubles())
+        .singleElement()
+        .asString()
+        .contains("before engine 28 (ingress, app)", "drain this node");
+    assertThat(engine.create(TASK).id()).isEqualTo("c1");
+  }
+
+  @Test
+  void an_idle_bridge_from_before_engine_28_is_recreated() {
+    hasBridges(false, INGRESS);
+    answers("DELETE /networks/ingress-id", "");
+    bridges.keep(site(INGRESS));
+    assertThat(answering.asked)
+        .containsSubsequence("DELETE /networks/ingress-id", "POST /networks/create");
+    assertThat(answering.bodies).last().asString().contains("nat-unprotected");
+  }
+
+  @Test
+  void no_task_is_the_first_on_a_bridge_from_before_engine_28() {
+    hasBridges(false, INGRESS, APP);
+    answers("DELETE /networks/ingress-id", "");
+    assertThatThrownBy(() -> engine.create(TASK)).isInstanceOf(EngineFailure.Unclear.class);
+    assertThat(answering.asked)
+        .contains("DELETE /networks/ingress-id")
+        .doesNotContain("POST /containers/create");
+  }
+
+  @Test
+  void a_bridge_from_before_engine_28_stays_for_a_stopped_guest() {
+    NetworkRow open = APP.withAttachable(true);
+    hasBridges(false, open);
+    answers("GET /containers/json", "[{'Id':'g','NetworkSettings':{'Networks':{'app':{}}}}]");
+    assertThat(audit(site(open)).troubles()).hasSize(1);
+    engine.create(task(5, to(open, 5)));
+    assertThat(answering.asked).noneMatch(request -> request.startsWith("DELETE "));
+  }
+
+  @Test
+  void an_engine_before_28_keeps_its_bridges() {
+    answering.speaks(ENGINE_27);
+    hasBridges(false, INGRESS, APP);
+    assertThat(audit(site(INGRESS, APP)).troubles()).isEmpty();
+    engine.create(TASK);
+    assertThat(answering.asked).noneMatch(request -> request.startsWith("DELETE "));
+  }
+}

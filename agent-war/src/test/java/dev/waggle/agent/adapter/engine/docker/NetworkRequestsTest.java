@@ -1,0 +1,179 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import static dev.waggle.agent.adapter.engine.docker.Attached.task;
+import static dev.waggle.agent.adapter.engine.docker.Attached.to;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.site;
+import static dev.waggle.dispatch.network.NetworkForm.LOCAL;
+import static dev.waggle.dispatch.network.NetworkForm.MESH;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.net.OverlayLabels;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What engines of each version are asked for networks, and what is made of their answers. */
+class NetworkRequestsTest {
+  private static final NetworkRow VAULT = LocalSites.network(2, "vault").withInternal(true);
+  private static final String NAMESERVER = ",'DNSConfig':{'Nameservers':['192.0.2.53']}";
+
+  private final AnsweringEngine answering = new AnsweringEngine();
+  private final DockerEngine engine;
+
+  NetworkRequestsTest(@TempDir Path nowhere) {
+    EngineClients clients = EngineClients.of(URI.create("unix:///nowhere"), nowhere);
+    engine = new DockerEngine(clients.answeredBy(answering), new MemoryFiles(List.of(), true));
+    answers("GET /networks", Stream.of(INGRESS, APP, VAULT).map(this::listed).toList().toString());
+    answers("POST /containers/create", "{'Id':'c1'}");
+    answers(
+        "GET /containers/c1/json",
+        "{'Id':'c1','State':{'Status':'created'},'NetworkSettings':{'Networks':{'ingress':{}}}}");
+    answers("POST /networks/app/connect", "");
+    answers("POST /containers/c1/start", "");
+  }
+
+  private String listed(NetworkRow row) {
+    return "{'Id':'e%s','Name':'%s','Labels':{'%s':'%s'},'IPAM':{'Config':[{'Subnet':'%s','Gateway':'%s'}]}}"
+        .formatted(
+            row.vni(), row.name(), OverlayLabels.NETWORK, row.id(), row.subnet(), row.gateway());
+  }
+
+  private void answers(String request, String json) {
+    answering.answers(request, 200, json.replace('\'', '"'));
+  }
+
+  private String lastBody() {
+    return answering.bodies.get(answering.bodies.size() - 1).replace('"', '\'');
+  }
+
+  private String created(NetworkForm form, AssignedTask task) {
+    engine.networked(form).create(task);
+    return lastBody();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.41,MESH,false",
+    "1.47,MESH,false",
+    "1.48,MESH,true",
+    "1.52,MESH,true",
+    "1.52,LOCAL,false"
+  })
+  void only_the_mesh_opens_its_networks_and_only_from_engine_28_on(
+      String api, NetworkForm form, boolean opened) {
+    answering.speaks(api);
+    answers("GET /networks", "[]");
+    engine.networked(form).bridges().keep(site(INGRESS));
+    assertThat(lastBody()).contains("bridge.name':'wb-000wwwwwwwww'", "'IPRange':'10.9.0.1/32'");
+    assertThat(lastBody().contains("gateway_mode_ipv4':'nat-unprotected'")).isEqualTo(opened);
+    assertThat(lastBody().contains("enable_icc':'false'")).isEqualTo(form == LOCAL);
+  }
+
+  @Test
+  void from_api_1_44_on_the_create_request_has_all_networks_with_their_mac_addresses() {
+    answering.speaks("1.44");
+    assertThat(created(MESH, task(5, to(INGRESS, 5), to(APP, 6))))
+        .contains(
+            "'NetworkMode':'ingress'",
+            "'MacAddress':'02:42:0a:09:00:05'",
+            "'app':{'IPAMConfig':{'IPv4Address':'10.9.1.6'},'MacAddress':'02:42:0a:09:01:06'}");
+  }
+
+  @Test
+  void an_older_engine_gets_the_first_network_at_the_create_and_the_others_before_the_start() {
+    answering.speaks("1.43");
+    AssignedTask task = task(5, to(INGRESS, 5), to(APP, 6));
+    assertThat(created(MESH, task))
+        .contains(
+            "'NetworkMode':'ingress'",
+            "{'ingress':{'GwPriority':-1,'IPAMConfig':{'IPv4Address':'10.9.0.5'},'MacAddress':'02:42:0a:09:00:05'}}");
+    engine.start(task);
+    assertThat(lastBody())
+        .contains("{'IPAMConfig':{'IPv4Address':'10.9.1.6'},'MacAddress':'02:42:0a:09:01:06'}");
+  }
+
+  @Test
+  void in_the_mesh_names_are_asked_at_a_gateway_that_leads_out_if_there_is_one() {
+    assertThat(created(MESH, task(5, NAMESERVER, to(INGRESS, 5), to(VAULT, 5), to(APP, 5))))
+        .contains("'Dns':['10.9.1.1']");
+    assertThat(created(MESH, task(5, to(INGRESS, 5), to(VAULT, 5)))).contains("'Dns':['10.9.2.1']");
+    assertThat(created(MESH, task(5, NAMESERVER, to(INGRESS, 5)))).contains("'Dns':['192.0.2.53']");
+    assertThat(created(LOCAL, task(5, NAMESERVER, to(APP, 5)))).contains("'Dns':['192.0.2.53']");
+  }
+
+  @Test
+  void in_the_mesh_a_task_may_answer_by_another_network_than_ingress() {
+    String strict = ",'Sysctls':{'net.ipv4.conf.all.rp_filter':'1'}";
+    assertThat(created(MESH, task(5, to(INGRESS, 5), to(APP, 5)))).contains("rp_filter':'2'");
+    assertThat(created(MESH, task(5, strict, to(INGRESS, 5), to(APP, 5))))
+        .contains("rp_filter':'1'");
+    assertThat(created(MESH, task(5, to(VAULT, 5), to(APP, 5)))).doesNotContain("rp_filter");
+  }
+
+  @Test
+  void in_the_small_form_a_task_starts_with_its_names_unless_its_health_is_awaited() {
+    String names = "'Aliases':['web','tasks.web','www','tasks.www']";
+    AssignedTask checked = task(5, ",'Healthcheck':{'Test':['CMD','true']}", to(APP, 5));
+    assertThat(created(LOCAL, task(5, to(APP, 5)))).contains(names);
+    assertThat(created(LOCAL, task(5, to(INGRESS, 5)))).doesNotContain(names);
+    assertThat(created(LOCAL, checked)).doesNotContain(names);
+    assertThat(created(LOCAL, Attached.withHostPort(checked))).contains(names);
+
+    answers(
+        "GET /images/" + LocalDockerd.IMAGE + "/json",
+        "{'Config':{'Healthcheck':{'Test':['CMD-SHELL','true']}}}");
+    assertThat(created(LOCAL, task(5, to(APP, 5)))).doesNotContain(names);
+    assertThat(created(LOCAL, task(5, ",'Healthcheck':{'Test':['NONE']}", to(APP, 5))))
+        .contains(names);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed to set up container networking: Address already in use,true",
+    "failed to set up container networking: network app not found,true",
+    "listen tcp4 0.0.0.0:80: bind: address already in use,false"
+  })
+  void a_start_is_tried_again_if_its_refusal_passes(String words, boolean again) {
+    AssignedTask task = task(5, to(INGRESS, 5));
+    created(MESH, task);
+    answering.answers("POST /containers/c1/start", 500, "{\"message\":\"" + words + "\"}");
+    assertThatThrownBy(() -> engine.start(task))
+        .isInstanceOf(again ? EngineFailure.Unclear.class : EngineFailure.Fatal.class);
+  }
+
+  @Test
+  void a_guest_with_a_random_mac_address_is_told_with_it_and_a_renamed_task_is_no_guest() {
+    String guest =
+        "{'Id':'g','NetworkSettings':{'Networks':{'app':{'NetworkID':'e4097','IPAddress':'10.9.1.9','MacAddress':'7a:01:02:03:04:05'}}}}";
+    answers("GET /containers/json", "[" + guest + "]");
+    answers("GET /containers/g/json", guest);
+    Bridges bridges = engine.networked(MESH).bridges();
+    Site open = site(APP.withAttachable(true));
+    assertThat(bridges.guests(open).get(0).addresses().get(0).mac()).contains("7a:01:02:03:04:05");
+
+    List<MemberRow> tasks = List.of(LocalSites.member(9, MemberRow.Duty.SERVING));
+    assertThat(bridges.guests(site(open.table().withMembers(tasks)))).isEmpty();
+  }
+
+  @Test
+  void an_engine_that_is_not_networked_refuses_the_task() {
+    assertThatThrownBy(() -> engine.accept(task(5, to(APP, 5))))
+        .hasMessage("network app cannot be reached from this node");
+  }
+}

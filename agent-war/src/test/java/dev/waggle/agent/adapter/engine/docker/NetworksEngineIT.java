@@ -1,0 +1,320 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import static dev.waggle.agent.adapter.engine.docker.Attached.task;
+import static dev.waggle.agent.adapter.engine.docker.Attached.to;
+import static dev.waggle.agent.adapter.engine.docker.Attached.toLocal;
+import static dev.waggle.agent.core.localnet.LocalSites.APP;
+import static dev.waggle.agent.core.localnet.LocalSites.INGRESS;
+import static dev.waggle.agent.core.localnet.LocalSites.site;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.StopRule;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.localnet.AliasPlan;
+import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.localnet.TaskAliases;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.spec.PortConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Networks of the swarm on a real engine. */
+class NetworksEngineIT {
+  private static final NetworkRow OPEN = sliced("10.9.1.248/29");
+  private static final String GUEST =
+      "run -d --name guest --network app %s " + LocalDockerd.IMAGE + " sleep 600";
+  private static Optional<LocalDockerd> dockerd = Optional.empty();
+
+  private final DockerEngine engine =
+      new DockerEngine(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory())
+          .networked(NetworkForm.MESH);
+  private final Bridges bridges = engine.bridges();
+
+  @BeforeAll
+  static void start_an_engine() throws IOException, InterruptedException {
+    LocalDockerd.missing().ifPresent(why -> assumeTrue(false, "no Docker Engine here: " + why));
+    dockerd = Optional.of(LocalDockerd.start());
+  }
+
+  @AfterAll
+  static void stop_it() throws IOException, InterruptedException {
+    if (dockerd.isPresent()) {
+      dockerd.get().close();
+    }
+  }
+
+  @AfterEach
+  void clean() throws IOException {
+    bridges.close();
+    engine.close();
+    docker("ps -aq | xargs -r docker rm -f; docker network prune -f");
+  }
+
+  /** What the command prints, errors included. */
+  private static String docker(String arguments) throws IOException {
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", "docker " + arguments);
+    shell.environment().put("DOCKER_HOST", dockerd.orElseThrow().address().toString());
+    try (InputStream printed = shell.redirectErrorStream(true).start().getInputStream()) {
+      return new String(printed.readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+  }
+
+  private static List<String> networks() throws IOException {
+    return docker("network ls -f type=custom --format {{.Name}}").lines().toList();
+  }
+
+  private static String addresses(ContainerView container) throws IOException {
+    return docker("exec " + container.id() + " busybox ip addr");
+  }
+
+  private static NetworkRow sliced(String slice) {
+    return APP.withAttachable(true).withSlices(Map.of(TestTasks.NODE.value(), slice));
+  }
+
+  /** Engines 28.0 to 29.2 draw a MAC address at random when a container is connected again. */
+  private List<String> macsKnownToTheMesh(int task) {
+    Site site = LocalSites.web(List.of(), LocalSites.member(task, MemberRow.Duty.SERVING));
+    return bridges.audit(site).corrected(site.table()).members().get(0).addresses().stream()
+        .map(address -> address.mac().orElse(Ipv4.mac(address.ip())))
+        .toList();
+  }
+
+  private ContainerView run(AssignedTask task) {
+    engine.accept(task);
+    engine.create(task);
+    return engine.start(task);
+  }
+
+  private void stop(AssignedTask task) {
+    engine.stop(TaskRef.of(task), StopRule.DEFAULT);
+  }
+
+  @Test
+  void a_task_has_all_its_networks_and_a_port_of_the_host() throws IOException {
+    AssignedTask task =
+        Attached.withHostPort(task(5, to(INGRESS, 5), to(APP, 5), toLocal("bridge", "bridge", "")));
+    assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
+    assertThat(bridges.keep(site(INGRESS, APP))).isEmpty();
+    assertThat(engine.create(task)).isEqualTo(engine.create(task));
+
+    ContainerView running = engine.start(task);
+    assertThat(addresses(running))
+        .contains("10.9.0.5/24", "10.9.1.5/24", "02:42:0a:09:01:05", "mtu 1450", "inet 172.");
+    assertThat(running.ports()).extracting(PortConfig::publishedPortOrZero).contains(8080L);
+
+    AssignedTask rival = Attached.withHostPort(task(6, to(APP, 6)));
+    assertThatThrownBy(() -> run(rival)).isInstanceOf(EngineFailure.Fatal.class);
+  }
+
+  @Test
+  void a_start_waits_for_an_address_that_is_held_and_for_networks_that_were_pruned()
+      throws IOException {
+    bridges.keep(site(INGRESS, APP));
+    AssignedTask holder = task(4, to(APP, 5));
+    AssignedTask task = task(5, to(INGRESS, 5), to(APP, 5));
+    run(holder);
+    assertThatThrownBy(() -> run(task)).isInstanceOf(EngineFailure.Unclear.class);
+    stop(holder);
+
+    docker("network prune -f; docker network create zz-ingress");
+    assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Unclear.class);
+    assertThat(bridges.keep(site(INGRESS, APP))).isEmpty();
+    assertThat(addresses(engine.start(task)))
+        .contains("10.9.0.5/24", "10.9.1.5/24")
+        .contains(macsKnownToTheMesh(5))
+        .doesNotContain("inet 172.");
+
+    stop(task);
+    bridges.keep(site());
+    assertThat(networks()).as("the user's own stays").containsExactly("zz-ingress");
+  }
+
+  @Test
+  void a_network_in_use_stays_beside_its_successor_and_keeps_its_subnet() throws IOException {
+    bridges.keep(site(APP));
+    AssignedTask old = task(5, to(APP, 5));
+    run(old);
+    NetworkRow moved = APP.withSubnet("10.9.3.0/24").withGateway("10.9.3.1");
+    Site next = site(moved, LocalSites.network(2, "app"));
+    assertThat(bridges.keep(next)).containsOnlyKeys(APP.id());
+    assertThat(networks()).containsExactly("app", "app-002wwwwwwwww");
+    AssignedTask task = task(6, to(moved, 6));
+    assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
+
+    stop(old);
+    assertThat(bridges.keep(next)).isEmpty();
+    assertThat(addresses(run(task))).contains("10.9.3.6/24");
+  }
+
+  @Test
+  void from_engine_28_on_an_older_bridge_is_told_while_in_use_and_recreated_when_idle()
+      throws IOException {
+    Site site = site(APP);
+    boolean upgraded = docker("version -f {{.Server.APIVersion}}").compareTo("1.48") >= 0;
+    Map<String, Object> old =
+        new TreeMap<>(new BridgeSpec(site, APP, NetworkForm.MESH, false).settings());
+    old.put("Name", "app");
+    EngineSocket.of(dockerd.orElseThrow().address())
+        .post("/networks/create", new ObjectMapper().writeValueAsString(old));
+    docker(GUEST.formatted("--ip 10.9.1.4"));
+    assertThat(bridges.keep(site)).isEmpty();
+    assertThat(bridges.audit(site).troubles()).hasSize(upgraded ? 1 : 0);
+    AssignedTask task = task(5, to(APP, 5));
+    assertThat(addresses(run(task))).contains("10.9.1.5/24");
+
+    docker("rm -f guest");
+    stop(task);
+    assertThat(bridges.keep(site)).isEmpty();
+    assertThat(bridges.audit(site).troubles()).isEmpty();
+    assertThat(docker("network inspect app").contains("nat-unprotected")).isEqualTo(upgraded);
+  }
+
+  @Test
+  void a_subnet_that_the_engine_has_already_is_told() throws IOException {
+    docker("network create --subnet 10.9.1.0/25 mine");
+    assertThat(bridges.keep(site(INGRESS, APP))).containsOnlyKeys(APP.id());
+  }
+
+  @Test
+  void guests_get_addresses_of_the_slice_only_and_are_told() throws IOException {
+    bridges.keep(site(APP.withAttachable(true)));
+    assertThat(docker(GUEST.formatted("--rm"))).contains("no available IPv4 addresses");
+    bridges.keep(site(OPEN));
+    run(task(5, to(APP, 5)));
+    String id = docker(GUEST.formatted("-h box --network-alias db"));
+
+    List<MemberRow> guests = bridges.guests(site(OPEN));
+    assertThat(guests).extracting(MemberRow::id).containsExactly(id);
+    assertThat(guests.get(0).names()).containsExactly("guest", "box", id.substring(0, 12));
+    String mac = docker("exec guest cat /sys/class/net/eth0/address");
+    Optional<String> random = Optional.of(mac).filter(own -> !own.equals("02:42:0a:09:01:f8"));
+    assertThat(guests.get(0).addresses())
+        .containsExactly(new MemberRow.Address(APP.id(), "10.9.1.248", random, List.of("db")));
+  }
+
+  @Test
+  void another_mtu_waits_for_a_stopped_guest() throws IOException {
+    bridges.keep(site(OPEN));
+    docker(GUEST.formatted("") + "; docker stop -t 0 guest");
+    assertThat(bridges.keep(site(OPEN.withMtu(1300)))).isEmpty();
+    assertThat(docker("start guest")).isEqualTo("guest");
+
+    docker("rm -f guest");
+    bridges.keep(site(OPEN.withMtu(1300)));
+    assertThat(docker("network inspect -f {{.Options}} app")).contains("mtu:1300");
+  }
+
+  @Test
+  void the_watch_tells_of_networks_and_guests_but_not_of_tasks() throws IOException {
+    AtomicInteger told = new AtomicInteger();
+    bridges.watch(told::incrementAndGet);
+    bridges.keep(site(OPEN));
+    await().until(() -> told.get() == 1);
+    run(task(5, to(APP, 5)));
+    docker(GUEST.formatted(""));
+    await().during(Duration.ofMillis(300)).until(() -> told.get() == 3); // joined, started
+  }
+
+  @Test
+  void a_guest_is_found_when_the_watch_has_told_of_it() throws IOException {
+    AtomicInteger found = new AtomicInteger();
+    bridges.watch(() -> found.set(bridges.guests(site(OPEN)).size()));
+    bridges.keep(site(OPEN));
+    docker(GUEST.formatted(""));
+    await().until(() -> found.get() == 1);
+  }
+
+  @Test
+  void nodes_that_share_the_engine_make_one_network_and_leave_it_alone() throws IOException {
+    Bridges mates = engine.bridges();
+    Map<String, String> slices =
+        Map.of(TestTasks.NODE.value(), "10.9.1.248/29", LocalSites.MATE.value(), "10.9.1.240/29");
+    Site own = site(INGRESS, OPEN.withSlices(slices));
+    Site theirs = new Site(own.swarm(), LocalSites.MATE, own.table());
+    Bridges behind = engine.bridges();
+    behind.keep(site());
+    CompletableFuture<?> race = CompletableFuture.runAsync(() -> mates.keep(theirs));
+    bridges.keep(own);
+    race.join();
+    assertThat(networks()).containsExactly("app", "zz-ingress");
+
+    String made = docker("network ls -q");
+    assertThat(bridges.keep(own)).isEmpty();
+    assertThat(mates.keep(theirs)).isEmpty();
+    assertThat(engine.bridges().keep(own)).isEmpty();
+    assertThat(engine.bridges().keep(theirs)).isEmpty();
+    behind.keep(site());
+    assertThat(docker("network ls -q")).isEqualTo(made);
+    assertThat(addresses(run(task(5, to(INGRESS, 5), to(APP, 5))))).contains("10.9.1.5/24");
+  }
+
+  @Test
+  void aliases_come_and_go_and_a_network_that_was_taken_away_comes_back() throws IOException {
+    bridges.keep(site(INGRESS, APP));
+    ContainerView task = run(task(5, to(INGRESS, 5), to(APP, 5)));
+    String lookUp = "exec " + task.id() + " busybox nslookup -type=a tasks.www.";
+    TaskAliases aliases = engine.aliases();
+
+    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isOne();
+    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isZero();
+    docker("network disconnect app " + task.id());
+    assertThat(reconnects(aliases, MemberRow.Duty.SERVING)).isOne();
+    assertThat(docker(lookUp)).contains("10.9.1.5");
+
+    assertThat(reconnects(aliases, MemberRow.Duty.DRAINED)).isOne();
+    assertThat(docker("inspect " + task.id())).doesNotContain("tasks.www");
+    assertThat(addresses(task)).contains("10.9.1.5/24");
+  }
+
+  private static int reconnects(TaskAliases aliases, MemberRow.Duty duty) {
+    Site site = LocalSites.web(List.of(), LocalSites.member(5, duty));
+    List<TaskAliases.Reconnect> steps = AliasPlan.steps(site, aliases.look(site.table().members()));
+    steps.forEach(step -> assertThat(aliases.reconnect(step)).isEmpty());
+    return steps.size();
+  }
+
+  @Test
+  void networks_of_local_drivers_come_and_go_with_their_tasks() throws IOException {
+    AssignedTask task =
+        task(
+            5,
+            toLocal("own", "bridge", ",'IPAMOptions':{'Configs':[{'Subnet':'10.9.7.0/24'}]}"),
+            toLocal("lan", "bridge", ",'ConfigFrom':{'Network':'plan'}"));
+    assertThatThrownBy(() -> engine.create(task))
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessageContaining("plan");
+    docker("network create --config-only --subnet 10.9.8.0/24 plan");
+    engine.create(task);
+    docker("network prune -f");
+    assertThat(addresses(engine.start(task))).contains("10.9.7.2/24", "10.9.8.2/24");
+    stop(task);
+    List<String> left = networks();
+    docker("network rm plan");
+    assertThat(left).containsExactly("plan");
+  }
+}

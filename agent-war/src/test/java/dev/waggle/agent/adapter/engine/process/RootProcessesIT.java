@@ -1,0 +1,65 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.waggle.agent.adapter.engine.Engine;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.host.OwnUser;
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.testing.SmallDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What only root can show of the process runtime. {@link ProcessEngineTest} has the rest. */
+class RootProcessesIT {
+  /** Writes on when the disk is full, and fails if nobody reads it. */
+  private static final String LOUD_THEN_SEVEN =
+      "head -c 1000000 /dev/zero && sleep 1 && head -c 1000000 /dev/zero && exit 7";
+
+  @TempDir Path data;
+
+  private static ContainerSpec shell(String script) {
+    return ContainerSpec.of("alpine").withCommand(List.of("sh", "-c", script));
+  }
+
+  private static AssignedTask task(ContainerSpec spec) {
+    return TestTasks.assigned(2, TaskState.RUNNING, spec);
+  }
+
+  @Test
+  void a_host_without_setpriv_is_told_what_helps() {
+    assumeTrue(OwnUser.isRoot(), "only root changes its tasks' user");
+    Path missing = data.resolve("setpriv");
+    AssignedTask nobodys = task(shell("exit 0"));
+    assertThatThrownBy(() -> new ProcessLaunch(nobodys, "host", missing).command())
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessageContainingAll(missing + " is missing", "install util-linux", "--user root");
+    AssignedTask roots = task(shell("exit 0").withUser(Optional.of("root")));
+    assertThat(new ProcessLaunch(roots, "host", missing).command()).endsWith("exit 0");
+  }
+
+  @Test
+  void on_a_full_disk_a_task_loses_output_and_nothing_else() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(data.resolve("small"), 256)) {
+      Engine engine = new ProcessEngine(disk.path().resolve("tasks"), "boot");
+      AssignedTask task = task(shell(LOUD_THEN_SEVEN));
+      TaskRef ref = TaskRef.of(task);
+      engine.create(task);
+      engine.start(task);
+      await().until(() -> engine.inspect(ref).orElseThrow().phase() == Phase.EXITED);
+      assertThat(engine.inspect(ref).orElseThrow().exitCode()).isEqualTo(7);
+    }
+  }
+}
