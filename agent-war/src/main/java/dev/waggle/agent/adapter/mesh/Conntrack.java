@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.UdpFlows;
 import dev.waggle.agent.core.network.HostAddresses;
+import dev.waggle.agent.os.Programs;
 import java.util.regex.Pattern;
 
 /** Makes the kernel forget the flows of UDP whose task has left. */

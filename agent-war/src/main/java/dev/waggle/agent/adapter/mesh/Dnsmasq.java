@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.MeshRules.Listener;
+import dev.waggle.agent.os.Programs;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.SampleRules;
 import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

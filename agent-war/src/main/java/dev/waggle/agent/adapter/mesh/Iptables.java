@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.FirewallLines;
+import dev.waggle.agent.os.Programs;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -5,6 +5,7 @@ import dev.waggle.agent.core.mesh.Rewiring;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.mesh.Wiring.At;
 import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.os.Programs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

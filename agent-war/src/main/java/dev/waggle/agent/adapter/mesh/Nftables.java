@@ -5,6 +5,7 @@ import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RuleTable;
 import dev.waggle.agent.core.mesh.RuleTable.Found;
 import dev.waggle.agent.core.mesh.TunnelIntake;
+import dev.waggle.agent.os.Programs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;

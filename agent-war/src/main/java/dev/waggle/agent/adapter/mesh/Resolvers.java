@@ -4,6 +4,7 @@ import dev.waggle.agent.core.mesh.MeshRules.Listener;
 import dev.waggle.agent.core.mesh.NameView;
 import dev.waggle.agent.core.mesh.Zone;
 import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
 import dev.waggle.dispatch.network.NetworkTable;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -5,6 +5,7 @@ import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.PeerChecks;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import java.io.IOException;

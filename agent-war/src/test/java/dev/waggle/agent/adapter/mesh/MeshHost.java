@@ -5,6 +5,7 @@ import dev.waggle.agent.core.mesh.PeerChecks;
 import dev.waggle.agent.core.mesh.PeerChecks.Check;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.Site;
+import dev.waggle.agent.os.Programs;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.Threads;
 import java.io.BufferedReader;

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.os.Programs;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.net.Ipv4;
 import java.io.IOException;

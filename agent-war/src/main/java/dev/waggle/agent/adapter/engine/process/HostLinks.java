@@ -1,9 +1,7 @@
 package dev.waggle.agent.adapter.engine.process;
 
 import dev.waggle.agent.core.network.NetworkFailure;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import dev.waggle.agent.os.Programs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,24 +65,9 @@ final class HostLinks {
   /** Runs commands of {@code ip} until one fails, and returns what they print. */
   String run(List<String> commands) {
     List<String> line = new ArrayList<>(enter);
-    line.addAll(List.of("timeout", "-s", "KILL", "30", "ip", "-oneline", "-batch", "-"));
-    ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
-    builder.environment().put("PATH", ProcessLaunch.PATH);
-    try {
-      Process ip = builder.start();
-      try (OutputStream in = ip.getOutputStream()) {
-        in.write((String.join("\n", commands) + "\n").getBytes(StandardCharsets.UTF_8));
-      }
-      String said = new String(ip.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (ip.waitFor() != 0) {
-        throw new NetworkFailure("ip failed: " + said.lines().findFirst().orElse("no answer"));
-      }
-      return said;
-    } catch (IOException e) {
-      throw new NetworkFailure("ip failed: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new NetworkFailure("ip was broken off", e);
-    }
+    // A command that enters a namespace would look for ip on the PATH only.
+    line.add(enter.isEmpty() ? "ip" : Programs.path("ip"));
+    line.addAll(List.of("-oneline", "-batch", "-"));
+    return Programs.run(line, String.join("\n", commands) + "\n").orThrow();
   }
 }

@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.mesh;
+package dev.waggle.agent.os;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,12 +21,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Runs the host's programs. Calls block, for a minute at most, and throw {@link NetworkFailure}.
+ * The runner of the host's network tools, such as {@code ip} and {@code nft}. Calls block for a
+ * minute at most, and throw {@link NetworkFailure}.
  */
-final class Programs {
+public final class Programs {
   private static final long LIMIT_SECONDS = 60;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -35,24 +37,24 @@ final class Programs {
       work -> Threads.daemon("waggle-network-pipe", work).start();
 
   /** How a program ended. */
-  record Ended(String program, int status, String out, String err) {
-    boolean isWell() {
+  public record Ended(String program, int status, String out, String err) {
+    public boolean isWell() {
       return status == 0;
     }
 
     /** The first line of what it has to complain of. */
-    String complaint() {
+    public String complaint() {
       return program + ": " + err.strip().lines().findFirst().orElse("status " + status);
     }
 
-    String orThrow() {
+    public String orThrow() {
       if (!isWell()) {
         throw new NetworkFailure(complaint());
       }
       return out;
     }
 
-    JsonNode json() {
+    public JsonNode json() {
       try {
         return JSON.readTree(orThrow());
       } catch (JsonProcessingException e) {
@@ -64,7 +66,7 @@ final class Programs {
   private Programs() {}
 
   /** On the PATH, or where Debian keeps root's programs. */
-  static Optional<Path> find(String program) {
+  public static Optional<Path> find(String program) {
     String path =
         Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin") + ":/usr/sbin:/sbin";
     return Stream.of(path.split(":"))
@@ -74,22 +76,22 @@ final class Programs {
         .findFirst();
   }
 
-  static String path(String program) {
+  public static String path(String program) {
     return find(program)
         .orElseThrow(() -> new NetworkFailure(program + " is not installed"))
         .toString();
   }
 
   /** Runs a command whose words are separated by blanks; no shell reads it. */
-  static Ended run(String command) {
+  public static Ended run(String command) {
     return run(command, "");
   }
 
-  static Ended run(String command, String input) {
+  public static Ended run(String command, String input) {
     return run(List.of(command.split(" ")), input);
   }
 
-  static Ended run(List<String> command, String input) {
+  public static Ended run(List<String> command, String input) {
     String program = command.get(0);
     List<String> found = new ArrayList<>(command);
     found.set(0, path(program));
@@ -100,7 +102,7 @@ final class Programs {
       return ended(program, builder.start(), input);
     } catch (IOException | ExecutionException e) {
       throw new NetworkFailure("cannot run " + program + ": " + e.getMessage(), e);
-    } catch (java.util.concurrent.TimeoutException e) {
+    } catch (TimeoutException e) {
       throw new NetworkFailure(program + " has not ended within " + LIMIT_SECONDS + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -109,13 +111,13 @@ final class Programs {
   }
 
   private static Ended ended(String program, Process process, String input)
-      throws InterruptedException, ExecutionException, java.util.concurrent.TimeoutException {
+      throws InterruptedException, ExecutionException, TimeoutException {
     try {
       CompletableFuture<String> out = read(process.getInputStream());
       CompletableFuture<String> err = read(process.getErrorStream());
       BESIDE.execute(() -> feed(process, input));
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-        throw new java.util.concurrent.TimeoutException();
+        throw new TimeoutException();
       }
       return new Ended(
           program,
