@@ -2,6 +2,7 @@ package dev.waggle.agent.core.localnet;
 
 import dev.waggle.agent.core.localnet.TaskAliases.Connected;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;
+import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;

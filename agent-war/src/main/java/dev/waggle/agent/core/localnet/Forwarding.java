@@ -1,5 +1,6 @@
 package dev.waggle.agent.core.localnet;
 
+import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MeshPort;

@@ -1,5 +1,6 @@
 package dev.waggle.agent.core.localnet;
 
+import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkRow;
@@ -21,7 +22,8 @@ public final class LocalLimits {
     NetworkTable table = site.table();
     List<String> lines = new ArrayList<>();
     table.nodes().stream()
-        .filter(node -> !table.networks().isEmpty() && !Machine.has(site, node))
+        .filter(node -> !table.networks().isEmpty())
+        .filter(Machine.has(site).negate())
         .findFirst()
         .map(
             node ->

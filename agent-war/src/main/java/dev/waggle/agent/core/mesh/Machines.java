@@ -1,5 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
+import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.NodeRow;
@@ -12,8 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 
-/** The machines of a swarm, seen from one of them. Nodes with the same address share a machine. */
+/**
+ * The machines of a swarm, seen from one of them. {@link Machine} says which nodes are on this one.
+ * Other nodes share a machine if they have the same address.
+ */
 public final class Machines {
   /** Addresses inside the tunnel: a range that no network routes. */
   static final Subnet TUNNEL = Subnet.of("198.19.0.0/16");
@@ -30,22 +36,22 @@ public final class Machines {
    * @throws NetworkFailure if the table does not name this node
    */
   public Machines(Site site) {
+    List<NodeRow> nodes = site.table().nodes();
     Map<String, NodeRow> byAddress = new TreeMap<>();
-    site.table()
-        .nodes()
-        .forEach(
-            node ->
-                byAddress.merge(
-                    node.address(), node, java.util.function.BinaryOperator.maxBy(NEWER)));
-    site.table()
-        .nodes()
-        .forEach(node -> ofNode.put(node.id(), byAddress.getOrDefault(node.address(), node)));
+    nodes.forEach(node -> byAddress.merge(node.address(), node, BinaryOperator.maxBy(NEWER)));
     here =
-        of(site.self())
+        nodes.stream()
+            .filter(node -> node.id().equals(site.self()))
+            .map(self -> byAddress.getOrDefault(self.address(), self))
+            .findFirst()
             .orElseThrow(
                 () -> new NetworkFailure("the managers have not given this node its number yet"));
-    byAddress.remove(here.address());
-    others = List.copyOf(byAddress.values());
+    Predicate<NodeRow> isHere = Machine.has(site);
+    for (NodeRow node : nodes) {
+      ofNode.put(
+          node.id(), isHere.test(node) ? here : byAddress.getOrDefault(node.address(), node));
+    }
+    others = byAddress.values().stream().filter(isHere.negate()).toList();
   }
 
   /** The node that stands for this machine. */

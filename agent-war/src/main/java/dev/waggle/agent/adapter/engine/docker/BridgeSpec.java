@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
-import dev.waggle.agent.core.localnet.Machine;
 import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkRow;

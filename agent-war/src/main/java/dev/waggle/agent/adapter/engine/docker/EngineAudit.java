@@ -1,8 +1,8 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.waggle.agent.core.localnet.Machine;
 import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;

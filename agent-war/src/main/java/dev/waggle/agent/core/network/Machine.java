@@ -1,13 +1,13 @@
-package dev.waggle.agent.core.localnet;
+package dev.waggle.agent.core.network;
 
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NodeId;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells which nodes and tasks share this node's machine, and so its engine. */
+/** This node's machine: the nodes and tasks that share its kernel and its engine. */
 public final class Machine {
   private static final String LOOPBACK = "127.";
 
@@ -17,7 +17,7 @@ public final class Machine {
   public static List<NodeId> nodes(Site site) {
     return Stream.concat(
             Stream.of(site.self()),
-            site.table().nodes().stream().filter(node -> has(site, node)).map(NodeRow::id))
+            site.table().nodes().stream().filter(has(site)).map(NodeRow::id))
         .distinct()
         .toList();
   }
@@ -30,13 +30,14 @@ public final class Machine {
         .toList();
   }
 
-  /** Only this machine's nodes are met at a loopback address. */
-  static boolean has(Site site, NodeRow node) {
-    return node.address().startsWith(LOOPBACK) || address(site).anyMatch(node.address()::equals);
+  /** Whether a node is on this machine: it has this node's address, or a loopback address. */
+  public static Predicate<NodeRow> has(Site site) {
+    List<String> own = address(site).toList();
+    return node -> node.address().startsWith(LOOPBACK) || own.contains(node.address());
   }
 
   /** Also while the table does not say. */
-  static boolean isOnLoopback(Site site) {
+  public static boolean isOnLoopback(Site site) {
     return address(site).allMatch(own -> own.startsWith(LOOPBACK));
   }
 

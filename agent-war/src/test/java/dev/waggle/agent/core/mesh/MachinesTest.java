@@ -1,0 +1,37 @@
+package dev.waggle.agent.core.mesh;
+
+import static dev.waggle.agent.core.localnet.LocalSites.MATE;
+import static dev.waggle.agent.core.localnet.LocalSites.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.localnet.LocalSites;
+import dev.waggle.agent.core.network.Machine;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.NetworkTable;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MachinesTest {
+  @ParameterizedTest
+  @CsvSource({
+    "10.8.0.1,10.8.0.1,true",
+    "10.8.0.1,10.8.0.2,false",
+    "10.8.0.1,127.0.0.1,true",
+    "127.0.0.1,127.0.0.2,true",
+    "127.0.0.1,10.8.0.2,false"
+  })
+  void both_network_modes_agree_on_who_shares_this_machine(
+      String own, String other, boolean shares) {
+    Site site =
+        LocalSites.site(
+            NetworkTable.EMPTY.withNodes(List.of(node(MATE, other), node(TestTasks.NODE, own))));
+    Machines machines = new Machines(site);
+
+    assertThat(Machine.nodes(site).contains(MATE)).isEqualTo(shares);
+    assertThat(machines.isHere(MATE)).isEqualTo(shares);
+    assertThat(machines.others()).hasSize(shares ? 0 : 1);
+    assertThat(machines.here().address()).isEqualTo(own);
+  }
+}
