@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The small form: ordinary networks of one engine, names as aliases, ports by a forwarder. */
+/** Local mode: ordinary networks of one engine, names as aliases, ports by a forwarder. */
 public final class LocalPlane implements DataPlane {
   /** Requests under way may need the task's networks before it is taken off them for a moment. */
   private static final Duration LAST_REQUESTS = Duration.ofMillis(250);
@@ -121,7 +121,7 @@ public final class LocalPlane implements DataPlane {
 
   private void keepNetworks(Site site) {
     try {
-      unready = bridges.keep(site);
+      unready = bridges.keep(site).unready();
       guests = bridges.guests(site);
     } catch (NetworkFailure e) {
       engineChanged.set(true);

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.Bridges.Kept;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
- * Asks the runtime for bridges on a thread of its own: an engine that hangs holds up no balancer.
+ * The requests for bridges, on a thread of their own: an engine that hangs holds up no balancer.
  */
 final class BridgeOrders {
   private static final Logger LOG = System.getLogger(BridgeOrders.class.getName());
@@ -39,7 +40,7 @@ final class BridgeOrders {
   private final AtomicBoolean devicesChanged = new AtomicBoolean();
   private volatile Optional<Site> ordered = Optional.empty();
   private volatile Delivery delivery =
-      new Delivery(Set.of(), Map.of(), List.of(), Audit.CLEAN, Optional.empty());
+      new Delivery(Set.of(), Kept.NOTHING, List.of(), Audit.CLEAN, Optional.empty());
   private volatile Runnable changed = () -> {};
   private final EngineRestart restart = new EngineRestart(() -> changed.run());
 
@@ -54,7 +55,7 @@ final class BridgeOrders {
    */
   record Delivery(
       Set<NetworkId> asked,
-      Map<NetworkId, String> refused,
+      Kept kept,
       List<MemberRow> guests,
       Audit audit,
       Optional<String> fault) {}
@@ -77,7 +78,7 @@ final class BridgeOrders {
   /** Does not wait: what it returns may be of an earlier order. */
   Delivery order(Site site, boolean repair) {
     if (ordered.isEmpty()) {
-      delivery = new Delivery(Set.of(), Map.of(), List.of(), macs.read(), Optional.empty());
+      delivery = new Delivery(Set.of(), Kept.NOTHING, List.of(), macs.read(), Optional.empty());
     }
     boolean known =
         ordered
@@ -87,13 +88,13 @@ final class BridgeOrders {
                         && before.table().networks().equals(site.table().networks()))
             .isPresent();
     ordered = Optional.of(site);
-    if (repair || !known || !delivery.refused().isEmpty()) {
+    if (repair || !known || !delivery.kept().unready().isEmpty()) {
       again();
     }
     return delivery;
   }
 
-  /** Whether a bridge has come or gone since the last call: one that was made anew is bare. */
+  /** Whether a bridge has come or gone since the last call: a recreated one is bare. */
   boolean takeChange() {
     return devicesChanged.getAndSet(false);
   }
@@ -132,18 +133,22 @@ final class BridgeOrders {
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
     try {
       long breaks = restart.breaks();
-      Map<NetworkId, String> refused = bridges.keep(site);
+      Kept kept = bridges.keep(site);
       restart.answered(breaks);
       Set<NetworkId> asked =
           site.table().networks().stream().map(NetworkRow::id).collect(Collectors.toSet());
       delivery =
           new Delivery(
-              asked, refused, bridges.guests(site), audit(site, before.audit()), Optional.empty());
+              asked,
+              kept,
+              bridges.guests(site),
+              audit(site, kept, before.audit()),
+              Optional.empty());
     } catch (RuntimeException e) {
       delivery =
           new Delivery(
               before.asked(),
-              before.refused(),
+              before.kept(),
               before.guests(),
               before.audit(),
               Optional.of(String.valueOf(e.getMessage())));
@@ -151,7 +156,7 @@ final class BridgeOrders {
     // A bridge that was recreated has its old name.
     boolean other =
         !devices.equals(HostSurvey.devices(Devices.BRIDGES))
-            || !delivery.audit().bridges().equals(before.audit().bridges());
+            || !delivery.kept().ids().equals(before.kept().ids());
     devicesChanged.compareAndSet(false, other);
     if (other || !delivery.equals(before)) {
       changed.run();
@@ -159,10 +164,10 @@ final class BridgeOrders {
   }
 
   /** If it fails the bridges are there all the same, and the last findings stay. */
-  private Audit audit(Site site, Audit last) {
+  private Audit audit(Site site, Kept kept, Audit last) {
     Audit audit = last;
     try {
-      audit = bridges.audit(site);
+      audit = bridges.audit(site, kept);
       macs.write(audit);
       auditFailed = false;
     } catch (RuntimeException e) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The MAC addresses that the mesh translates for tasks, a line each: task, network, address. Only
@@ -31,7 +30,7 @@ final class MacFile {
             words ->
                 macs.computeIfAbsent(words[0], task -> new HashMap<>())
                     .put(new NetworkId(words[1]), words[2]));
-    return new Audit(Set.of(), macs, List.of());
+    return new Audit(macs, List.of());
   }
 
   void write(Audit audit) {

@@ -65,12 +65,13 @@ public final class MeshPlane implements DataPlane {
     if (!lock.take()) {
       return keptByAnother(site);
     }
-    if (!lock.kept().contains(site.swarm().value())) {
-      lock.tell(Stream.of(site.swarm().value())); // so that what is half made is found
+    Set<String> kept = lock.kept();
+    if (!kept.contains(site.swarm().value())) {
+      kept = Set.of(site.swarm().value());
+      lock.tell(kept.stream()); // so that what is half made is found
     }
     BridgeOrders.Delivery delivery = bridges.order(site, repair);
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
-    Set<String> kept = lock.kept();
     Map<NetworkId, String> unready = new HashMap<>();
     Set<NetworkId> absent = new HashSet<>();
     for (NetworkRow network : site.table().networks()) {
@@ -81,7 +82,8 @@ public final class MeshPlane implements DataPlane {
         absent.add(id);
         unready.put(id, delivery.fault().orElse(UNDER_WAY));
       }
-      Optional.ofNullable(delivery.refused().get(id)).ifPresent(why -> unready.put(id, why));
+      Optional.ofNullable(delivery.kept().unready().get(id))
+          .ifPresent(why -> unready.put(id, why));
     }
     List<MemberRow> told = site.guests();
     // The engine knows this node's guests before the leader does, and without one.
@@ -96,6 +98,7 @@ public final class MeshPlane implements DataPlane {
     List<String> troubles =
         new ArrayList<>(
             kernel.keep(possible, bridges.takeChange() || repair, bridges.mayBeRestarting()));
+    troubles.addAll(delivery.kept().troubles());
     troubles.addAll(delivery.audit().troubles());
     lock.tell(ids(possible));
     return new Result(unready, troubles, guests);

@@ -11,22 +11,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Where the runtime differs from what it was asked for. A wrong MAC address is worked around, since
- * the mesh can translate it. The rest is told.
+ * The differences between running tasks and the network table. The mesh translates a wrong MAC
+ * address; the rest is reported.
  *
- * @param bridges the runtime's own ids of its bridges; a recreated one has a new id
  * @param macs by task id, the MAC addresses that do not follow from the task's IP addresses
  * @param troubles each with what to do about it
  */
-public record Audit(
-    Set<String> bridges, Map<String, Map<NetworkId, String>> macs, List<String> troubles) {
-  public static final Audit CLEAN = new Audit(Set.of(), Map.of(), List.of());
+public record Audit(Map<String, Map<NetworkId, String>> macs, List<String> troubles) {
+  public static final Audit CLEAN = new Audit(Map.of(), List.of());
 
   public Audit {
-    bridges = Set.copyOf(bridges);
     macs = Map.copyOf(macs);
     troubles = List.copyOf(troubles);
   }
@@ -63,14 +59,7 @@ public record Audit(
         }
       }
     }
-    return new Audit(Set.of(), macs, troubles);
-  }
-
-  /** With what was found of the bridges themselves. */
-  public Audit withBridges(Set<String> ids, List<String> theirTroubles) {
-    List<String> all = new ArrayList<>(theirTroubles);
-    all.addAll(troubles);
-    return new Audit(ids, macs, all);
+    return new Audit(macs, troubles);
   }
 
   /** The table with the MAC addresses that tasks really have. */

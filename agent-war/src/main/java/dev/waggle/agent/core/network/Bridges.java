@@ -4,6 +4,7 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.id.NetworkId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The runtime's side of overlay networks: for each one a bridge that tasks can join. It is named by
@@ -13,18 +14,44 @@ import java.util.Map;
  */
 public interface Bridges {
   /**
+   * The state of the bridges after {@link #keep}.
+   *
+   * @param unready the networks that could not be created, each with the reason
+   * @param ids the runtime's own ids of this swarm's bridges; a recreated one has a new id
+   * @param names the networks that have a bridge, by the runtime's own names
+   * @param troubles what else is wrong, each with what to do about it
+   */
+  record Kept(
+      Map<NetworkId, String> unready,
+      Set<String> ids,
+      Map<String, NetworkId> names,
+      List<String> troubles) {
+    public static final Kept NOTHING = of(Map.of());
+
+    public Kept {
+      unready = Map.copyOf(unready);
+      ids = Set.copyOf(ids);
+      names = Map.copyOf(names);
+      troubles = List.copyOf(troubles);
+    }
+
+    /** For a runtime without ids and names of its own. */
+    public static Kept of(Map<NetworkId, String> unready) {
+      return new Kept(unready, Set.of(), Map.of(), List.of());
+    }
+  }
+
+  /**
    * Makes the bridges of the site's networks, and removes this swarm's other ones. One that is
    * still in use stays until a later call.
-   *
-   * @return the networks that could not be made, each with the reason
    */
-  Map<NetworkId, String> keep(Site site);
+  Kept keep(Site site);
 
   /** The running containers on the site's networks that are no tasks, as serving members. */
   List<MemberRow> guests(Site site);
 
-  /** Checks the bridges and the running tasks against the site. Call it after {@link #keep}. */
-  default Audit audit(Site site) {
+  /** Checks the addresses of the running tasks against the site. */
+  default Audit audit(Site site, Kept kept) {
     return Audit.CLEAN;
   }
 

@@ -18,7 +18,6 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.spec.PortProtocol;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
@@ -142,11 +141,11 @@ class LocalPlaneTest {
     }
 
     @Override
-    public Map<NetworkId, String> keep(Site site) {
+    public Kept keep(Site site) {
       if (silent) {
         throw new NetworkFailure("the engine does not answer");
       }
-      return Map.of();
+      return Kept.NOTHING;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.mesh.BridgeOrders.Delivery;
 import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.Bridges.Kept;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.NetworkTable;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -25,11 +25,10 @@ class BridgeOrdersTest {
   private static final Site SITE = Shop.site(1, Shop.TABLE);
   private static final Audit TRANSLATED =
       new Audit(
-          Set.of(),
           Map.of("web1", Map.of(Shop.TABLE.networks().get(0).id(), "aa:eb:39:5e:f3:b9")),
           List.of());
 
-  private final PlayedBridges engine = new PlayedBridges(site -> Map.of());
+  private final PlayedBridges engine = new PlayedBridges(site -> Kept.NOTHING);
   private final Path directory;
   private BridgeOrders orders;
 

@@ -5,9 +5,7 @@ import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.model.id.NetworkId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,11 +14,11 @@ final class PlayedBridges implements Bridges {
   /** Empty if the audit fails. */
   volatile Optional<Audit> audit = Optional.of(Audit.CLEAN);
 
-  private final Function<Site, Map<NetworkId, String>> maker;
+  private final Function<Site, Kept> maker;
   private volatile boolean stopped;
   private volatile Runnable broken = () -> {};
 
-  PlayedBridges(Function<Site, Map<NetworkId, String>> maker) {
+  PlayedBridges(Function<Site, Kept> maker) {
     this.maker = maker;
   }
 
@@ -38,7 +36,7 @@ final class PlayedBridges implements Bridges {
   }
 
   @Override
-  public Map<NetworkId, String> keep(Site site) {
+  public Kept keep(Site site) {
     if (stopped) {
       throw new NetworkFailure("the engine does not answer");
     }
@@ -51,7 +49,7 @@ final class PlayedBridges implements Bridges {
   }
 
   @Override
-  public Audit audit(Site site) {
+  public Audit audit(Site site, Kept kept) {
     return audit.orElseThrow(() -> new NetworkFailure("the engine lists no containers"));
   }
 

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
-/** Reads which addresses the engine has really given to the running tasks of this machine. */
+/** The addresses that the engine has really given to the running tasks of this machine. */
 final class EngineAudit {
   private final EngineQuestions questions;
   private final ContainerOwners owners;
@@ -23,15 +21,11 @@ final class EngineAudit {
   /**
    * Asks nothing while the machine has no task on an overlay.
    *
-   * @param all the engine's networks
+   * @param overlays by the names of the engine's networks
    */
-  Audit ofTasks(Site site, List<EngineNetwork> all) {
+  Audit ofTasks(Site site, Map<String, NetworkId> overlays) {
     if (Machine.tasks(site).isEmpty()) {
       return Audit.CLEAN;
-    }
-    Map<String, NetworkId> overlays = new HashMap<>();
-    for (NetworkRow row : site.table().networks()) {
-      EngineNetwork.find(row.id(), all).ifPresent(found -> overlays.put(found.name(), row.id()));
     }
     Map<String, Map<NetworkId, Audit.Endpoint>> running = new HashMap<>();
     for (JsonNode listed : questions.runningContainers()) {

@@ -19,9 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Keeps a bridge network of a Docker Engine for each overlay network. Nodes may share the engine.
- */
+/** The bridge networks of a Docker Engine, one for each overlay. Nodes may share the engine. */
 final class EngineBridges implements Bridges {
   /** How long a network is left alone that another node has made, maybe from a newer table. */
   private static final Duration SPARED = Duration.ofSeconds(30);
@@ -37,11 +35,6 @@ final class EngineBridges implements Bridges {
 
   private boolean looked;
 
-  /** The engine's networks after the last {@link #keep}, and what is wrong with them. */
-  private List<EngineNetwork> kept = List.of();
-
-  private List<String> troubles = List.of();
-
   EngineBridges(
       NetworkForm form,
       EngineQuestions questions,
@@ -56,7 +49,7 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public Map<NetworkId, String> keep(Site site) {
+  public Kept keep(Site site) {
     List<NetworkRow> rows = site.table().networks();
     try {
       if (!rows.isEmpty()) {
@@ -74,9 +67,8 @@ final class EngineBridges implements Bridges {
         }
       }
       events.follow(all);
-      kept = all;
-      troubles = blocked(wanted, all);
-      return unready(wanted, all, refusals);
+      return new Kept(
+          unready(wanted, all, refusals), ids(site, all), names(rows, all), blocked(wanted, all));
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -92,14 +84,9 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public Audit audit(Site site) {
-    Set<String> ids =
-        kept.stream()
-            .filter(network -> network.label(OverlayLabels.SWARM).equals(site.swarm().value()))
-            .map(EngineNetwork::id)
-            .collect(Collectors.toSet());
+  public Audit audit(Site site, Kept kept) {
     try {
-      return tasks.ofTasks(site, kept).withBridges(ids, troubles);
+      return tasks.ofTasks(site, kept.names());
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -163,6 +150,21 @@ final class EngineBridges implements Bridges {
     } catch (EngineFailure.Fatal refused) {
       return Optional.of(refused.text());
     }
+  }
+
+  private static Set<String> ids(Site site, List<EngineNetwork> all) {
+    return all.stream()
+        .filter(network -> network.label(OverlayLabels.SWARM).equals(site.swarm().value()))
+        .map(EngineNetwork::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static Map<String, NetworkId> names(List<NetworkRow> rows, List<EngineNetwork> all) {
+    Map<String, NetworkId> names = new HashMap<>();
+    for (NetworkRow row : rows) {
+      EngineNetwork.find(row.id(), all).ifPresent(found -> names.put(found.name(), row.id()));
+    }
+    return names;
   }
 
   /** One line for all: after an engine's upgrade it is true of many networks. */

@@ -25,12 +25,12 @@ final class ProcessBridges implements Bridges {
   }
 
   @Override
-  public Map<NetworkId, String> keep(Site site) {
+  public Kept keep(Site site) {
     String owner = "waggle:" + site.swarm().value();
     List<Link> links = host.links();
     removeUnused(site, owner, links);
     if (site.table().networks().isEmpty()) {
-      return Map.of();
+      return Kept.NOTHING;
     }
     Set<String> addresses = host.addresses();
     Map<NetworkId, String> failed = new HashMap<>();
@@ -44,7 +44,7 @@ final class ProcessBridges implements Bridges {
         failed.put(network.id(), e.text());
       }
     }
-    return failed;
+    return Kept.of(failed);
   }
 
   private void removeUnused(Site site, String owner, List<Link> links) {

@@ -88,8 +88,13 @@ class EngineAuditTest {
   }
 
   private Audit audit(Site site) {
-    assertThat(bridges.keep(site)).as("networks that no task can join").isEmpty();
-    return bridges.audit(site);
+    return bridges.audit(site, keep(site));
+  }
+
+  private Bridges.Kept keep(Site site) {
+    Bridges.Kept kept = bridges.keep(site);
+    assertThat(kept.unready()).as("networks that no task can join").isEmpty();
+    return kept;
   }
 
   private static Site withTask(Duty duty) {
@@ -147,7 +152,7 @@ class EngineAuditTest {
     hasBridges(false, INGRESS, APP);
     Stream.of("ingress", "app")
         .forEach(name -> answering.answers("DELETE /networks/" + name + "-id", 403, "{}"));
-    assertThat(audit(site(INGRESS, APP)).troubles())
+    assertThat(keep(site(INGRESS, APP)).troubles())
         .singleElement()
         .asString()
         .contains("before engine 28 (ingress, app)", "drain this node");
@@ -179,7 +184,7 @@ class EngineAuditTest {
     NetworkRow open = APP.withAttachable(true);
     hasBridges(false, open);
     answers("GET /containers/json", "[{'Id':'g','NetworkSettings':{'Networks':{'app':{}}}}]");
-    assertThat(audit(site(open)).troubles()).hasSize(1);
+    assertThat(keep(site(open)).troubles()).hasSize(1);
     engine.create(task(5, to(open, 5)));
     assertThat(answering.asked).noneMatch(request -> request.startsWith("DELETE "));
   }
@@ -188,7 +193,7 @@ class EngineAuditTest {
   void an_engine_before_28_keeps_its_bridges() {
     answering.speaks(ENGINE_27);
     hasBridges(false, INGRESS, APP);
-    assertThat(audit(site(INGRESS, APP)).troubles()).isEmpty();
+    assertThat(keep(site(INGRESS, APP)).troubles()).isEmpty();
     engine.create(TASK);
     assertThat(answering.asked).noneMatch(request -> request.startsWith("DELETE "));
   }

@@ -19,6 +19,7 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.AliasPlan;
 import dev.waggle.agent.core.localnet.LocalSites;
 import dev.waggle.agent.core.localnet.TaskAliases;
+import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.ContainerView;
@@ -99,7 +100,8 @@ class NetworksEngineIT {
   /** Engines 28.0 to 29.2 draw a MAC address at random when a container is connected again. */
   private List<String> macsKnownToTheMesh(int task) {
     Site site = LocalSites.web(List.of(), LocalSites.member(task, MemberRow.Duty.SERVING));
-    return bridges.audit(site).corrected(site.table()).members().get(0).addresses().stream()
+    Audit audit = bridges.audit(site, bridges.keep(site));
+    return audit.corrected(site.table()).members().get(0).addresses().stream()
         .map(address -> address.mac().orElse(Ipv4.mac(address.ip())))
         .toList();
   }
@@ -119,7 +121,7 @@ class NetworksEngineIT {
     AssignedTask task =
         Attached.withHostPort(task(5, to(INGRESS, 5), to(APP, 5), toLocal("bridge", "bridge", "")));
     assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
-    assertThat(bridges.keep(site(INGRESS, APP))).isEmpty();
+    assertThat(bridges.keep(site(INGRESS, APP)).unready()).isEmpty();
     assertThat(engine.create(task)).isEqualTo(engine.create(task));
 
     ContainerView running = engine.start(task);
@@ -143,7 +145,7 @@ class NetworksEngineIT {
 
     docker("network prune -f; docker network create zz-ingress");
     assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Unclear.class);
-    assertThat(bridges.keep(site(INGRESS, APP))).isEmpty();
+    assertThat(bridges.keep(site(INGRESS, APP)).unready()).isEmpty();
     assertThat(addresses(engine.start(task)))
         .contains("10.9.0.5/24", "10.9.1.5/24")
         .contains(macsKnownToTheMesh(5))
@@ -161,13 +163,13 @@ class NetworksEngineIT {
     run(old);
     NetworkRow moved = APP.withSubnet("10.9.3.0/24").withGateway("10.9.3.1");
     Site next = site(moved, LocalSites.network(2, "app"));
-    assertThat(bridges.keep(next)).containsOnlyKeys(APP.id());
+    assertThat(bridges.keep(next).unready()).containsOnlyKeys(APP.id());
     assertThat(networks()).containsExactly("app", "app-002wwwwwwwww");
     AssignedTask task = task(6, to(moved, 6));
     assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
 
     stop(old);
-    assertThat(bridges.keep(next)).isEmpty();
+    assertThat(bridges.keep(next).unready()).isEmpty();
     assertThat(addresses(run(task))).contains("10.9.3.6/24");
   }
 
@@ -182,22 +184,24 @@ class NetworksEngineIT {
     EngineSocket.of(dockerd.orElseThrow().address())
         .post("/networks/create", new ObjectMapper().writeValueAsString(old));
     docker(GUEST.formatted("--ip 10.9.1.4"));
-    assertThat(bridges.keep(site)).isEmpty();
-    assertThat(bridges.audit(site).troubles()).hasSize(upgraded ? 1 : 0);
+    Bridges.Kept inUse = bridges.keep(site);
+    assertThat(inUse.unready()).isEmpty();
+    assertThat(inUse.troubles()).hasSize(upgraded ? 1 : 0);
     AssignedTask task = task(5, to(APP, 5));
     assertThat(addresses(run(task))).contains("10.9.1.5/24");
 
     docker("rm -f guest");
     stop(task);
-    assertThat(bridges.keep(site)).isEmpty();
-    assertThat(bridges.audit(site).troubles()).isEmpty();
+    Bridges.Kept idle = bridges.keep(site);
+    assertThat(idle.unready()).isEmpty();
+    assertThat(idle.troubles()).isEmpty();
     assertThat(docker("network inspect app").contains("nat-unprotected")).isEqualTo(upgraded);
   }
 
   @Test
   void a_subnet_that_the_engine_has_already_is_told() throws IOException {
     docker("network create --subnet 10.9.1.0/25 mine");
-    assertThat(bridges.keep(site(INGRESS, APP))).containsOnlyKeys(APP.id());
+    assertThat(bridges.keep(site(INGRESS, APP)).unready()).containsOnlyKeys(APP.id());
   }
 
   @Test
@@ -221,7 +225,7 @@ class NetworksEngineIT {
   void another_mtu_waits_for_a_stopped_guest() throws IOException {
     bridges.keep(site(OPEN));
     docker(GUEST.formatted("") + "; docker stop -t 0 guest");
-    assertThat(bridges.keep(site(OPEN.withMtu(1300)))).isEmpty();
+    assertThat(bridges.keep(site(OPEN.withMtu(1300))).unready()).isEmpty();
     assertThat(docker("start guest")).isEqualTo("guest");
 
     docker("rm -f guest");
@@ -264,10 +268,10 @@ class NetworksEngineIT {
     assertThat(networks()).containsExactly("app", "zz-ingress");
 
     String made = docker("network ls -q");
-    assertThat(bridges.keep(own)).isEmpty();
-    assertThat(mates.keep(theirs)).isEmpty();
-    assertThat(engine.bridges().keep(own)).isEmpty();
-    assertThat(engine.bridges().keep(theirs)).isEmpty();
+    assertThat(bridges.keep(own).unready()).isEmpty();
+    assertThat(mates.keep(theirs).unready()).isEmpty();
+    assertThat(engine.bridges().keep(own).unready()).isEmpty();
+    assertThat(engine.bridges().keep(theirs).unready()).isEmpty();
     behind.keep(site());
     assertThat(docker("network ls -q")).isEqualTo(made);
     assertThat(addresses(run(task(5, to(INGRESS, 5), to(APP, 5))))).contains("10.9.1.5/24");

@@ -147,7 +147,7 @@ class ProcessNetworksIT {
 
   @Test
   void a_bridge_that_cannot_be_made_does_not_hold_up_the_others() {
-    assertThat(engine.bridges().keep(site(TestTasks.SWARM, INNER.withMtu(1), OUTER)))
+    assertThat(engine.bridges().keep(site(TestTasks.SWARM, INNER.withMtu(1), OUTER)).unready())
         .containsOnlyKeys(INNER.id());
     assertThat(host.addresses()).contains("10.200.2.1/24 dev " + bridge(OUTER));
   }
@@ -162,7 +162,7 @@ class ProcessNetworksIT {
   }
 
   private void keep(NetworkRow... networks) {
-    assertThat(engine.bridges().keep(site(TestTasks.SWARM, networks))).isEmpty();
+    assertThat(engine.bridges().keep(site(TestTasks.SWARM, networks)).unready()).isEmpty();
   }
 
   private static Site site(ClusterId swarm, NetworkRow... networks) {
