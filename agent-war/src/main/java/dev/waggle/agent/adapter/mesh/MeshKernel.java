@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Brings all parts of the mesh to a site, in an order in which no packet is lost. Confined to one
- * thread.
+ * The kernel's side of the mesh. It applies a site in an order that loses no packet. Confined to
+ * one thread.
  */
 final class MeshKernel {
   private final boolean withoutEngine;
@@ -37,6 +37,7 @@ final class MeshKernel {
   private final Conntrack flows = new Conntrack();
   private final TunnelIntake intake = new TunnelIntake();
   private boolean hasTimeouts;
+  private long inspections;
   private HostAddresses host = HostAddresses.NONE;
   private List<String> firewallTroubles = List.of();
 
@@ -59,16 +60,13 @@ final class MeshKernel {
     MeshPlan asked = MeshPlan.of(site);
     Optional<MeshPlan> before = inEffect;
     inEffect = Optional.empty();
-    boolean looks = repair || before.isEmpty();
-    boolean rewires = looks || !before.orElseThrow().networks().equals(asked.networks());
+    boolean inspects = repair || before.isEmpty();
+    boolean rewires = inspects || !before.orElseThrow().networks().equals(asked.networks());
     if (before.isEmpty()) {
       NeighbourTable.raise(NeighbourTable.SETTINGS);
     }
-    if (looks) {
-      // A no may be a passing failure of nft.
-      hasTimeouts = hasTimeouts || HostNeeds.kernelHasTimeouts();
-      HostNeeds.loadBridgeFilter();
-      host = HostSurvey.look();
+    if (inspects) {
+      inspectHost();
     }
     Map<HostPort, String> taken =
         ports.keep(
@@ -81,39 +79,31 @@ final class MeshKernel {
     Map<NameView.Asker, NameView> views =
         NameView.all(plan, site.table().services(), host.nameservers());
     Map<NameView, MeshRules.Listener> listeners =
-        resolvers.start(Set.copyOf(views.values()), site.table(), looks);
+        resolvers.start(Set.copyOf(views.values()), site.table(), inspects);
     troubles.addAll(resolvers.troubles());
     Map<NameView.Asker, MeshRules.Listener> answered = new LinkedHashMap<>();
     views.forEach(
         (asker, view) ->
             Optional.ofNullable(listeners.get(view)).ifPresent(one -> answered.put(asker, one)));
-    boolean newTask = looks || !serving(before.orElseThrow()).containsAll(serving(plan));
-    if (newTask) {
+    boolean newTask = before.filter(old -> !serving(old).containsAll(serving(plan))).isPresent();
+    if (inspects || newTask) {
       Links.hairpin();
     }
     // Rules before devices: none is open unguarded. A task has its neighbours long before it
     // serves.
     boolean rewritten =
         rules.keep(
-            MeshRules.of(plan, answered, new MeshRules.Host(ownsAddress, hasTimeouts)), looks);
+            MeshRules.of(plan, answered, new MeshRules.Host(ownsAddress, hasTimeouts)), inspects);
     if (rewires) {
       settings(plan);
     }
     // A new task may be the first after a restart of the engine, which empties its chains.
-    if (newTask || rewritten || engineRestarts) {
-      firewallTroubles = new ArrayList<>();
-      // An engine that restarts is without its rules for a moment: that needs no advice.
-      despite(
-          firewallTroubles,
-          () ->
-              firewall
-                  .keep(withoutEngine)
-                  .filter(advice -> !engineRestarts)
-                  .ifPresent(firewallTroubles::add));
+    if (inspects || newTask || rewritten || engineRestarts) {
+      firewallTroubles = keepFirewall(engineRestarts);
     }
     troubles.addAll(firewallTroubles);
     intake.trouble(plan).ifPresent(troubles::add);
-    despite(troubles, () -> tunnel.keep(plan, looks));
+    despite(troubles, () -> tunnel.keep(plan, inspects));
     links
         .keep(Wiring.of(plan, ownsAddress, tunnel.device()), rewires)
         .map("a network is not whole: "::concat)
@@ -140,6 +130,29 @@ final class MeshKernel {
 
   void releasePorts() {
     ports.keep(Set.of());
+  }
+
+  private void inspectHost() {
+    // A refusal may be a passing failure of nft, so ask again: at the 2nd, 4th, 8th … inspection.
+    inspections++;
+    if (!hasTimeouts && Long.bitCount(inspections) == 1) {
+      hasTimeouts = HostNeeds.kernelHasTimeouts();
+    }
+    HostNeeds.loadBridgeFilter();
+    host = HostSurvey.look();
+  }
+
+  private List<String> keepFirewall(boolean engineRestarts) {
+    List<String> troubles = new ArrayList<>();
+    // An engine that restarts is without its rules for a moment: that needs no advice.
+    despite(
+        troubles,
+        () ->
+            firewall
+                .keep(withoutEngine)
+                .filter(advice -> !engineRestarts)
+                .ifPresent(troubles::add));
+    return troubles;
   }
 
   private static void settings(MeshPlan plan) {
