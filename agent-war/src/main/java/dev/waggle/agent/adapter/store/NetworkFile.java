@@ -58,9 +58,8 @@ public final class NetworkFile {
     return !failing;
   }
 
-  /** Deletes table and key: they belong to one membership. */
-  public void forget() {
-    forgetKey();
+  /** Deletes the table, if there is one. */
+  public void forgetTable() {
     delete(directory.resolve(NAME));
   }
 

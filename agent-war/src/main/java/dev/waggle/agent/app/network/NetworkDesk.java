@@ -77,7 +77,12 @@ public final class NetworkDesk {
       Map<String, Boolean> alive,
       List<String> closed,
       long hints)
-      implements NetworkDeskWishBuilder.With {}
+      implements NetworkDeskWishBuilder.With {
+    /** Whether the membership as that node is over: this one has left, or has another id. */
+    boolean ends(NodeId member) {
+      return left || self.filter(now -> !now.node().equals(member)).isPresent();
+    }
+  }
 
   /**
    * What the keeper has made of it.

@@ -11,13 +11,9 @@ import dev.waggle.agent.core.network.TableCorrections;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkReport;
-import dev.waggle.dispatch.network.NetworkReportBuilder;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.Subnet;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -29,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,22 +41,19 @@ public final class NetworkKeeper implements AutoCloseable {
   /** The file may be a second behind the kernel: a leader gets so long to send something better. */
   private static final Duration FOR_A_LEADER = Duration.ofSeconds(3);
 
-  /** In a large swarm a look at the host takes long. The pause after it is so many times longer. */
+  /** In a large swarm inspecting the host takes long. The pause after it is so many times longer. */
   private static final int REST = 20;
 
   private final NetworkDesk desk;
   private final DataPlane plane;
   private final NetworkFile file;
-  private final Supplier<HostAddresses> survey;
+  private final TunnelKey key;
+  private final HostStatus host;
   private final PeerWatch peers;
   private final Thread thread = Threads.daemon("waggle-network", this::run);
   private final long begunNanos = System.nanoTime();
   private volatile boolean closed;
 
-  private HostAddresses host = HostAddresses.NONE;
-  private Optional<String> lack = Optional.of("the node has not looked at its host yet");
-  private Optional<NodeId> keyOwner = Optional.empty();
-  private Optional<String> tunnelKey = Optional.empty();
   private Optional<Site> held = Optional.empty();
   private Optional<Site> former = Optional.empty();
   private Optional<Site> written = Optional.empty();
@@ -70,7 +62,6 @@ public final class NetworkKeeper implements AutoCloseable {
   private Map<NetworkId, String> unready = Map.of();
   private Optional<String> fault = Optional.empty();
   private List<String> said = List.of();
-  private List<Subnet> used = List.of();
   private long appliedIndex;
   private long appliedHints;
   private long repairAtNanos = begunNanos;
@@ -82,7 +73,8 @@ public final class NetworkKeeper implements AutoCloseable {
     this.desk = desk;
     this.plane = plane;
     this.file = file;
-    this.survey = survey;
+    this.key = new TunnelKey(plane, file);
+    this.host = new HostStatus(plane, survey, key);
     this.peers = new PeerWatch(desk);
   }
 
@@ -129,22 +121,25 @@ public final class NetworkKeeper implements AutoCloseable {
     if (fault.isEmpty() && unready.containsValue(DataPlane.UNDER_WAY)) {
       return SOON;
     }
-    boolean behind =
-        fault.isPresent() || !held.equals(written) || held.isPresent() && applied.isEmpty();
+    boolean behind = fault.isPresent() || !held.equals(written) || awaitsFirstApply();
     return behind ? AGAIN : Duration.ofNanos(repairAtNanos - System.nanoTime());
+  }
+
+  /** A host that lacks root or a package is inspected at the usual pace, not every second. */
+  private boolean awaitsFirstApply() {
+    return held.isPresent() && applied.isEmpty() && (host.supportsNetworks() || fault.isPresent());
   }
 
   private void turn(Wish wish) {
     long now = System.nanoTime();
     boolean repair = now - repairAtNanos >= 0;
     try {
-      follow(wish);
-      boolean newMember = followKey(wish);
-      if (repair || newMember || held.isPresent() && applied.isEmpty()) {
-        look();
+      boolean changed = follow(wish);
+      if (repair || changed || awaitsFirstApply()) {
+        inspect();
       }
       boolean trusted = wish.told().isPresent() || now - begunNanos >= FOR_A_LEADER.toNanos();
-      if (held.isPresent() && trusted && lack(wish).isEmpty()) {
+      if (held.isPresent() && trusted && host.lack(wish.self()).isEmpty()) {
         apply(held.get(), wish, repair);
       } else if (held.isEmpty() && repair) {
         former.ifPresent(this::clear); // a guest may have kept a bridge in use
@@ -165,95 +160,52 @@ public final class NetworkKeeper implements AutoCloseable {
     }
     Optional<Site> inEffect =
         applied.map(site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
-    desk.stand(
-        new Standing(
-            lack(wish), inEffect, unready, fault, wish.self().map(self -> report(self, wish))));
+    Optional<NetworkReport> report = wish.self().map(self -> report(self, wish));
+    desk.stand(new Standing(host.lack(wish.self()), inEffect, unready, fault, report));
     if (now - writeAtNanos >= 0) {
       write();
     }
   }
 
-  /** What was made for an earlier membership goes: after its tasks, or when the next one begins. */
-  private void follow(Wish wish) {
-    Predicate<Site> over =
-        site ->
-            wish.left() || wish.self().filter(self -> !self.node().equals(site.self())).isPresent();
-    if (held.filter(over).isPresent()) {
-      look();
-      clear(held.get());
-      former = held;
-      file.forget();
+  /**
+   * Removes what belongs to an earlier membership: after its tasks, or when the next one begins.
+   *
+   * @return whether a membership has ended or begun
+   */
+  private boolean follow(Wish wish) {
+    Optional<Site> over = held.filter(site -> wish.ends(site.self()));
+    if (over.isPresent()) {
+      inspect();
+      clear(over.get());
+    }
+    boolean begins = key.follow(wish, held);
+    if (over.isPresent()) {
+      file.forgetTable(); // after the key, whose owner it names
+      former = over;
       held = Optional.empty();
       written = Optional.empty();
       applied = Optional.empty();
       appliedIndex = 0;
       result = DataPlane.Result.NOTHING;
       unready = Map.of();
-      keyOwner = Optional.empty();
-      look();
     }
-    held = wish.told().filter(over.negate()).or(() -> held);
-  }
-
-  /**
-   * The key ends with its membership, also with one that never got a table.
-   *
-   * @return whether a membership begins, which needs a key
-   */
-  private boolean followKey(Wish wish) {
-    Optional<NodeId> self = wish.self().map(NetworkDesk.Self::node);
-    boolean begins = self.isPresent() && !self.equals(keyOwner);
-    if (wish.left() || begins && keyOwner.isPresent()) {
-      file.forgetKey();
-    }
-    if (wish.left() || begins) {
-      keyOwner = self;
-      tunnelKey = Optional.empty();
-    }
-    return begins;
+    held = wish.told().filter(site -> !wish.ends(site.self())).or(() -> held);
+    return begins || over.isPresent();
   }
 
   private void clear(Site site) {
-    if (lack.isEmpty()) {
+    if (host.supportsNetworks()) {
       plane.apply(site.with(NetworkTable.EMPTY), true);
     }
   }
 
-  private void look() {
-    lack = lack.flatMap(before -> plane.lack());
-    try {
-      host = survey.get();
-      // Only a table tells this swarm's bridges from those that another one has left.
-      used =
-          held.isEmpty()
-              ? host.usedBesideOverlays()
-              : host.used(
-                  Stream.of(held, applied)
-                      .flatMap(Optional::stream)
-                      .flatMap(site -> site.table().networks().stream())
-                      .map(NetworkRow::id)
-                      .toList());
-      tunnelKey = lack.isEmpty() && keyOwner.isPresent() ? plane.tunnelKey() : Optional.empty();
-    } catch (NetworkFailure e) {
-      LOG.log(Level.WARNING, "{0}", e.text()); // networks go on with what was known
-    }
-  }
-
-  private Optional<String> lack(Wish wish) {
-    return lack.or(
-        () ->
-            wish.self()
-                .filter(
-                    self ->
-                        plane.form() == NetworkForm.MESH && Ipv4.parse(self.address()).isEmpty())
-                .map(
-                    self ->
-                        "overlay networks need an IPv4 address between machines: leave, and join again with --data-path-addr"));
+  private void inspect() {
+    host.inspect(Stream.concat(held.stream(), applied.stream()).toList());
   }
 
   private void apply(Site told, Wish wish, boolean repair) {
     NetworkTable needed = TableCorrections.needed(told.table());
-    Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
+    Map<NetworkId, String> missing = new HashMap<>(host.addresses().clashes(needed.networks()));
     Set<String> gone = new HashSet<>(wish.ended());
     gone.addAll(wish.stopping());
     Site site =
@@ -281,14 +233,7 @@ public final class NetworkKeeper implements AutoCloseable {
     // The guests of before the start are still there, and must not leave the others' names.
     List<MemberRow> guests =
         applied.isPresent() ? result.guests() : held.map(Site::guests).orElse(List.of());
-    return NetworkReportBuilder.builder()
-        .form(Optional.of(plane.form()).filter(form -> lack(wish).isEmpty()))
-        .lack(lack(wish))
-        .address(self.address())
-        .otherAddresses(host.addressesBeside(self.address()))
-        .mtu(host.mtu(self.address()))
-        .used(used.stream().map(Subnet::toString).toList())
-        .tunnelKey(tunnelKey)
+    return host.report(self)
         .guests(guests)
         .stopping(wish.stopping().stream().sorted().toList())
         .troubles(troubles(wish))

@@ -197,6 +197,20 @@ class NetworkKeeperTest {
   }
 
   @Test
+  void the_key_is_replaced_if_the_node_has_joined_again_while_its_agent_was_down() {
+    String first = keyOf(SELF);
+    inEffect();
+    stop();
+
+    desk = new NetworkDesk();
+    keeper = new NetworkKeeper(desk, new Obedient(), new NetworkFile(data), () -> HOST);
+    keeper.start();
+
+    assertThat(keyOf(Optional.of(new NetworkDesk.Self(Shop.node(2), "10.71.0.2"))))
+        .isNotEqualTo(first);
+  }
+
+  @Test
   void a_new_session_cannot_begin_with_a_change() {
     inEffect();
     desk.expectWhole();

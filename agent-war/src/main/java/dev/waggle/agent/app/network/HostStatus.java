@@ -1,0 +1,89 @@
+package dev.waggle.agent.app.network;
+
+import dev.waggle.agent.app.network.NetworkDesk.Self;
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.HostAddresses;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkReportBuilder;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The result of the last inspection of this host's networking. Confined to one thread. */
+final class HostStatus {
+  private static final Logger LOG = System.getLogger(HostStatus.class.getName());
+  private static final String NO_IPV4 =
+      "overlay networks need an IPv4 address between machines: leave, and join again with --data-path-addr";
+
+  private final DataPlane plane;
+  private final Supplier<HostAddresses> survey;
+  private final TunnelKey key;
+  private Optional<String> lack = Optional.of("the node has not looked at its host yet");
+  private HostAddresses addresses = HostAddresses.NONE;
+  private List<Subnet> used = List.of();
+
+  HostStatus(DataPlane plane, Supplier<HostAddresses> survey, TunnelKey key) {
+    this.plane = plane;
+    this.survey = survey;
+    this.key = key;
+  }
+
+  /**
+   * @param sites those that the node holds or has applied
+   */
+  void inspect(List<Site> sites) {
+    lack = lack.flatMap(before -> plane.lack());
+    try {
+      addresses = survey.get();
+      // Only a table tells this swarm's bridges from those that another one has left.
+      used =
+          sites.isEmpty()
+              ? addresses.usedBesideOverlays()
+              : addresses.used(
+                  sites.stream()
+                      .flatMap(site -> site.table().networks().stream())
+                      .map(NetworkRow::id)
+                      .toList());
+      key.load(supportsNetworks());
+    } catch (NetworkFailure e) {
+      LOG.log(Level.WARNING, "{0}", e.text()); // networks go on with what was known
+    }
+  }
+
+  boolean supportsNetworks() {
+    return lack.isEmpty();
+  }
+
+  /** Why the host, or the node's address, allows no network. */
+  Optional<String> lack(Optional<Self> self) {
+    return lack.or(
+        () ->
+            self.filter(any -> plane.form() == NetworkForm.MESH)
+                .filter(own -> Ipv4.parse(own.address()).isEmpty())
+                .map(own -> NO_IPV4));
+  }
+
+  HostAddresses addresses() {
+    return addresses;
+  }
+
+  /** The host's part of the node's report. */
+  NetworkReportBuilder report(Self self) {
+    Optional<String> missing = lack(Optional.of(self));
+    return NetworkReportBuilder.builder()
+        .form(Optional.of(plane.form()).filter(form -> missing.isEmpty()))
+        .lack(missing)
+        .address(self.address())
+        .otherAddresses(addresses.addressesBeside(self.address()))
+        .mtu(addresses.mtu(self.address()))
+        .used(used.stream().map(Subnet::toString).toList())
+        .tunnelKey(key.publicKey());
+  }
+}

@@ -1,0 +1,50 @@
+package dev.waggle.agent.app.network;
+
+import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.app.network.NetworkDesk.Self;
+import dev.waggle.agent.app.network.NetworkDesk.Wish;
+import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.model.id.NodeId;
+import java.util.Optional;
+
+/** The node's key for encrypted networks. It lasts for one membership. Confined to one thread. */
+final class TunnelKey {
+  private final DataPlane plane;
+  private final NetworkFile file;
+  private Optional<NodeId> owner = Optional.empty();
+  private Optional<String> publicKey = Optional.empty();
+
+  TunnelKey(DataPlane plane, NetworkFile file) {
+    this.plane = plane;
+    this.file = file;
+  }
+
+  /**
+   * Deletes the key if its membership is over, also one that never got a table.
+   *
+   * @param held the table; after a restart only it tells whose key is on disk
+   * @return whether a membership begins, which needs a key
+   */
+  boolean follow(Wish wish, Optional<Site> held) {
+    Optional<NodeId> self = wish.self().map(Self::node);
+    boolean begins = self.isPresent() && !self.equals(owner);
+    if (wish.left() || owner.or(() -> held.map(Site::self)).filter(wish::ends).isPresent()) {
+      file.forgetKey();
+    }
+    if (wish.left() || begins) {
+      owner = self;
+      publicKey = Optional.empty();
+    }
+    return begins;
+  }
+
+  /** Loads or creates the key, but only for a member whose host supports networks. */
+  void load(boolean supported) {
+    publicKey = supported && owner.isPresent() ? plane.tunnelKey() : Optional.empty();
+  }
+
+  Optional<String> publicKey() {
+    return publicKey;
+  }
+}
