@@ -24,8 +24,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers calls about logs. One thread reads all tasks of a call in turn, and stands still while
- * the manager takes nothing. Shared between threads.
+ * The agent's side of {@code docker service logs}. One thread reads all tasks of a call in turn,
+ * and blocks while the manager reads nothing. Shared between threads.
  */
 public final class LogSender implements Standby.Callee {
   /** Of all calls together; each holds a socket or two files, and 8 KB. */
@@ -35,11 +35,10 @@ public final class LogSender implements Standby.Callee {
   private static final int AT_ONCE = 8;
 
   private static final int TURN_MILLIS = 100;
+  private static final int BUSY_PAUSE_MILLIS = 4;
 
-  /**
-   * At resting readers of all calls together: many followers get lines later, not the processor.
-   */
-  private static final int LOOKS_PER_MILLI = 4;
+  /** Of quiet readers, all calls together: many followers cost latency, not processor time. */
+  private static final int POLLS_PER_MILLI = 4;
 
   private static final Duration ALIVE = Duration.ofSeconds(1);
 
@@ -72,6 +71,15 @@ public final class LogSender implements Standby.Callee {
     places.release();
   }
 
+  /** How often a quiet reader is polled. */
+  private int quietPeriodMillis() {
+    return Math.max(TURN_MILLIS, (MOST_READERS - places.availablePermits()) / POLLS_PER_MILLI);
+  }
+
+  private static long millisSince(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+  }
+
   private final class Sending {
     private final NodeId self;
     private final Socket call;
@@ -80,6 +88,7 @@ public final class LogSender implements Standby.Callee {
     private final Deque<LogQuestion> questions = new ArrayDeque<>();
     private final List<TaskReader> readers = new ArrayList<>();
     private long aliveNanos = System.nanoTime();
+    private long allPolledNanos = System.nanoTime();
 
     Sending(NodeId self, Socket call) throws IOException {
       this.self = self;
@@ -87,26 +96,39 @@ public final class LogSender implements Standby.Callee {
       this.out = new BufferedOutputStream(call.getOutputStream(), LogPiece.TEXT_BYTES);
     }
 
+    /** The wait between turns doubles while nothing is busy, up to the period of quiet readers. */
     void run() throws IOException {
       int pause = 1;
-      long lookedNanos = System.nanoTime();
       while (listen(pause)) {
-        int rest =
-            Math.max(TURN_MILLIS, (MOST_READERS - places.availablePermits()) / LOOKS_PER_MILLI);
-        pause = Math.min(2 * pause, rest);
-        long began = System.nanoTime();
-        boolean all = pause == rest || TimeUnit.NANOSECONDS.toMillis(began - lookedNanos) >= rest;
-        lookedNanos = all ? began : lookedNanos;
-        while (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began) < TURN_MILLIS
-            && round(all)) {
-          all = false;
-          if (!questions.isEmpty() || readers.stream().anyMatch(TaskReader::isBusy)) {
-            pause = 4;
-          }
+        int period = quietPeriodMillis();
+        pause = Math.min(2 * pause, period);
+        boolean all = pause == period || millisSince(allPolledNanos) >= period;
+        if (turn(all)) {
+          pause = BUSY_PAUSE_MILLIS;
         }
         showLife();
         out.flush();
       }
+    }
+
+    /**
+     * Runs rounds until one moves nothing or the turn is over.
+     *
+     * @param all whether the first round polls the quiet readers, too
+     * @return whether more output is expected soon
+     */
+    private boolean turn(boolean all) throws IOException {
+      long began = System.nanoTime();
+      if (all) {
+        allPolledNanos = began;
+      }
+      boolean busy = false;
+      boolean moved = round(all);
+      while (moved) {
+        busy = busy || !questions.isEmpty() || readers.stream().anyMatch(TaskReader::isBusy);
+        moved = millisSince(began) < TURN_MILLIS && round(false);
+      }
+      return busy;
     }
 
     /** Waits so long for questions; false when the manager has hung up. */
