@@ -3,6 +3,7 @@ package dev.waggle.up;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.BootId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
 final class StartAnnouncer implements AutoCloseable {
 
   private static final Pattern LINE = Pattern.compile("([0-9a-z]+) (\\S+):([0-9]{4,5})\n");
-  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+  private static final Path BOOT_ID = Path.of(BootId.FILE);
 
   /** A full queue drops probes, and a process that stands still would look like a dead machine. */
   private static final int BACKLOG = 4096;

@@ -5,7 +5,6 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.docker.DockerEngine;
-import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
@@ -25,6 +24,7 @@ import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogQuestion;
 import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.node.BootId;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.ServerStart;
 import dev.waggle.node.SharedSocket;
@@ -150,7 +150,7 @@ public class AgentWiring {
   private static Engine engineOf(AgentConfig config) {
     return config.runtime() == AgentConfig.Runtime.PROCESS
         ? new ProcessEngine(
-            config.dataDir().resolve("agent").resolve("tasks"), HostFacts.bootId().orElse(""))
+            config.dataDir().resolve("agent").resolve("tasks"), BootId.read().orElse(""))
         : new DockerEngine(config.engine(), config.dataDir().resolve("agent"))
             .networked(config.networks())
             .sharing(new SharedSocket(config.dataDir(), Path.of(config.engine().getPath())));

@@ -1,12 +1,12 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.engine.EngineFacts;
-import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.node.BootId;
 import dev.waggle.node.NodeCredentials;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class SelfDescription implements AutoCloseable {
             AgentMessage.FORMAT,
             member.identity().nodeId(),
             processId,
-            HostFacts.bootId(),
+            BootId.read(),
             Optional.of(probe.address(member.identity().doors().advertise())),
             NodeDescriber.describe(facts, config, link.tls()))
         .withTrust(member.credentials().map(NodeCredentials::trust));

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.BootId;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   /** The greeting of that node on this machine. */
   public static String of(NodeId node, Optional<Epoch> epoch) {
     return prefix(node)
-        + Places.bootId()
+        + BootId.read().orElse("")
         + epoch.map(told -> " " + told.count() + " " + told.nonce()).orElse("");
   }
 

@@ -8,18 +8,12 @@ import java.nio.file.Path;
 /** Tells where a data directory is. */
 final class Places {
   private static final Path MACHINE_ID = Path.of("/etc/machine-id");
-  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private Places() {}
 
   /** The machine's id; empty where there is none. */
   static String machineId() {
     return text(MACHINE_ID);
-  }
-
-  /** Another one after each start of the machine; empty where there is none. */
-  static String bootId() {
-    return text(BOOT_ID);
   }
 
   private static String text(Path file) {

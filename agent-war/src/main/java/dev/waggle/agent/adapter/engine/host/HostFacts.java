@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 
 /** What the kernel of this host says. */
 public final class HostFacts {
-  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   private static final Path HOSTNAME = Path.of("/proc/sys/kernel/hostname");
   private static final Path MEMORY = Path.of("/proc/meminfo");
   private static final Path STATISTICS = Path.of("/proc/stat");
@@ -28,11 +27,6 @@ public final class HostFacts {
   private static final Map<String, String> KERNEL_NAMES = Map.of("amd64", "x86_64");
 
   private HostFacts() {}
-
-  /** A new one means that nothing runs any more that ran before; empty where there is none. */
-  public static Optional<String> bootId() {
-    return firstLine(BOOT_ID);
-  }
 
   public static String hostname() {
     return firstLine(HOSTNAME).orElseGet(HostFacts::hostnameOfNetwork);
