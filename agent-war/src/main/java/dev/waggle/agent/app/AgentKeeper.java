@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps an agent alive: whatever its loop fails of, an error too, another begins, with what is on
- * the disk, as after a restart of the process. The containers run on meanwhile. Thread-safe.
+ * The supervisor of the agent's loop. After any failure, an Error too, it starts a new loop from
+ * what is on disk, as after a restart of the process. The containers run on meanwhile. Thread-safe.
  */
 final class AgentKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(AgentKeeper.class.getName());
@@ -47,9 +47,9 @@ final class AgentKeeper implements AutoCloseable {
       long pause = pause();
       LOG.log(
           Level.ERROR,
-          "the agent has failed and starts anew in "
+          "the agent has failed and restarts in "
               + TimeUnit.MILLISECONDS.toSeconds(pause)
-              + " s, its containers run on: "
+              + " s; its containers keep running: "
               + last,
           last);
       try {
@@ -57,7 +57,7 @@ final class AgentKeeper implements AutoCloseable {
         beginAnew(last);
         return;
       } catch (InterruptedException e) {
-        LOG.log(Level.DEBUG, "the agent ends");
+        LOG.log(Level.DEBUG, "the agent stops");
         return;
       } catch (RuntimeException | Error again) {
         last = again;
@@ -74,7 +74,7 @@ final class AgentKeeper implements AutoCloseable {
 
   private synchronized void beginAnew(Throwable fault) {
     if (!closed) {
-      String remark = "its agent has failed and was started anew: " + fault;
+      String remark = "its agent has failed and was restarted: " + fault;
       loop = new AgentLoop(config, ports, self, Optional.of(remark), this::failed);
       start();
     }

@@ -125,13 +125,13 @@ final class AgentLoop
         turn();
       }
     } catch (InterruptedException e) {
-      LOG.log(Level.DEBUG, "the agent ends");
+      LOG.log(Level.DEBUG, "the agent stops");
     } catch (RuntimeException | Error e) {
       fault = Optional.of(e);
     }
     boolean stops = fault.isEmpty();
     if (Thread.interrupted()) {
-      LOG.log(Level.DEBUG, "told to end while it was at work: it says farewell all the same");
+      LOG.log(Level.DEBUG, "interrupted while busy; still telling the managers that it stops");
     }
     end(stops ? swarm::stop : swarm, engine, runner); // which ends the engine's watch
     fault.ifPresent(failed);
@@ -143,7 +143,7 @@ final class AgentLoop
       try {
         part.close();
       } catch (Exception | Error e) {
-        LOG.log(Level.WARNING, "a part of the agent does not end: {0}", e.toString());
+        LOG.log(Level.WARNING, "a part of the agent failed to stop: {0}", e.toString());
       }
     }
   }
@@ -231,7 +231,7 @@ final class AgentLoop
   }
 
   private void leave() {
-    LOG.log(Level.INFO, "in no swarm any more: stopping and removing the tasks of this node");
+    LOG.log(Level.INFO, "this node has left the swarm: stopping and removing its tasks");
     swarm.leave();
     link = Optional.empty();
     perform(tasks.left(now()));
@@ -292,7 +292,7 @@ final class AgentLoop
       StartFailure.end(
           "no Docker Engine answers at "
               + config.engine()
-              + ": start it, or name it by --engine, or start with --runtime process");
+              + ": start it, or give its address with --engine, or start with --runtime process");
     }
   }
 
@@ -350,7 +350,7 @@ final class AgentLoop
     try {
       member.ifPresent(m -> ports.store().putRemoval(m.identity().nodeId()));
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "docker info cannot tell of the removal: {0}", e.getMessage());
+      LOG.log(Level.WARNING, "cannot save that this node was removed, so docker info will not show it: {0}", e.getMessage());
     }
   }
 

@@ -43,7 +43,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Puts the agent together, starts it with the application and ends it with it. */
+/** The agent's composition root. It starts and stops the agent with the application. */
 @ApplicationScoped
 public class AgentWiring {
   private static final Logger LOG = System.getLogger(AgentWiring.class.getName());
@@ -175,12 +175,12 @@ public class AgentWiring {
       throw new IllegalStateException(
           "this node runs tasks with --runtime "
               + kept.get()
-              + ": start it so and leave the swarm before another runtime is used");
+              + ": to change the runtime, first start it with that option and leave the swarm");
     }
     try {
       store.putRuntime(config.runtime().word());
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "the runtime is not written down: {0}", e.getCause());
+      LOG.log(Level.WARNING, "cannot save the --runtime setting: {0}", e.getCause());
     }
   }
 }

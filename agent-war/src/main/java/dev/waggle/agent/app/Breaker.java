@@ -3,10 +3,10 @@ package dev.waggle.agent.app;
 import java.util.Optional;
 
 /**
- * Spares an engine that fails again and again: after {@link #FAILURES} failures in a row it is left
- * alone for {@link #REST_MILLIS}, then tried by one call at a time until one succeeds. A class of
- * our own, because the server's Fault Tolerance lets any number of calls through at the end of the
- * rest, and counts creating and starting apart. Shared by threads; time is an argument.
+ * The circuit breaker for an engine that keeps failing: after {@link #FAILURES} failures in a row
+ * it is left alone for {@link #REST_MILLIS}, then tried by one call at a time until one succeeds. A
+ * class of our own, because the server's Fault Tolerance lets any number of calls through at the
+ * end of the rest, and counts creating and starting apart. Shared by threads; time is an argument.
  *
  * <pre>
  * closed  -- FAILURES in a row -->      resting
@@ -104,7 +104,7 @@ final class Breaker {
   synchronized Optional<String> trouble(long nowMillis) {
     if (underWay >= FAILURES && nowMillis - manySinceMillis >= STUCK_MILLIS) {
       return Optional.of(
-          "it has made or started none of the " + underWay + " containers under way for a minute");
+          "it has not created or started any of " + underWay + " pending containers for a minute");
     }
     boolean tried = isTrying(nowMillis) || nowMillis < restUntilMillis + REST_MILLIS;
     return open() && tried ? Optional.of(why) : Optional.empty();

@@ -23,15 +23,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Does what the core says: first everything that is to be kept is written to disk, the last version
- * of each task only, then the rest is begun. What cannot be written holds up new tasks only, and
- * for a minute: then they have failed here. Confined to the loop's thread.
+ * The executor of the core's effects. It first writes the last version of each task to disk, then
+ * starts the rest. What cannot be written holds up new tasks only, and for a minute: then they have
+ * failed here. Confined to the loop's thread.
  */
 final class EffectRunner {
   private static final Logger LOG = System.getLogger(EffectRunner.class.getName());
   private static final long RETRY_MILLIS = 1_000;
   private static final StepOutcome NOT_BEGUN =
-      StepOutcome.temporary("not begun: nothing can be written down");
+      StepOutcome.temporary("not started: the node cannot write to its data directory");
 
   private final LocalTaskStore store;
   private final Engine engine;
@@ -97,7 +97,7 @@ final class EffectRunner {
       trouble = Optional.empty();
       return true;
     } catch (UncheckedIOException e) {
-      String why = "cannot write down what happens: " + e.getMessage();
+      String why = "cannot save the state of tasks: " + e.getMessage();
       if (trouble.isEmpty()) {
         LOG.log(Level.ERROR, "{0} ({1})", why, e.getCause());
       }
@@ -154,15 +154,15 @@ final class EffectRunner {
   private void remove(TaskRef stray) {
     LOG.log(
         Level.INFO,
-        "removing the container of task {0} of node {1}: nobody has that task any more",
+        "removing the container of task {0} of node {1}: the task no longer exists",
         stray.task(),
         stray.node());
     try {
       engine.remove(stray, StopRule.OF_UNKNOWN);
     } catch (EngineFailure e) {
-      LOG.log(Level.WARNING, "not removed, tried again later: {0}", e.text());
+      LOG.log(Level.WARNING, "cannot remove the container; will retry: {0}", e.text());
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "not removed, tried again later: {0}", e.getMessage());
+      LOG.log(Level.WARNING, "cannot remove the container; will retry: {0}", e.getMessage());
     }
   }
 }

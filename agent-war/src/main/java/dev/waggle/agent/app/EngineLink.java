@@ -258,7 +258,7 @@ final class EngineLink implements AutoCloseable {
             loop.execute(() -> failed.accept(why));
           } catch (Error fault) {
             // without an answer the loop would wait for ever
-            loop.execute(() -> failed.accept("a fault of this node: " + fault));
+            loop.execute(() -> failed.accept("internal error on this node: " + fault));
           }
         });
   }

@@ -35,12 +35,11 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 
 /**
- * Lets the engine do actions, on threads of its own, and tells how they ended. Work and looks have
- * some threads each. Pulling, making, starting and stopping a container is to wait for the engine,
- * for as long as an image or a volume is large or a grace period long: there each action has a
- * thread, so that none waits for another's end. Making and starting wait for the {@link
- * StartLimiter} first. Threads and queues are bounded by the number of tasks, of which each has one
- * action under way.
+ * The threads that run actions on the engine and report their outcomes. Short actions and
+ * inspections have a small pool each. Pull, create, start and stop can take long, with a large
+ * image or volume or a long grace period, so each gets its own thread. Create and start wait for
+ * the {@link StartLimiter} first. Threads and queues are bounded by the number of tasks, of which
+ * each has one action under way.
  */
 final class EngineRunner implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EngineRunner.class.getName());
@@ -51,7 +50,7 @@ final class EngineRunner implements AutoCloseable {
   private static final int CHANGES_AT_ONCE = 16;
   private static final int LOOKS_AT_ONCE = 16;
 
-  private static final StepOutcome.Failed BROKEN_OFF = new StepOutcome.Failed(true, "broken off");
+  private static final StepOutcome.Failed BROKEN_OFF = new StepOutcome.Failed(true, "interrupted");
 
   private final Engine engine;
   private final ExecutorService changes;
@@ -265,8 +264,8 @@ final class EngineRunner implements AutoCloseable {
       // A limit of Fault Tolerance, or a fault of ours: neither says anything about the task.
       return StepOutcome.temporary(GuardedEngine.words(e));
     } catch (Error fault) {
-      LOG.log(Level.ERROR, "a fault of this node: the task is tried again", fault);
-      return StepOutcome.temporary("a fault of this node: " + fault);
+      LOG.log(Level.ERROR, "internal error on this node: retrying the task", fault);
+      return StepOutcome.temporary("internal error on this node: " + fault);
     }
   }
 

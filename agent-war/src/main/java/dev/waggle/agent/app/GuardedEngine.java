@@ -24,10 +24,10 @@ import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 
 /**
- * The engine behind time limits and bulkheads; the {@link Breaker} is the runner's. A class of its
- * own, because interceptors do nothing on what a producer method returns, and act only on calls
- * through the bean's proxy. Pulling, making a container and watching have no time limit: an image
- * or a volume may be large. A refusal of the engine is an answer: it is not repeated.
+ * The engine behind timeouts and retries. The {@link Breaker} and the limit on concurrent starts
+ * are in {@link EngineRunner}. It is a class of its own because interceptors act only on calls
+ * through a bean's proxy, not on what a producer method returns. Pull, create and watch have no
+ * timeout: an image or a volume may be large. A refusal by the engine is not retried.
  */
 @ApplicationScoped
 public class GuardedEngine implements Engine {
@@ -130,7 +130,7 @@ public class GuardedEngine implements Engine {
             + done
             + " the container for "
             + most.toSeconds()
-            + " s: it is asked again",
+            + " s: retrying",
         call);
   }
 

@@ -63,7 +63,7 @@ public class GuardedManagers implements ManagerClient {
   }
 
   /**
-   * Its time limit is the request's own: each of the server's has it look through its libraries.
+   * No {@code @Timeout}: Payara scans its libraries on each such call. The request has its own.
    */
   @Override
   @Retry(

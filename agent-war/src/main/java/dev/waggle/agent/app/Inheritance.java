@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Whose it is what the process before this one kept. */
+/** The owner of the tasks found on disk at start-up. */
 enum Inheritance {
-  /** This node's; or nobody's, where there is nothing. */
+  /** This node, or nobody if there are no tasks. */
   OURS,
-  /** That of a membership that has ended while nobody looked: it is written down. */
+  /** A membership that ended while the agent was down, as the data directory records. */
   OF_A_FORMER_SELF,
-  /** It is not known which node this is: all goes on as it is. */
+  /** The node's identity is unknown, so the tasks are left as they are. */
   UNKNOWN;
 
   /**
    * @param now who the node is; empty if it is in no swarm, or if that is not known
-   * @param hasEnded whether it is written down that the node is no longer that one, empty for any
+   * @param hasEnded whether the end of that membership is on disk; an empty argument means any
    */
   static Inheritance of(
       NodeTasks tasks, Optional<NodeIdentity> now, Predicate<Optional<NodeId>> hasEnded) {
@@ -36,7 +36,7 @@ enum Inheritance {
       return OURS;
     }
     boolean ended = nodes.stream().allMatch(node -> hasEnded.test(Optional.of(node)));
-    return ended || now.isEmpty() ? former(ended) : OURS; // what is not is damage then
+    return ended || now.isEmpty() ? former(ended) : OURS; // other tasks are damaged files
   }
 
   private static Inheritance former(boolean ended) {

@@ -9,7 +9,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 
-/** Notices what becomes of this node's membership. Confined to the loop's thread. */
+/** The watch on this node's membership. Confined to the loop's thread. */
 final class Membership {
   private static final Logger LOG = System.getLogger(Membership.class.getName());
 
@@ -63,7 +63,7 @@ final class Membership {
       if (directory.hasEnded(node)) {
         return true;
       }
-      complain("it is not known which node this is");
+      complain("this node's identity is missing from its data directory");
     } catch (UncheckedIOException e) {
       complain(String.valueOf(e.getMessage()));
     }
@@ -73,7 +73,7 @@ final class Membership {
 
   private void complain(String what) {
     if (!what.equals(complaint)) {
-      LOG.log(Level.WARNING, "{0}: going on as before", what);
+      LOG.log(Level.WARNING, "{0}; keeping the last known membership", what);
     }
     complaint = what;
   }

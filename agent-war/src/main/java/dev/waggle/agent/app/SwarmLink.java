@@ -128,7 +128,7 @@ final class SwarmLink implements AutoCloseable {
     try {
       return store.managers();
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "going on with the managers of the join: {0}", e.getMessage());
+      LOG.log(Level.WARNING, "cannot read the saved list of managers; using the list from the join: {0}", e.getMessage());
       return List.of();
     }
   }
@@ -155,7 +155,7 @@ final class SwarmLink implements AutoCloseable {
       store.forgetProbe();
       store.putManagers(List.of());
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "the old managers stay on disk: {0}", e.getMessage());
+      LOG.log(Level.WARNING, "cannot delete the saved list of managers: {0}", e.getMessage());
     }
   }
 
@@ -322,7 +322,7 @@ final class SwarmLink implements AutoCloseable {
 
   void ended(ManagerClient.Session ended, String why) {
     if (current.equals(Optional.of(ended))) {
-      LOG.log(Level.INFO, "session {0} is over: {1}", ended.id(), why);
+      LOG.log(Level.INFO, "session {0} closed: {1}", ended.id(), why);
       over();
     }
   }
@@ -353,7 +353,7 @@ final class SwarmLink implements AutoCloseable {
       said.probeAddress().ifPresent(address -> store.putProbe(said.nodeId(), address));
       probe = said.probeAddress();
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "the next start cannot be announced: {0}", e.getMessage());
+      LOG.log(Level.WARNING, "cannot save the probe address, so the managers will not see this node restarting: {0}", e.getMessage());
     }
   }
 
@@ -364,7 +364,7 @@ final class SwarmLink implements AutoCloseable {
     } catch (UncheckedIOException e) {
       LOG.log(
           unwritten.isEmpty() ? Level.WARNING : Level.DEBUG,
-          "the role of this node is not written down: {0}",
+          "cannot save the role of this node: {0}",
           e.getMessage());
       unwritten = role;
     }
@@ -378,7 +378,7 @@ final class SwarmLink implements AutoCloseable {
     try {
       store.putManagers(known);
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "the managers are not written down: {0}", e.getMessage());
+      LOG.log(Level.WARNING, "cannot save the list of managers: {0}", e.getMessage());
     }
   }
 }

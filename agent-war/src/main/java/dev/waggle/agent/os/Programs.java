@@ -58,7 +58,7 @@ public final class Programs {
       try {
         return JSON.readTree(orThrow());
       } catch (JsonProcessingException e) {
-        throw new NetworkFailure(program + " answers no JSON: " + e.getOriginalMessage(), e);
+        throw new NetworkFailure(program + " printed invalid JSON: " + e.getOriginalMessage(), e);
       }
     }
   }
@@ -103,10 +103,10 @@ public final class Programs {
     } catch (IOException | ExecutionException e) {
       throw new NetworkFailure("cannot run " + program + ": " + e.getMessage(), e);
     } catch (TimeoutException e) {
-      throw new NetworkFailure(program + " has not ended within " + LIMIT_SECONDS + " s", e);
+      throw new NetworkFailure(program + " timed out after " + LIMIT_SECONDS + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new NetworkFailure(program + " was broken off", e);
+      throw new NetworkFailure(program + " was interrupted", e);
     }
   }
 

@@ -91,7 +91,7 @@ class EffectRunnerTest {
   void what_cannot_be_written_down_is_not_begun_until_it_can() throws IOException {
     Path directory = fillDisk();
     effects.perform(preparing(), Optional.of(NODE), 0);
-    assertThat(effects.trouble()).get().asString().startsWith("cannot write down what happens");
+    assertThat(effects.trouble()).get().asString().startsWith("cannot save the state of tasks");
     Files.delete(directory);
     Files.createDirectory(directory);
     effects.perform(List.of(), Optional.of(NODE), 999);

@@ -82,7 +82,7 @@ class EngineRunnerTest {
     runner.begin(preparing(1), new TaskAction.Prepare(), outcomes::add);
     await().atMost(BUDGET).until(() -> engine.pulling.contains(id(1)));
     runner.cancel(id(1));
-    assertThat(outcome()).isEqualTo(StepOutcome.temporary("broken off"));
+    assertThat(outcome()).isEqualTo(StepOutcome.temporary("interrupted"));
     runner.cancel(id(1));
     assertThat(outcomes).hasSize(1);
   }
@@ -97,7 +97,7 @@ class EngineRunnerTest {
       runner.cancel(id(number));
     }
     await().atMost(BUDGET).until(() -> outcomes.size() == 40);
-    assertThat(outcomes).containsOnly(StepOutcome.temporary("broken off"));
+    assertThat(outcomes).containsOnly(StepOutcome.temporary("interrupted"));
   }
 
   @Test
@@ -153,7 +153,7 @@ class EngineRunnerTest {
       start(runner, 1, outcomes::add);
       assertThat(outcome())
           .isEqualTo(
-              StepOutcome.temporary("a fault of this node: java.lang.NoClassDefFoundError: lost"));
+              StepOutcome.temporary("internal error on this node: java.lang.NoClassDefFoundError: lost"));
       outcomes.clear();
     }
     engine.beforeStart = () -> {};
@@ -261,7 +261,7 @@ class EngineRunnerTest {
       Thread.sleep(200);
       assertThat(begun).hasValue(2);
       two.cancel(id(3));
-      assertThat(outcome()).isEqualTo(StepOutcome.temporary("broken off"));
+      assertThat(outcome()).isEqualTo(StepOutcome.temporary("interrupted"));
       assertThat(begun).hasValue(2);
       starts.countDown();
     }

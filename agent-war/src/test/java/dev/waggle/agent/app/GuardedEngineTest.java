@@ -34,10 +34,10 @@ class GuardedEngineTest {
     engine.stops = new CountDownLatch(1);
     assertThatThrownBy(() -> guarded.stop(TASK, AT_ONCE))
         .isInstanceOf(EngineFailure.Temporary.class)
-        .hasMessage("the engine has not stopped the container for 1 s: it is asked again");
+        .hasMessage("the engine has not stopped the container for 1 s: retrying");
     assertThatThrownBy(() -> guarded.remove(TASK, AT_ONCE))
         .isInstanceOf(EngineFailure.Temporary.class)
-        .hasMessage("the engine has not removed the container for 1 s: it is asked again");
+        .hasMessage("the engine has not removed the container for 1 s: retrying");
     assertThat(Thread.interrupted()).as("the thread has other things to do").isFalse();
     engine.stops.countDown();
     assertThat(guarded.stop(TASK, AT_ONCE)).isPresent();

@@ -72,7 +72,7 @@ final class WillingEngine implements Engine {
       latch.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw EngineFailure.temporary("broken off", e);
+      throw EngineFailure.temporary("interrupted", e);
     }
   }
 

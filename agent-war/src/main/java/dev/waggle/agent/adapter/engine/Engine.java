@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
- * Runs tasks on this host. Calls block; each may be repeated, also after a crash in the middle of
- * it, and does then what is left to do. Only containers with the given node's label are touched.
+ * The runtime of tasks on this host. Calls block. Each may be repeated, also after a crash, and
+ * then does what is left to do. Only containers with the given node's label are touched.
  * Shared between threads, but for one task only one call is under way at any time; an interrupt
  * ends a call early with a temporary failure. All throw {@link EngineFailure}.
  */

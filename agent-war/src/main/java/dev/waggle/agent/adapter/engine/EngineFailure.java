@@ -43,7 +43,7 @@ public abstract sealed class EngineFailure extends RuntimeException {
   /** A temporary failure. Restores the thread's interrupt flag. */
   public static EngineFailure interrupted(InterruptedException cause) {
     Thread.currentThread().interrupt();
-    return temporary("broken off", cause);
+    return temporary("interrupted", cause);
   }
 
   public static EngineFailure unclear(String text, Throwable cause) {

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keeps the clients of published ports from using up the node's memory and sockets. */
+/** The limit that keeps clients of published ports from using up the node's memory and sockets. */
 final class ClientLimit {
   private final int most;
   private final Set<Selected> connections = new HashSet<>();
@@ -43,7 +43,7 @@ final class ClientLimit {
     return connections.size() < most
         ? Optional.empty()
         : Optional.of(
-            "published ports take no more than "
+            "published ports accept at most "
                 + most
                 + " connections: for more, start the nodes as root with --networks mesh");
   }

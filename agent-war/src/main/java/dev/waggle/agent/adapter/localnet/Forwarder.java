@@ -24,9 +24,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the published ports that no other node of the machine holds, and tries the others again
- * four times a second. One thread, begun with the first port, moves all bytes. Shared between
- * threads.
+ * The proxy for published ports. It binds those that no other node of the machine holds, and tries
+ * the others again four times a second. One thread, begun with the first port, moves all bytes.
+ * Shared between threads.
  */
 final class Forwarder {
   private static final Logger LOG = System.getLogger(Forwarder.class.getName());
@@ -125,7 +125,7 @@ final class Forwarder {
   private synchronized void giveUp(Selector own, Throwable fault) {
     if (own.isOpen()) {
       close();
-      LOG.log(Level.ERROR, "the forwarder of published ports begins anew", fault);
+      LOG.log(Level.ERROR, "the forwarder of published ports failed; restarting it", fault);
     }
   }
 

@@ -188,7 +188,7 @@ public final class LocalPlane implements DataPlane {
       Thread.sleep(time.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new NetworkFailure("the node ends", e);
+      throw new NetworkFailure("the node is stopping", e);
     }
   }
 
@@ -196,7 +196,7 @@ public final class LocalPlane implements DataPlane {
     try {
       return NetworkInterface.getByName(device) != null;
     } catch (SocketException e) {
-      throw new NetworkFailure("this host's devices cannot be listed: " + e.getMessage(), e);
+      throw new NetworkFailure("cannot list this host's network interfaces: " + e.getMessage(), e);
     }
   }
 }

@@ -134,12 +134,12 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
       Item item = items.poll(silence.toMillis(), TimeUnit.MILLISECONDS);
       if (item == null) {
         throw new ManagerFailure.Unreachable(
-            "nothing heard for " + silence.toSeconds() + " s", null);
+            "no message for " + silence.toSeconds() + " s", null);
       }
       return item;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ManagerFailure.Unreachable("broken off", e);
+      throw new ManagerFailure.Unreachable("interrupted", e);
     }
   }
 

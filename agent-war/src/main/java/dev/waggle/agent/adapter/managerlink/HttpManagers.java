@@ -81,9 +81,9 @@ public final class HttpManagers implements ManagerClient {
     if (message instanceof ManagerMessage.SessionStarted started) {
       if (started.format() > AgentMessage.FORMAT) {
         throw new Refused(
-            "the managers speak a newer form ("
+            "the managers use a newer protocol version ("
                 + started.format()
-                + ") than this node: update this node");
+                + ") than this node: upgrade this node");
       }
       return started;
     }
@@ -189,7 +189,7 @@ public final class HttpManagers implements ManagerClient {
     }
     String text = new String(body, StandardCharsets.UTF_8).strip();
     if (status == NOT_FOUND || status == MISDIRECTED) {
-      throw new NoSession("the session is over (" + status + ")");
+      throw new NoSession("the session is not valid any more (" + status + ")");
     }
     boolean refused =
         status >= FIRST_CLIENT_ERROR && status < FIRST_SERVER_ERROR && status != TOO_MANY;
@@ -220,7 +220,7 @@ public final class HttpManagers implements ManagerClient {
 
   private static Unreachable interrupted(InterruptedException e) {
     Thread.currentThread().interrupt();
-    return new Unreachable("broken off", e);
+    return new Unreachable("interrupted", e);
   }
 
   private static String reason(IOException e) {

@@ -50,9 +50,9 @@ public abstract sealed class ManagerFailure extends RuntimeException {
   public static final class LaterEpoch extends ManagerFailure {
     public LaterEpoch(long epoch) {
       super(
-          "the swarm was made anew (epoch "
+          "the swarm was recreated with --force-new-cluster (epoch "
               + epoch
-              + "): this node goes there once it has found no leader of its own for a minute",
+              + "): this node joins it after a minute without a leader in its old swarm",
           null);
     }
   }

@@ -27,9 +27,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Does what {@link SessionStepper} says, for as long as the node is in a swarm. Two threads take
- * what is next: one asks for a session and reads what it tells, the other sends heartbeats
- * meanwhile. Each report has a thread: one that gets no answer holds up none of the next session.
+ * The session with the managers. It does what {@link SessionStepper} says, for as long as the node
+ * is in a swarm. Two threads take what is next: one asks for a session and reads what it tells, the
+ * other sends heartbeats meanwhile. Each report has a thread: one that gets no answer holds up none
+ * of the next session.
  */
 public final class ManagerSession implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerSession.class.getName());
@@ -167,7 +168,7 @@ public final class ManagerSession implements AutoCloseable {
       try {
         TimeUnit.MILLISECONDS.timedWait(this, await.millis());
       } catch (InterruptedException e) {
-        LOG.log(Level.DEBUG, "interrupted: whether all ends is asked next");
+        LOG.log(Level.DEBUG, "interrupted; checking whether the agent is stopping");
       }
       next = stepper.next(nowMillis());
     }
@@ -197,7 +198,7 @@ public final class ManagerSession implements AutoCloseable {
       tell(step -> step.redirected(elsewhere.leader()));
       return;
     } catch (RuntimeException | Error fault) {
-      complaints.say("no session yet: " + fault, Level.ERROR);
+      complaints.say("not connected to a manager yet: " + fault, Level.ERROR);
     }
     Ending ending = how;
     tell(step -> step.ended(ending, nowMillis()));
@@ -225,13 +226,13 @@ public final class ManagerSession implements AutoCloseable {
       return isHeard(e) ? Ending.REMOVED : Ending.NO_SESSION;
     } catch (ManagerFailure.LaterEpoch e) {
       events.refusedByLaterEpoch();
-      complaints.say("no session yet: " + e.getMessage(), Level.INFO);
+      complaints.say("not connected to a manager yet: " + e.getMessage(), Level.INFO);
     } catch (ManagerFailure.Refused e) {
-      complaints.say("the managers do not take this node: " + e.getMessage(), Level.ERROR);
+      complaints.say("the managers refuse this node: " + e.getMessage(), Level.ERROR);
     } catch (Exception e) {
-      complaints.say("no session yet: " + e.getMessage(), Level.INFO);
+      complaints.say("not connected to a manager yet: " + e.getMessage(), Level.INFO);
     } catch (Error fault) {
-      complaints.say("no session yet", fault);
+      complaints.say("not connected to a manager yet", fault);
     }
     return Ending.NO_SESSION;
   }
@@ -245,7 +246,7 @@ public final class ManagerSession implements AutoCloseable {
     events.opened(session, started);
     tell(step -> step.opened(started.heartbeatPeriod(), nowMillis()));
     complaints.forget();
-    String why = "the stream ended";
+    String why = "the stream was closed";
     Ending how = Ending.ENDED;
     try {
       managers.assignments(session, message -> take(session, message));
@@ -257,7 +258,7 @@ public final class ManagerSession implements AutoCloseable {
       why = String.valueOf(e.getMessage());
     } catch (Error fault) {
       why = fault.toString();
-      complaints.say("the session with the managers is broken off", fault);
+      complaints.say("the session with the managers failed", fault);
     } finally {
       over();
     }
@@ -269,7 +270,7 @@ public final class ManagerSession implements AutoCloseable {
   private synchronized void over() {
     open = Optional.empty();
     if (Thread.interrupted()) {
-      LOG.log(Level.DEBUG, "the session was ended by this node");
+      LOG.log(Level.DEBUG, "this node closed the session");
     }
   }
 
@@ -277,7 +278,7 @@ public final class ManagerSession implements AutoCloseable {
     boolean heard = events.isHeard(said.fence());
     if (!heard) {
       complaints.say(
-          "a manager says that this node was removed, but comes from before what it holds: "
+          "ignoring a manager that says this node was removed: its state is older than this node's: "
               + said.fence().map(Fence::toString).orElse(""),
           Level.WARNING);
     }
@@ -299,7 +300,7 @@ public final class ManagerSession implements AutoCloseable {
     } catch (Exception | Error e) {
       // The stream's silence decides whether the session is over; the next beat comes anyway. Not
       // only what is declared: whoever guards the call may be interrupted between two tries.
-      LOG.log(Level.DEBUG, "a heartbeat was not taken: {0}", e.toString());
+      LOG.log(Level.DEBUG, "a heartbeat failed: {0}", e.toString());
     }
   }
 
@@ -311,7 +312,7 @@ public final class ManagerSession implements AutoCloseable {
       end(session);
       return false;
     } catch (Exception | Error e) {
-      LOG.log(Level.DEBUG, "a report was not taken: {0}", e.toString());
+      LOG.log(Level.DEBUG, "a status report failed: {0}", e.toString());
       return false;
     }
   }

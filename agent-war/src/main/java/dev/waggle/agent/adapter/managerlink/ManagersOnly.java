@@ -20,8 +20,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts managers of one swarm, by whatever address: a certificate names a node and its role, not a
- * host.
+ * A trust manager for the managers of one swarm, at any address: a certificate names a node and its
+ * role, not a host.
  */
 final class ManagersOnly extends X509ExtendedTrustManager {
   private static final String MANAGER = "swarm-manager";
@@ -36,7 +36,7 @@ final class ManagersOnly extends X509ExtendedTrustManager {
 
   private void check(X509Certificate[] chain) throws CertificateException {
     if (chain.length == 0) {
-      throw new CertificateException("the manager shows no certificate");
+      throw new CertificateException("the manager presented no certificate");
     }
     try {
       Set<TrustAnchor> anchors =
@@ -48,7 +48,7 @@ final class ManagersOnly extends X509ExtendedTrustManager {
           .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
     } catch (GeneralSecurityException e) {
       throw new CertificateException(
-          "the manager's certificate is not of this swarm: " + e.getMessage(), e);
+          "the manager's certificate does not belong to this swarm: " + e.getMessage(), e);
     }
     if (!MANAGER.equals(part(chain[0], "OU")) || !cluster.value().equals(part(chain[0], "O"))) {
       throw new CertificateException(
@@ -89,18 +89,18 @@ final class ManagersOnly extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String auth, Socket socket)
       throws CertificateException {
-    throw new CertificateException("an agent serves nobody");
+    throw new CertificateException("an agent accepts no TLS clients");
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String auth, SSLEngine engine)
       throws CertificateException {
-    throw new CertificateException("an agent serves nobody");
+    throw new CertificateException("an agent accepts no TLS clients");
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String auth) throws CertificateException {
-    throw new CertificateException("an agent serves nobody");
+    throw new CertificateException("an agent accepts no TLS clients");
   }
 
   @Override

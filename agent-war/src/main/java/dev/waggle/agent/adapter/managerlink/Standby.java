@@ -23,9 +23,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Keeps a connection open to each manager, on which that manager may call this node. When it does,
- * the connection is that call's, and the next one is dialed. Shared between threads; no method
- * blocks.
+ * An idle connection to each manager, on which that manager may call this node. When it does, the
+ * connection is that call's, and the next one is dialed. Shared between threads; no method blocks.
  */
 public final class Standby {
   private static final Logger LOG = System.getLogger(Standby.class.getName());
@@ -153,7 +152,7 @@ public final class Standby {
           pause = FIRST_PAUSE_MILLIS;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
           close(plain);
-          LOG.log(Level.DEBUG, "{0} cannot call: {1}", manager.addr(), e.toString());
+          LOG.log(Level.DEBUG, "no connection for logs and exec to {0}: {1}", manager.addr(), e.toString());
           pause =
               Math.min(
                   2 * pause,
@@ -170,7 +169,7 @@ public final class Standby {
 
     private void awaitCall(Self as, Socket plain) throws IOException {
       if (ended || open.size() > MOST_CONNECTIONS) {
-        throw new IOException("no more calls are taken");
+        throw new IOException("no more logs or exec requests are accepted");
       }
       connect(plain);
       Socket call = as.handshake().over(plain);
@@ -178,7 +177,7 @@ public final class Standby {
       call.setSoTimeout(0);
       Callee callee = callees.get((byte) call.getInputStream().read());
       if (callee == null || !waiting.remove(plain)) {
-        throw new IOException("it has hung up, or wants what this version does not know");
+        throw new IOException("the manager disconnected, or sent a request unknown to this version");
       }
       Threads.daemon(
               "waggle-agent-call",
@@ -186,9 +185,9 @@ public final class Standby {
                 try {
                   callee.answer(as.id(), call);
                 } catch (IOException e) {
-                  LOG.log(Level.DEBUG, "a call has ended: {0}", e.toString());
+                  LOG.log(Level.DEBUG, "a logs or exec request ended: {0}", e.toString());
                 } catch (RuntimeException e) {
-                  LOG.log(Level.WARNING, "a manager's call has failed", e);
+                  LOG.log(Level.WARNING, "a logs or exec request from a manager failed", e);
                 } finally {
                   close(plain);
                 }
@@ -217,7 +216,7 @@ public final class Standby {
       try {
         plain.close();
       } catch (IOException e) {
-        LOG.log(Level.DEBUG, "closing a call: {0}", e.toString());
+        LOG.log(Level.DEBUG, "closing a connection to a manager: {0}", e.toString());
       }
     }
   }

@@ -173,7 +173,7 @@ final class BridgeOrders {
     } catch (RuntimeException e) {
       LOG.log(
           auditFailed ? Level.DEBUG : Level.WARNING,
-          "the check of the addresses of running tasks failed, and is repeated: {0}",
+          "cannot check the addresses of running tasks; will retry: {0}",
           String.valueOf(e.getMessage()));
       auditFailed = true;
     }

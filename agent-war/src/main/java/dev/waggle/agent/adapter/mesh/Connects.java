@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Asks other machines' kernels for a sign of life, all at once: connects that send no byte. */
+/** Liveness probes of other machines' kernels, all at once: TCP connects that send no byte. */
 public final class Connects {
   private static final Duration LIMIT = Duration.ofMillis(900);
 
@@ -53,7 +53,7 @@ public final class Connects {
         }
       }
     } catch (IOException e) {
-      throw new NetworkFailure("cannot ask other machines: " + e.getMessage(), e);
+      throw new NetworkFailure("cannot probe other machines: " + e.getMessage(), e);
     }
     return answered;
   }

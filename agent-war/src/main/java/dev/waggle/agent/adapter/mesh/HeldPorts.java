@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Binds each published port and never listens: the mesh steals no program's port, and none takes
+ * The published ports, bound but not listening: the mesh steals no program's port, and none takes
  * one of the mesh.
  */
 final class HeldPorts {
@@ -45,9 +45,9 @@ final class HeldPorts {
             port,
             "port "
                 + port
-                + " is used by another program of this host: stop that one, or publish another port");
+                + " is used by another program on this host: stop that program, or publish another port");
       } catch (IOException e) {
-        taken.put(port, "port " + port + " cannot be held: " + e.getMessage());
+        taken.put(port, "port " + port + " cannot be reserved: " + e.getMessage());
       }
     }
     return taken;

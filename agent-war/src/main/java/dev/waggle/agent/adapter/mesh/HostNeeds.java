@@ -53,7 +53,7 @@ final class HostNeeds {
                 refusal("nft", "-f -", SampleRules.script())
                     .map(
                         why ->
-                            "overlay networks need the modules of nftables in the kernel ("
+                            "overlay networks need the kernel's nftables modules ("
                                 + why
                                 + "): modprobe nf_tables"));
   }
@@ -61,8 +61,9 @@ final class HostNeeds {
   static Optional<String> lack(boolean privileged, Predicate<String> installed) {
     if (!privileged) {
       return Optional.of(
-          "ports need root or Docker, or --publish mode=host,published=N,target=N; networks need"
-              + " root or Docker, too; with Docker and without root, start the node with --networks local");
+          "networks and published ports need root or Docker: start the node as root, or beside a"
+              + " Docker Engine with --networks local. Without either, use"
+              + " --publish mode=host,published=N,target=N");
     }
     List<Map.Entry<String, String>> missing =
         PROGRAMS.entrySet().stream().filter(one -> !installed.test(one.getKey())).toList();

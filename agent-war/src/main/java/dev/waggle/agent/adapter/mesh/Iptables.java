@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Lets the mesh through the rules of the engine and of a firewall such as ufw. What one table
- * drops, no other one can accept, so the {@link FirewallLines} must stand in theirs.
+ * The iptables rules that let the mesh through those of the engine and of a firewall such as ufw.
+ * What one table drops, no other one can accept, so the {@link FirewallLines} must stand in theirs.
  */
 final class Iptables {
   private boolean engineHadRules;
@@ -23,7 +23,7 @@ final class Iptables {
     engineHadRules |= engineHasRules;
     return engineHadRules && !engineHasRules && !withoutEngine
         ? Optional.of(
-            "the engine's own firewall rules are gone, so it can make no network and publish no host port: systemctl restart docker")
+            "the engine's own firewall rules are gone, so it cannot create networks or publish host ports: systemctl restart docker")
         : Optional.empty();
   }
 

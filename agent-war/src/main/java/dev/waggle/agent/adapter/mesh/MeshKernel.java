@@ -106,7 +106,7 @@ final class MeshKernel {
     despite(troubles, () -> tunnel.keep(plan, inspects));
     links
         .keep(Wiring.of(plan, ownsAddress, tunnel.device()), rewires)
-        .map("a network is not whole: "::concat)
+        .map("a network is only partly set up: "::concat)
         .ifPresent(troubles::add);
     resolvers.tell(listeners.keySet(), site.table());
     despite(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));

@@ -136,7 +136,7 @@ public final class MeshPlane implements DataPlane {
     Set<String> kept = lock.kept();
     if (!kept.isEmpty() && !kept.contains(site.swarm().value())) {
       throw new NetworkFailure(
-          "a node of another swarm keeps the networks of this machine: stop it, or use another machine");
+          "a node of another swarm manages the overlay networks of this machine: stop it, or use another machine");
     }
     Map<NetworkId, String> unready = new HashMap<>();
     for (MemberRow member : site.table().members()) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Keeps the tables of the mesh in the kernel. Each change is one transaction. */
+/** The mesh's nftables tables in the kernel. Each change is one transaction. */
 final class Nftables {
   private static final Logger LOG = System.getLogger(Nftables.class.getName());
 
@@ -51,7 +51,7 @@ final class Nftables {
     if (whole && !written.isEmpty()) {
       LOG.log(
           Level.WARNING,
-          "somebody has changed the rules of overlay networks: they are written again");
+          "another program changed the nftables rules of overlay networks; restoring them");
     }
     written.clear();
     Optional<Programs.Ended> refused =
@@ -66,7 +66,7 @@ final class Nftables {
           .orThrow();
       LOG.log(
           Level.WARNING,
-          "the rules of overlay networks were made anew after {0}",
+          "recreated the nftables rules of overlay networks after an error: {0}",
           refused.get().complaint());
     }
     tables.forEach(table -> written.put(table.family(), table));

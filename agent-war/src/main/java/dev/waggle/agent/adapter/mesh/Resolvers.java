@@ -66,7 +66,7 @@ final class Resolvers {
             running.computeIfAbsent(name(view), name -> start(Zone.Source.of(view, table)));
         listeners.put(view, new Listener(view.address(), resolver.port()));
       } catch (NetworkFailure e) {
-        troubles.add("names are not answered: " + e.text());
+        troubles.add("DNS for services does not work: " + e.text());
       }
     }
     return listeners;
@@ -117,7 +117,7 @@ final class Resolvers {
     Dnsmasq.start(new Listener(source.view().address(), port), hosts(name), servers(name), pidFile);
     told.put(source.view(), source);
     return new Running(
-        Dnsmasq.find(pidFile).orElseThrow(() -> new NetworkFailure("dnsmasq has ended at once")),
+        Dnsmasq.find(pidFile).orElseThrow(() -> new NetworkFailure("dnsmasq exited immediately")),
         port,
         pidFile);
   }
@@ -134,7 +134,7 @@ final class Resolvers {
         return port;
       }
     }
-    throw new NetworkFailure("no port from " + FIRST_PORT + " on can be bound at " + address);
+    throw new NetworkFailure("cannot bind port " + FIRST_PORT + " or higher on " + address);
   }
 
   private static boolean isFree(InetSocketAddress where) {

@@ -81,7 +81,7 @@ final class WireGuard {
     }
     if (!publicKey.equals(here.tunnelKey())) {
       throw new NetworkFailure(
-          "other machines do not know this node's key: wait for a leader, and run only one node on this machine");
+          "other machines do not know this node's WireGuard key: wait for a leader, and run only one node on this machine");
     }
     Setup wanted =
         new Setup(

@@ -75,7 +75,7 @@ public final class LocalTaskStore {
         Files.setPosixFilePermissions(mine, PosixFilePermissions.fromString("rwx------"));
       }
     } catch (IOException e) {
-      LOG.log(Level.ERROR, "cannot make {0}: {1}", tasks, e);
+      LOG.log(Level.ERROR, "cannot create {0}: {1}", tasks, e);
     }
   }
 
@@ -94,7 +94,7 @@ public final class LocalTaskStore {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      LOG.log(Level.ERROR, "cannot read {0}, the managers are asked for it: {1}", tasks, e);
+      LOG.log(Level.ERROR, "cannot read {0}; the managers will resend the tasks: {1}", tasks, e);
     }
     return kept;
   }
@@ -132,7 +132,7 @@ public final class LocalTaskStore {
       try {
         putFence(highest);
       } catch (UncheckedIOException e) {
-        LOG.log(Level.WARNING, "the fence is kept only once: {0}", e.getCause());
+        LOG.log(Level.WARNING, "cannot save both copies of the last known leader term: {0}", e.getCause());
       }
     }
     return highest;
@@ -247,15 +247,15 @@ public final class LocalTaskStore {
 
   private static void setAside(Path file, Exception why) {
     Path aside = file.resolveSibling(file.getFileName() + DAMAGED);
-    String kept = "set aside as " + aside.getFileName();
+    String kept = "renamed to " + aside.getFileName();
     try {
       Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      kept = "left where it is";
+      kept = "left in place";
     }
     LOG.log(
         Level.WARNING,
-        "{0} cannot be used ({1}): {2}, the managers will say again what is in it",
+        "{0} cannot be used ({1}): {2}; the managers will resend its content",
         file,
         why instanceof IOException ? why.toString() : why.getMessage(),
         kept);

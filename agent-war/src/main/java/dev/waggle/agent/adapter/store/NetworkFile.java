@@ -50,7 +50,7 @@ public final class NetworkFile {
     } catch (IOException e) {
       LOG.log(
           failing ? Level.DEBUG : Level.WARNING,
-          "the network table is not written down: {0}",
+          "cannot save the network configuration: {0}",
           e.toString());
       failing = true;
       delete(directory.resolve(NAME));
@@ -72,7 +72,7 @@ public final class NetworkFile {
     try {
       DurableFiles.delete(file);
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "{0} stays: {1}", file, e.toString());
+      LOG.log(Level.WARNING, "cannot delete {0}: {1}", file, e.toString());
     }
   }
 }

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Carries one request to the engine and its answer back. Each direction has a thread that stands
- * still while its receiver takes nothing, and a third shows life meanwhile.
+ * The relay of one request to the engine, and of its response. Each direction has a thread that
+ * blocks while its receiver reads nothing. A third sends keep-alives.
  */
 final class EngineRelay {
   private static final Logger LOG = System.getLogger(EngineRelay.class.getName());
@@ -61,7 +61,7 @@ final class EngineRelay {
       if (!chunked) {
         left -= bytes.length;
         if (left < 0) {
-          throw new ProtocolException("a body is longer than it was said to be");
+          throw new ProtocolException("a request body is longer than its Content-Length");
         }
         send(bytes);
       } else if (bytes.length > 0) {
@@ -86,7 +86,7 @@ final class EngineRelay {
       try {
         engine.shutdownOutput();
       } catch (IOException e) {
-        LOG.log(Level.DEBUG, "the engine has closed before the input's end: {0}", e.toString());
+        LOG.log(Level.DEBUG, "the engine closed before the input ended: {0}", e.toString());
       }
     }
   }

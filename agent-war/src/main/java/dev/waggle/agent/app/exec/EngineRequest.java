@@ -51,7 +51,7 @@ record EngineRequest(String head, long length, OptionalInt hijackStatus) {
 
   private static String checked(String what, String text, Pattern form) throws RefusedCall {
     if (!form.matcher(text).matches()) {
-      throw new RefusedCall(400, "refuses the request for a character in its " + what);
+      throw new RefusedCall(400, "refuses the request: invalid character in its " + what);
     }
     return text;
   }

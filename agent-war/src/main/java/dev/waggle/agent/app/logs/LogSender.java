@@ -60,7 +60,7 @@ public final class LogSender implements Standby.Callee {
     try {
       sending.run();
     } catch (UncheckedIOException e) {
-      throw new IOException("the manager has hung up", e);
+      throw new IOException("the manager disconnected", e);
     } finally {
       sending.readers.forEach(this::release);
     }
@@ -183,7 +183,7 @@ public final class LogSender implements Standby.Callee {
         send(
             LogPiece.end(
                 question.task(),
-                "its node reads " + MOST_READERS + " logs already: end some clients"));
+                "its node already streams " + MOST_READERS + " logs: close some log clients"));
       }
     }
 

@@ -20,12 +20,12 @@ import java.util.function.Supplier;
 final class HostStatus {
   private static final Logger LOG = System.getLogger(HostStatus.class.getName());
   private static final String NO_IPV4 =
-      "overlay networks need an IPv4 address between machines: leave, and join again with --data-path-addr";
+      "overlay networks need an IPv4 address between machines: leave the swarm, and join again with --data-path-addr";
 
   private final DataPlane plane;
   private final Supplier<HostAddresses> survey;
   private final TunnelKey key;
-  private Optional<String> lack = Optional.of("the node has not looked at its host yet");
+  private Optional<String> lack = Optional.of("the node has not checked its host yet");
   private HostAddresses addresses = HostAddresses.NONE;
   private List<Subnet> used = List.of();
 

@@ -111,7 +111,7 @@ public final class NetworkKeeper implements AutoCloseable {
       }
       write();
     } catch (InterruptedException e) {
-      LOG.log(Level.DEBUG, "the keeper of networks ends");
+      LOG.log(Level.DEBUG, "the network thread stops");
     } finally {
       plane.close();
     }
@@ -150,9 +150,9 @@ public final class NetworkKeeper implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       LOG.log(
           fault.isEmpty() ? Level.ERROR : Level.DEBUG,
-          "a fault of this node: its networks are tried again",
+          "internal error on this node: retrying the network setup",
           e);
-      fault = Optional.of("a fault of this node: " + e);
+      fault = Optional.of("internal error on this node: " + e);
     }
     if (repair) {
       long rest = Math.min(REST * (System.nanoTime() - now), 3 * REPAIR.toNanos());

@@ -154,6 +154,6 @@ public final class NetworkedEngine implements Engine {
 
   private static EngineFailure brokenOff(InterruptedException e) {
     Thread.currentThread().interrupt();
-    return EngineFailure.temporary("broken off", e);
+    return EngineFailure.temporary("interrupted", e);
   }
 }

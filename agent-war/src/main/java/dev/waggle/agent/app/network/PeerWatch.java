@@ -58,7 +58,7 @@ final class PeerWatch implements AutoCloseable {
         desk.found(checks.alive(), checks.troubles());
       }
     } catch (RuntimeException e) {
-      LOG.log(Level.DEBUG, "other machines are asked again: {0}", e.toString());
+      LOG.log(Level.DEBUG, "cannot probe other machines; will retry: {0}", e.toString());
     }
   }
 }

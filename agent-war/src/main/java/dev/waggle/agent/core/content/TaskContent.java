@@ -26,7 +26,7 @@ import java.util.Optional;
 /** What a task is given of all that its node has; a task sees only what its own spec names. */
 public final class TaskContent {
   private static final String GOLANG = "golang";
-  private static final String NO_TEXT = "its bytes are no UTF-8 text";
+  private static final String NO_TEXT = "its content is not valid UTF-8";
 
   private final AssignedTask assigned;
   private final ContainerSpec container;

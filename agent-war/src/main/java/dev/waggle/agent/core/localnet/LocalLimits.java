@@ -9,7 +9,7 @@ import dev.waggle.model.spec.PortProtocol;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells the operator what a swarm asks for and the small form cannot give. */
+/** The messages about what a swarm asks for and local mode cannot provide. */
 public final class LocalLimits {
   private LocalLimits() {}
 
@@ -27,7 +27,7 @@ public final class LocalLimits {
         .findFirst()
         .map(
             node ->
-                "networks end at this machine, and node "
+                "with --networks local, networks span only this machine, but node "
                     + node.hostname()
                     + " is on another: start all nodes as root with --networks mesh")
         .ifPresent(lines::add);
@@ -55,7 +55,7 @@ public final class LocalLimits {
   public static String closed(Forwarding.Entrance entrance, String service, String why) {
     String port = "port " + entrance + " of service " + service;
     if (why.contains("in use")) {
-      return port + " is used by another program of this host: end that, or publish another port";
+      return port + " is used by another program on this host: stop that program, or publish another port";
     }
     return entrance.port() < 1024
         ? port + " needs root: publish " + (8000 + entrance.port()) + " instead, or use mode=host"

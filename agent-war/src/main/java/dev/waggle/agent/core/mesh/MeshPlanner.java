@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** From the rows of the table to a {@link MeshPlan}. */
+/** The translation of the network table into a {@link MeshPlan}. */
 final class MeshPlanner {
   private final NetworkTable table;
   private final Machines machines;
@@ -99,7 +99,7 @@ final class MeshPlanner {
             .findFirst();
     if (foreign.isPresent() && machines.isHere(guest.node())) {
       troubles.add(
-          "network %s: another node hands out %s: give the container at %s another --ip"
+          "network %s: the range %s is reserved for another node: give the container at %s another --ip"
               .formatted(network.name(), foreign.get(), ip));
     }
     return foreign.isEmpty();
@@ -176,7 +176,7 @@ final class MeshPlanner {
         troubles.add(
             "port "
                 + outside(port)
-                + " carries the swarm's networks: publish another for "
+                + " is used by overlay networks: publish another port for "
                 + service.name());
       } else if (isPort(port.published())) {
         published.putIfAbsent(

@@ -35,7 +35,7 @@ public final class TunnelIntake {
         .findFirst()
         .map(
             network ->
-                "this machine's firewall blocks encrypted networks: let %s/udp in from the devices %s*"
+                "this machine's firewall blocks encrypted networks: allow %s/udp from the interfaces %s*"
                     .formatted(Wiring.port(network), Devices.TUNNELS));
   }
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Puts the network table into effect on this host, in one of the forms. Calls block and come from
- * one thread.
+ * The port that applies the network table to this host, in local or mesh mode. Calls block and come
+ * from one thread.
  */
 public interface DataPlane {
   /** The reason of a network that is not ready yet though nothing is wrong. */

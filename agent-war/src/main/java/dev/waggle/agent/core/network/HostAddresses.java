@@ -152,7 +152,7 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
                     clashes.put(
                         network.id(),
                         own
-                            + " is this node's own network: make the overlay anew with another --subnet"));
+                            + " is this node's own network: recreate the overlay with another --subnet"));
       }
     }
     return clashes;

@@ -12,7 +12,7 @@ import java.util.Optional;
  * desired SHUTDOWN or REMOVE, not yet terminal      Stop       then SHUTDOWN
  *                                  terminal, runs   Stop       once more; it stays what it was
  * state after desired                               Nothing
- * PREPARING                                         Prepare    then READY
+ * PREPARING                                         Prepare    then READY (held until allowed)
  * STARTING   not looked                             Await
  *            created                                Start      (held until allowed)
  *            runs, healthy or without health check             RUNNING

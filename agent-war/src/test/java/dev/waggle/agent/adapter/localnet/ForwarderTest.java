@@ -153,7 +153,7 @@ class ForwarderTest {
       net.assertLeads(port, task);
     }
     assertRefuses();
-    await().until(() -> forwarder.troubles().toString().contains("no more than 3 connections"));
+    await().until(() -> forwarder.troubles().toString().contains("at most 3 connections"));
     net.close();
     await().until(() -> forwarder.troubles().isEmpty());
   }

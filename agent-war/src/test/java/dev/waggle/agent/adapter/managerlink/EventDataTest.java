@@ -49,7 +49,7 @@ class EventDataTest {
     assertThat(data.next()).isTrue();
     assertThatThrownBy(data::readAllBytes)
         .isInstanceOf(ManagerFailure.Unreachable.class)
-        .hasMessageContaining("nothing heard");
+        .hasMessageContaining("no message for");
   }
 
   private static List<String> events(BodyQueue from) throws IOException {

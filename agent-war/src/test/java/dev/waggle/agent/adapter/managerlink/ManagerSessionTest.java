@@ -241,7 +241,7 @@ class ManagerSessionTest {
     sessionWith(manager.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
     manager.fallSilent(true);
-    eventually(() -> assertThat(events.ended).anyMatch(why -> why.contains("nothing heard")));
+    eventually(() -> assertThat(events.ended).anyMatch(why -> why.contains("no message for")));
     manager.fallSilent(false);
     eventually(() -> assertThat(events.opened).hasSizeGreaterThan(1));
   }

@@ -84,7 +84,7 @@ class NodeTlsTest {
 
   @Test
   void a_certificate_of_another_authority_is_not_trusted() throws Exception {
-    refused(serve(new Authority(), MANAGER), "not of this swarm");
+    refused(serve(new Authority(), MANAGER), "does not belong to this swarm");
   }
 
   @Test

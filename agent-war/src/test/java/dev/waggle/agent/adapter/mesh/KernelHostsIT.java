@@ -110,7 +110,7 @@ class KernelHostsIT {
         add rule inet own in iifname "wt-*" meta l4proto udp reject with icmpx admin-prohibited'
         """);
     complaintAfterChecks(
-        "this machine's firewall blocks encrypted networks: let 4790/udp in from the devices wt-*");
+        "this machine's firewall blocks encrypted networks: allow 4790/udp from the interfaces wt-*");
 
     world.sh("host1", "nft insert rule inet own in udp dport 4790 accept");
 

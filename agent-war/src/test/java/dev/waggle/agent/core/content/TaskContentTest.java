@@ -198,7 +198,7 @@ class TaskContentTest {
                         TEMPLATED,
                         Payload.of(new byte[] {(byte) 0xff, (byte) 0xfe}),
                         Optional.of("golang")))))
-        .isEqualTo(prefix + TEMPLATED + ": its bytes are no UTF-8 text");
+        .isEqualTo(prefix + TEMPLATED + ": its content is not valid UTF-8");
   }
 
   @Test

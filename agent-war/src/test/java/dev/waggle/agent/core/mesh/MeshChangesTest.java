@@ -97,7 +97,7 @@ class MeshChangesTest {
     assertThat(plan.published()).map(one -> one.port().number()).containsOnly(53);
     assertThat(plan.troubles())
         .hasSize(3)
-        .allMatch(line -> line.contains("carries the swarm's networks"));
+        .allMatch(line -> line.contains("is used by overlay networks"));
   }
 
   @Test

@@ -45,11 +45,11 @@ class PeerChecksTest {
     rounds(3, Shop.TABLE, true, "10.200.0.252");
     assertThat(checks.troubles())
         .containsOnly(
-            "no way to host2 over the overlay: is 4789/udp open? (whatever its conntrack state)");
+            "cannot reach host2 over the overlay: is 4789/udp open? (whatever its conntrack state)");
 
     rounds(3, Shop.TABLE, true, "198.19.0.3");
     assertThat(checks.troubles())
-        .containsOnly("no way to host3 over encrypted networks: is 51871/udp open?");
+        .containsOnly("cannot reach host3 over encrypted networks: is 51871/udp open?");
     assertThat(checks.alive()).doesNotContainValue(false);
   }
 

@@ -210,7 +210,7 @@ class NodeTasksTest {
     List<Effect> effects = set(assigned(1, TaskState.SHUTDOWN));
     assertThat(effects).contains(new Effect.Cancel(id(1)));
     assertThat(begun(effects)).as("one action at a time").isEmpty();
-    List<Effect> broken = finish(new TaskAction.Prepare(), StepOutcome.temporary("broken off"));
+    List<Effect> broken = finish(new TaskAction.Prepare(), StepOutcome.temporary("interrupted"));
     assertThat(begun(broken)).containsExactly(new TaskAction.Stop());
     assertThat(status().err()).isEmpty();
     finish(new TaskAction.Stop(), StepOutcome.done());

@@ -28,7 +28,7 @@ record Confinement(boolean selinux, int rootUid, int rootGid) {
     Matcher root = REMAPPED.matcher(directory);
     if (!root.find()) {
       throw EngineFailure.fatal(
-          "secrets and configs cannot get their owner: the engine remaps users, but its directory "
+          "cannot set the owner of secrets and configs: the engine uses userns-remap, but its data directory "
               + directory
               + " does not end in UID.GID");
     }

@@ -85,10 +85,10 @@ final class ContainerOutput implements TaskOutput {
       more = terminal ? plain(text, ended, sink) : frame(text, sink);
     }
     if (ended && buffer.hasRemaining()) {
-      throw new IOException("the engine broke off");
+      throw new IOException("the engine closed the log stream early");
     }
     if (buffer.remaining() == MOST_BYTES) {
-      throw new IOException("the engine sends a message of more than 1 MB");
+      throw new IOException("the engine sent a log message larger than 1 MB");
     }
     buffer =
         buffer.remaining() == buffer.capacity()
@@ -109,7 +109,7 @@ final class ContainerOutput implements TaskOutput {
     } else if (ended) {
       throw new IOException(
           status.isEmpty()
-              ? "the engine broke off"
+              ? "the engine closed the log stream early"
               : parts[1].strip().replaceFirst("^\\{\"message\":\"(.*)\"}$", "$1"));
     }
     return inBody;
@@ -148,7 +148,7 @@ final class ContainerOutput implements TaskOutput {
     int time = text.indexOf(' ', from);
     int details = hasDetails ? text.indexOf(' ', time + 1) : time;
     if (time < 0 || details < 0 || details >= to) {
-      throw new IOException("the engine sends a line without time and details");
+      throw new IOException("the engine sent a log line without timestamp and details");
     }
     long nanos;
     try {

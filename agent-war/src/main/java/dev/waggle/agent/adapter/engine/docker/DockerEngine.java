@@ -46,7 +46,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs tasks as containers of a Docker Engine, through docker-java. */
+/** The runtime that runs tasks as containers of a Docker Engine, through docker-java. */
 public final class DockerEngine
     implements Engine, TaskOutput.Source, TaskContainers, AutoCloseable {
   private static final Logger LOG = System.getLogger(DockerEngine.class.getName());
@@ -140,7 +140,7 @@ public final class DockerEngine
         new EngineAudit(questions, owners));
   }
 
-  /** The engine's side of names in the small form, a new one with each call. */
+  /** The engine's side of names in local mode, a new one with each call. */
   public TaskAliases aliases() {
     return new EngineAliases(questions, new NetworkRequests(quick, clients.mapper()), owners);
   }
@@ -358,7 +358,7 @@ public final class DockerEngine
       ContainerView made = made(task, ref, Optional.empty()); // a fault of the task is told again
       LOG.log(
           Level.WARNING,
-          "the engine cannot mount this node''s socket, its own is left to task {0}: {1}",
+          "the engine cannot mount this node''s API socket, so task {0} gets the engine''s own socket: {1}",
           ref.task(),
           refused.getMessage());
       withTheEngines.add(ref);
@@ -390,7 +390,7 @@ public final class DockerEngine
               () ->
                   shown
                       ? EngineAnswers.failure("", e)
-                      : EngineFailure.unclear("the engine is still making the container", e));
+                      : EngineFailure.unclear("the engine is still creating the container", e));
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads and changes the aliases of tasks on a Docker Engine. */
+/** The network aliases of tasks on a Docker Engine. */
 final class EngineAliases implements TaskAliases {
   private final EngineQuestions questions;
   private final NetworkRequests requests;
@@ -69,7 +69,7 @@ final class EngineAliases implements TaskAliases {
       Optional<EngineNetwork> network =
           EngineNetwork.find(step.network().id(), questions.networks());
       if (network.isEmpty()) {
-        return Optional.of("the engine does not have it");
+        return Optional.of("the network does not exist on the engine");
       }
       questions
           .container(step.container())

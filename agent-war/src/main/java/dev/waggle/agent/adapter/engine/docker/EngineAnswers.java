@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** From what the engine answers to our words. */
+/** The translation of the engine's responses into the agent's types. */
 final class EngineAnswers {
   /** Refusals that pass by themselves. */
   private static final int TOO_MANY = 429;
@@ -120,7 +120,7 @@ final class EngineAnswers {
   /** Paused is running, too: it holds what it has. */
   private static Phase phase(String status) {
     return switch (status) {
-      case "" -> throw EngineFailure.unclear("the engine shows no state of a container");
+      case "" -> throw EngineFailure.unclear("the engine reported a container without a state");
       case "created" -> Phase.CREATED;
       case "exited", "dead", "removing" -> Phase.EXITED;
       default -> Phase.RUNNING;

@@ -190,7 +190,7 @@ final class EngineBridges implements Bridges {
       NetworkRow row = spec.row();
       Optional<EngineNetwork> found = EngineNetwork.find(row.id(), all);
       if (found.isEmpty()) {
-        String why = refusals.getOrDefault(row.id(), "somebody has just removed it");
+        String why = refusals.getOrDefault(row.id(), "it was just removed outside of the swarm");
         unready.put(row.id(), "the engine has no network for " + row.subnet() + ": " + why);
       } else if (spec.isMetBy(found.get())) {
         removableAt.put(found.get().id(), System.nanoTime());

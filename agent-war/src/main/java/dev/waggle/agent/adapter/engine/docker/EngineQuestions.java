@@ -21,10 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks an engine how things are, and changes nothing. The answers are read as JSON: docker-java's
- * classes refuse all of an answer for one form in it that they do not know, such as a range of
- * exposed ports. A question that fails says nothing about what was asked for: none of its failures
- * is fatal.
+ * Read-only queries to an engine. The answers are read as JSON: docker-java's classes refuse a
+ * whole answer for one value that they do not know, such as a range of exposed ports. A failed
+ * query says nothing about its subject, so no failure is fatal.
  */
 final class EngineQuestions {
   private static final int NOT_FOUND = 404;
@@ -40,7 +39,7 @@ final class EngineQuestions {
   JsonNode info() {
     return ask("/info", "")
         .filter(info -> info.path("NCPU").asLong() > 0)
-        .orElseThrow(() -> EngineFailure.unclear("the engine does not say what it has"));
+        .orElseThrow(() -> EngineFailure.unclear("the engine's answer to /info is incomplete"));
   }
 
   /**
@@ -111,7 +110,7 @@ final class EngineQuestions {
     List<JsonNode> listed = new ArrayList<>();
     ask(path, query)
         .filter(JsonNode::isArray)
-        .orElseThrow(() -> EngineFailure.unclear("the engine does not list its " + what))
+        .orElseThrow(() -> EngineFailure.unclear("the engine returned no list of " + what))
         .forEach(listed::add);
     return listed;
   }
@@ -144,7 +143,7 @@ final class EngineQuestions {
       }
       return Optional.of(JSON.readTree(body));
     } catch (JsonProcessingException e) {
-      throw EngineFailure.unclear("the engine's answer is no JSON: " + e.getOriginalMessage(), e);
+      throw EngineFailure.unclear("the engine's answer is not JSON: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
       throw EngineAnswers.failure("", new RuntimeException(e));
     } catch (RuntimeException e) {

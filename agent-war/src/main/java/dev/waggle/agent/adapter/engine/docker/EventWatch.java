@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Listens to what an engine tells. */
+/** A listener on an engine's event stream. */
 final class EventWatch extends ResultCallback.Adapter<Event> {
   private static final String START = "start";
 
@@ -80,7 +80,7 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
     try {
       close();
     } catch (IOException e) {
-      throw EngineFailure.temporary("closing the engine's events: " + e.getMessage(), e);
+      throw EngineFailure.temporary("closing the engine's event stream: " + e.getMessage(), e);
     }
   }
 

@@ -21,8 +21,8 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets images. Tasks that want the same one at the same time share a pull, and a pull goes on when
- * a task that waits for it is broken off. Shared between threads.
+ * The puller of images. Tasks that want the same one at the same time share a pull, and a pull goes
+ * on when a task that waits for it is interrupted. Shared between threads.
  */
 final class ImagePuller {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
@@ -120,7 +120,7 @@ final class ImagePuller {
       byte[] json = Base64.getUrlDecoder().decode(base64.replace('+', '-').replace('/', '_'));
       return Optional.of(JSON.readValue(json, AuthConfig.class));
     } catch (IOException | IllegalArgumentException e) {
-      LOG.log(Level.WARNING, "credentials for a registry cannot be read; pulling without");
+      LOG.log(Level.WARNING, "cannot read the registry credentials; pulling without them");
       return Optional.empty();
     }
   }

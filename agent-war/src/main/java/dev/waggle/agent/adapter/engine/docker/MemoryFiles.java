@@ -112,8 +112,8 @@ final class MemoryFiles {
       Files.setAttribute(path, "unix:gid", confinement.rootGid() + file.gid());
     } else if (file.uid() != 0 || file.gid() != 0) {
       throw EngineFailure.fatal(
-          "files of secrets and configs can have no owner but root: the agent does not run as"
-              + " root");
+          "cannot set the uid or gid of a secret or config: the agent does not run as root. Leave"
+              + " them out, or start the node as root");
     } else if (confinement.remapsUsers() && (file.mode() & OTHERS_READ) == 0) {
       throw EngineFailure.fatal(
           "the engine remaps users, so the task could not read a secret or config of mode %04o: use mode 0444, or run the node as root"
@@ -163,9 +163,9 @@ final class MemoryFiles {
             .orElseThrow(
                 () ->
                     EngineFailure.fatal(
-                        "this node has no file system in memory for secrets and configs: none of "
+                        "this node has no in-memory file system for secrets and configs: none of "
                             + parents
-                            + " is a tmpfs that can be written to"));
+                            + " is a writable tmpfs"));
     try {
       make(base);
     } catch (IOException e) {
@@ -201,7 +201,7 @@ final class MemoryFiles {
       Files.createDirectory(directory, OWNERS);
     } catch (FileAlreadyExistsException e) {
       if (!isMine(directory)) {
-        throw EngineFailure.fatal(directory + " is there already and is somebody else's", e);
+        throw EngineFailure.fatal(directory + " already exists and belongs to another user", e);
       }
       Files.setPosixFilePermissions(directory, OWNERS.value());
     }
@@ -235,6 +235,6 @@ final class MemoryFiles {
   }
 
   private static EngineFailure failure(Path path, IOException e) {
-    return EngineFailure.temporary("making " + path + ": " + e.getMessage(), e);
+    return EngineFailure.temporary("creating " + path + ": " + e.getMessage(), e);
   }
 }

@@ -71,7 +71,7 @@ final class OnDemandNetworks {
         removeUnused();
       }
     } catch (EngineFailure e) {
-      LOG.log(Level.DEBUG, "unused networks stay for now: {0}", e.text());
+      LOG.log(Level.DEBUG, "cannot remove unused networks yet: {0}", e.text());
     }
   }
 

@@ -40,8 +40,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs tasks as processes of the operating system, each under a shell that outlives this JVM. For
- * machines without Docker, demos and tests: the image is only a label. Linux only.
+ * The runtime that runs tasks as processes of the operating system, each under a shell that
+ * outlives this JVM. For machines without Docker, demos and tests: the image is only a label. Linux
+ * only.
  */
 public final class ProcessEngine implements Engine, TaskOutput.Source {
   /** Of each of a task's two output files. */
@@ -87,7 +88,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       this.launch = script("launch.sh");
       this.attach = script("attach.sh");
     } catch (IOException e) {
-      throw EngineFailure.fatal("making " + tasks + ": " + e.getMessage(), e);
+      throw EngineFailure.fatal("creating " + tasks + ": " + e.getMessage(), e);
     }
     if (ProcStat.of(ProcessHandle.current().pid()).isEmpty()) {
       throw EngineFailure.fatal("the process runtime needs Linux with /proc");
@@ -200,7 +201,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     boolean inTime = ended(directory, rule.graceOrDefault());
     Signals.send("KILL", rest.get());
     if (!inTime && !ended(directory, BEGIN_LIMIT)) {
-      throw EngineFailure.temporary("the processes of task " + ref.task() + " do not end");
+      throw EngineFailure.temporary("the processes of task " + ref.task() + " do not exit");
     }
     return inspect(ref);
   }
@@ -321,7 +322,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
         await(
             () -> directory.process().isPresent() || directory.exitCode().isPresent(), BEGIN_LIMIT);
     if (!begun) {
-      throw EngineFailure.temporary("the supervisor of " + directory.path() + " does not begin");
+      throw EngineFailure.temporary("the supervisor of " + directory.path() + " does not start");
     }
   }
 
@@ -375,6 +376,6 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   private static EngineFailure foreign(TaskRef ref) {
-    return EngineFailure.fatal("the directory of task " + ref.task() + " is another node's");
+    return EngineFailure.fatal("the directory of task " + ref.task() + " belongs to another node");
   }
 }

@@ -105,8 +105,8 @@ final class ProcessLaunch {
                   + name
                   + "\": "
                   + path
-                  + " is not open to the user nobody, as whom a service runs here that names no"
-                  + " other (--user)");
+                  + " is not accessible to the user nobody. A service runs as nobody here unless"
+                  + " it sets --user");
         }
       }
     } catch (IOException e) {

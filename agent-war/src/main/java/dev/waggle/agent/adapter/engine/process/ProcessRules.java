@@ -38,7 +38,7 @@ final class ProcessRules {
   /** Throws a fatal failure if the task cannot run as a process. */
   static void accept(AssignedTask task) {
     if (spec(task).containerSpec().isEmpty()) {
-      throw EngineFailure.fatal("process runtime runs containers only");
+      throw EngineFailure.fatal("process runtime supports only tasks with a container spec");
     }
     if (command(task).isEmpty()) {
       throw EngineFailure.fatal(
@@ -47,7 +47,7 @@ final class ProcessRules {
     }
     List<String> refused = refused(task);
     if (!refused.isEmpty()) {
-      throw EngineFailure.fatal("process runtime has no " + String.join(", no ", refused));
+      throw EngineFailure.fatal("process runtime does not support " + String.join(", ", refused));
     }
     task.ports().forEach(port -> requirePort(port, !ProcessNetworks.overlays(task).isEmpty()));
     for (String variable : container(task).env().orElse(List.of())) {
@@ -73,7 +73,7 @@ final class ProcessRules {
     }
     if (!inNamespace && (!isOfHost(port) || port.publishedPortOrZero() != target)) {
       throw EngineFailure.fatal(
-          "a process listens on its host itself: use --publish mode=host,published="
+          "a process listens directly on the host, so its port cannot be mapped: use --publish mode=host,published="
               + target
               + ",target="
               + target);
@@ -95,7 +95,7 @@ final class ProcessRules {
     List<String> names = new ArrayList<>();
     note(names, "mounts", !c.mountsOrEmpty().isEmpty());
     note(names, "limits", spec(task).resources().filter(ProcessRules::limits).isPresent());
-    note(names, "networks but overlays", spec(task).networksOrEmpty().size() > namedOverlays(task));
+    note(names, "non-overlay networks", spec(task).networksOrEmpty().size() > namedOverlays(task));
     note(names, "health checks", c.healthcheck().filter(ProcessRules::checks).isPresent());
     note(names, "secrets", !c.secretsOrEmpty().isEmpty());
     note(names, "configs", !c.configsOrEmpty().isEmpty());
@@ -152,7 +152,8 @@ final class ProcessRules {
 
   private static void requireName(String name) {
     if (!name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
-      throw EngineFailure.fatal("process runtime has no variable named '" + name + "'");
+      throw EngineFailure.fatal(
+          "process runtime does not support the environment variable name '" + name + "'");
     }
   }
 }

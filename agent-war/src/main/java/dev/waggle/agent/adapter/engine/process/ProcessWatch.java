@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Looks every tenth of a second which of the running tasks have ended: what ends leaves a file, and
- * a thread per task would cost more than a look.
+ * A poll for exited tasks, ten times a second. Each leaves a file, and a thread per task would cost
+ * more than the poll.
  */
 final class ProcessWatch implements Engine.Watch {
   private static final Logger LOG = System.getLogger(ProcessWatch.class.getName());
@@ -71,7 +71,7 @@ final class ProcessWatch implements Engine.Watch {
     try {
       return question.getAsBoolean();
     } catch (RuntimeException | Error e) {
-      LOG.log(Level.DEBUG, "a task cannot be looked at", e);
+      LOG.log(Level.DEBUG, "cannot inspect a task", e);
       return false;
     }
   }

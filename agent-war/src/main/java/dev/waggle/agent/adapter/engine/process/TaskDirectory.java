@@ -86,7 +86,7 @@ final class TaskDirectory {
       write(ENVIRONMENT, environment);
       writeTwice(NODE, node.value());
     } catch (IOException e) {
-      throw EngineFailure.temporary("making " + path + ": " + e.getMessage(), e);
+      throw EngineFailure.temporary("creating " + path + ": " + e.getMessage(), e);
     }
   }
 
@@ -143,7 +143,7 @@ final class TaskDirectory {
   /** Why a task that has ended never got its networks. */
   Optional<String> networkError() {
     return read(path.resolve("started").resolve("error"))
-        .map(said -> "joining its networks: " + said.lines().findFirst().orElse("broken off"));
+        .map(said -> "joining its networks: " + said.lines().findFirst().orElse("interrupted"));
   }
 
   boolean isOfBoot(String bootId) {

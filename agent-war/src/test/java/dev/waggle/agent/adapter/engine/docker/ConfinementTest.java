@@ -27,6 +27,6 @@ class ConfinementTest {
   void a_remapped_root_that_the_engine_does_not_tell_is_not_guessed() {
     assertThatThrownBy(() -> of("['name=userns']", "/var/lib/docker"))
         .isInstanceOf(EngineFailure.Fatal.class)
-        .hasMessageContaining("remaps users");
+        .hasMessageContaining("uses userns-remap");
   }
 }

@@ -41,7 +41,7 @@ class ContainerOutputTest {
         .hasMessage("no reading");
     assertThatThrownBy(() -> answered(OK + "\3\0\0\0\0\0\0\3bad", false)).hasMessage("bad");
     assertThatThrownBy(() -> answered(OK + "\1\0\0\0\0\0\0\7cut", false))
-        .hasMessage("the engine broke off");
+        .hasMessage("the engine closed the log stream early");
     assertThat(answered("HTTP/1.0 404 Gone\r\n\r\n{}", false).lines).isEmpty();
   }
 

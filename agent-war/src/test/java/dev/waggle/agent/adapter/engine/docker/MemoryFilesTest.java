@@ -140,7 +140,7 @@ class MemoryFilesTest {
     none.remove(TASK);
     assertThatThrownBy(() -> none.reserve(TASK, 1))
         .isInstanceOf(EngineFailure.Fatal.class)
-        .hasMessageContaining("no file system in memory");
+        .hasMessageContaining("no in-memory file system");
     assertThat(disk).isEmptyDirectory();
   }
 
@@ -148,7 +148,7 @@ class MemoryFilesTest {
   void a_directory_that_is_a_link_is_not_followed() throws IOException {
     String name = ROOT ? "waggle" : "waggle-" + System.getProperty("user.name");
     Files.createSymbolicLink(memory.resolve(name), disk);
-    assertThatThrownBy(() -> files.reserve(TASK, 1)).hasMessageContaining("somebody else's");
+    assertThatThrownBy(() -> files.reserve(TASK, 1)).hasMessageContaining("belongs to another user");
     assertThat(disk).isEmptyDirectory();
   }
 

@@ -70,7 +70,7 @@ class ProcessEngineTest extends EngineContractTest {
     AssignedTask task = TestTasks.assigned(1, TaskState.RUNNING, spec);
     assertThatThrownBy(() -> engine().accept(task))
         .isInstanceOf(EngineFailure.class)
-        .hasMessage("process runtime has no mounts");
+        .hasMessage("process runtime does not support mounts");
   }
 
   static PortConfig port(String mode, long published, long target) {
@@ -168,7 +168,7 @@ class ProcessEngineTest extends EngineContractTest {
     if (System.getProperty("user.name").equals("root")) {
       assertThatThrownBy(() -> engine().start(task))
           .isInstanceOf(EngineFailure.Fatal.class)
-          .hasMessageContainingAll("job", "not open to the user nobody", "--user");
+          .hasMessageContainingAll("job", "not accessible to the user nobody", "--user");
     } else {
       assertThat(engine().start(task).phase()).isNotEqualTo(Phase.CREATED);
     }
