@@ -62,8 +62,8 @@ public final class ContainerCalls implements Standby.Callee {
             .orElseThrow(() -> new RefusedCall(404, "has no such container"));
     String id = operation.isOfExec() ? execIn(container, open, containers) : container;
     manager.write(ExecFrame.READY, containers.apiVersions());
-    EngineRequest request =
-        EngineRequest.of(operation, id, manager.read(ExecFrame.HEAD, ExecFrame.Head.class));
+    RelayedRequest request =
+        RelayedRequest.of(operation, id, manager.read(ExecFrame.HEAD, ExecFrame.Head.class));
     try (SocketChannel connection = connect(containers)) {
       new EngineRelay(manager, connection, request).run();
     }

@@ -27,11 +27,11 @@ final class EngineRelay {
 
   private final Frames manager;
   private final SocketChannel engine;
-  private final EngineRequest request;
+  private final RelayedRequest request;
   private volatile boolean hijacked;
   private boolean engineReads = true;
 
-  EngineRelay(Frames manager, SocketChannel engine, EngineRequest request) {
+  EngineRelay(Frames manager, SocketChannel engine, RelayedRequest request) {
     this.manager = manager;
     this.engine = engine;
     this.request = request;

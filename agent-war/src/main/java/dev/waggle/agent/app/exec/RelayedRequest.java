@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param length of the body in bytes; negative if it goes in chunks
  * @param hijackStatus with which the engine says that it reads no more HTTP on the connection
  */
-record EngineRequest(String head, long length, OptionalInt hijackStatus) {
+record RelayedRequest(String head, long length, OptionalInt hijackStatus) {
   private static final Pattern VERSION = Pattern.compile("[0-9.]+");
   private static final Pattern QUERY = Pattern.compile("[!-~\\x80-\\xff]*");
   private static final Pattern VALUE = Pattern.compile("[\\t -~]*");
@@ -20,7 +20,7 @@ record EngineRequest(String head, long length, OptionalInt hijackStatus) {
   /**
    * @param id of a container or an exec, as the engine has told it
    */
-  static EngineRequest of(ContainerOperation operation, String id, ExecFrame.Head asked)
+  static RelayedRequest of(ContainerOperation operation, String id, ExecFrame.Head asked)
       throws RefusedCall {
     StringBuilder head = new StringBuilder(operation.method()).append(' ');
     if (asked.apiVersion().isPresent()) {
@@ -43,7 +43,7 @@ record EngineRequest(String head, long length, OptionalInt hijackStatus) {
     head.append(
         asked.length() < 0 ? "Transfer-Encoding: chunked" : "Content-Length: " + asked.length());
     // Without an upgrade a 200 may be a plain answer, too: after that the engine closes.
-    return new EngineRequest(
+    return new RelayedRequest(
         head + "\r\n\r\n",
         asked.length(),
         operation.mayHijack() ? OptionalInt.of(upgrade ? 101 : 200) : OptionalInt.empty());
