@@ -39,6 +39,7 @@ final class Replication {
   private final Map<String, Long> answeredAt = new HashMap<>();
   private long round;
   private long heartbeatAt;
+  private long repeatedAt;
   private long calledAt;
   private Optional<CutOff> cutOff = Optional.empty();
 
@@ -109,9 +110,17 @@ final class Replication {
 
   /** Heartbeats (R12), and once more what was not answered in time. */
   void tick(long now) {
-    if (now - heartbeatAt < resendInterval) {
-      return;
+    // Two clocks: each read sends a heartbeat, and steady reads must not put off the repeats.
+    if (now - repeatedAt >= resendInterval) {
+      repeat(now);
     }
+    if (now - heartbeatAt >= resendInterval) {
+      heartbeat(now);
+    }
+  }
+
+  private void repeat(long now) {
+    repeatedAt = now;
     followers.forEach(
         (id, follower) -> {
           if (follower.repeatDue(now, 4 * resendInterval)) {
@@ -119,7 +128,6 @@ final class Replication {
           }
           feed(now, id, follower);
         });
-    heartbeat(now);
   }
 
   /** An empty append at what the member is known to hold: it fits whatever is on its way. */

@@ -675,6 +675,24 @@ class RaftNodeTest {
     assertThat(sendings()).as("c is back").isPositive();
   }
 
+  @Test
+  void a_lost_append_is_repeated_while_reads_keep_sending_heartbeats() {
+    holds();
+    RaftNode node = leading();
+    node.propose(now, node.term(), new byte[1], new FutureCallback<>());
+    node.flush(now);
+    sent.clear();
+    for (int i = 0; i < 40; i++) {
+      node.read(now, new FutureCallback<>());
+      node.flush(now);
+      long round = lastSent(Append.class).round();
+      receive(node, "b.1", new AppendAnswer(node.term(), true, log.lastAppended(), round));
+      receive(node, "c.1", new AppendAnswer(node.term(), true, 0, round));
+      pass(node, Duration.ofMillis(50));
+    }
+    assertThat(sendings()).as("appends to c, which answers heartbeats only").isPositive();
+  }
+
   private long sendings() {
     return sent.stream().filter(m -> m instanceof Append a && !a.entries().isEmpty()).count();
   }
