@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class OutsideScanIT {
   /** To whoever says that it hands on what somebody else asked, and is no manager. */
   private static final String NO_MANAGER =
-      "the request was handed on by a node that is not a manager any more: ask another manager";
+      "the request was forwarded by a node that is no longer a manager: use another manager";
 
   /** A canary: credentials for a registry, which a node must keep and nobody may read. */
   private static final String CREDENTIALS = "eyJwYXNzd29yZCI6ImNhbmFyeS1vZi1hLXJlZ2lzdHJ5In0=";

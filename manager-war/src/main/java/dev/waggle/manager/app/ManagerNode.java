@@ -1,10 +1,10 @@
 package dev.waggle.manager.app;
 
-import dev.waggle.manager.adapter.gate.EventSources;
+import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.GateConfig;
-import dev.waggle.manager.adapter.gate.GateException;
-import dev.waggle.manager.adapter.gate.GateSecret;
+import dev.waggle.manager.adapter.gate.listener.GateException;
+import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.history.HistoryFollowing;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.history.HistorySettings;

@@ -1,5 +1,19 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.access.Trust;
+import dev.waggle.manager.adapter.gate.agents.NodeCalls;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.listener.ClusterListener;
+import dev.waggle.manager.adapter.gate.listener.GateException;
+import dev.waggle.manager.adapter.gate.listener.SocketListener;
+import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import dev.waggle.manager.adapter.gate.upstream.Backends;
+import dev.waggle.manager.adapter.gate.upstream.ConnectionPool;
+import dev.waggle.manager.adapter.gate.upstream.Dialer;
+import dev.waggle.manager.adapter.gate.upstream.DisconnectListeners;
+import dev.waggle.manager.adapter.gate.upstream.EnginePing;
+import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.node.SharedSocket;
 import io.netty.channel.MultithreadEventLoopGroup;
@@ -18,15 +32,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's outside doors: the local unix socket and the cluster port with mutual TLS. Both lead
- * to the server on loopback, to the leader or to the host's engine, see {@link Routes}. Each door
- * is opened and closed by itself, as often as wanted. Safe for use by several threads; nothing here
- * may be called from a {@link #whenGone} action but {@code whenGone}.
+ * The node's outside listeners: the local unix socket and the cluster port with mutual TLS. Both
+ * lead to the server on loopback, to the leader or to the host's engine, see {@code Routes}. Each
+ * listener is opened and closed by itself, as often as wanted. Safe for use by several threads;
+ * nothing here may be called from a {@link #whenGone} action but {@code whenGone}.
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
@@ -37,15 +50,17 @@ public final class Gate implements AutoCloseable {
   private final MultithreadEventLoopGroup accepting;
   private final MultithreadEventLoopGroup io;
   private final EnginePing enginePing;
-  private final Shared shared;
+  private final GateContext context;
   private final ServerProbe serverProbe;
-  private Optional<LocalDoor> localDoor = Optional.empty();
-  private Optional<LocalDoor> containersDoor = Optional.empty();
-  private Optional<ClusterDoor> clusterDoor = Optional.empty();
+  private final NodeCalls calls;
+  private volatile Optional<SharedSocket> socketForContainers = Optional.empty();
+  private Optional<SocketListener> localListener = Optional.empty();
+  private Optional<SocketListener> containersListener = Optional.empty();
+  private Optional<ClusterListener> clusterListener = Optional.empty();
   private boolean closed;
 
   /**
-   * Begins no thread before a door is opened.
+   * Begins no thread before a listener is opened.
    *
    * @param secret what the server behind knows the gate by, see {@link GateFilter}
    * @throws GateException if this platform lacks what the gate is built on
@@ -64,21 +79,27 @@ public final class Gate implements AutoCloseable {
     accepting = new EpollEventLoopGroup(1, new DefaultThreadFactory("gate-accept", true));
     io = new EpollEventLoopGroup(IO_THREADS, new DefaultThreadFactory("gate-io", true));
     enginePing = new EnginePing(config.engine(), io.next(), ENGINE_PERIOD);
-    shared =
-        new Shared(
-            config,
-            limits,
+    calls = new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL);
+    Backends backends =
+        new Backends(
+            config.serverPort(),
             secret,
-            enginePing,
+            new DisconnectListeners(),
+            config.leaders(),
             new LeaderChanges(config.leaders()),
-            new Departures(),
-            new BodyBudget(limits.bodiesInFlight()),
-            new BodyBudget(GateLimits.STRANGERS_BODIES),
+            config.swarm(),
+            config.engine(),
+            enginePing,
             new Dialer(config.clientTls()),
-            new IdleBacks(),
-            new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL),
-            new BrokenExecs(),
-            new AtomicReference<>());
+            new ConnectionPool());
+    context =
+        new GateContext(
+            limits,
+            new Trust(
+                config.managers(), config.clients(), config.certificates(), config.serverTls()),
+            backends,
+            Handlers.of(
+                config.events(), config.heartbeats(), limits, calls, () -> socketForContainers));
     serverProbe = new ServerProbe(config.serverPort(), secret);
   }
 
@@ -90,19 +111,19 @@ public final class Gate implements AutoCloseable {
    *     cannot be made, or the server has not answered within two minutes
    */
   public CompletionStage<@Nullable Void> openLocal(Path socket) {
-    LocalDoor door = new LocalDoor(socket, Optional.empty(), shared, accepting, io);
+    SocketListener listener = new SocketListener(socket, Optional.empty(), context, accepting, io);
     synchronized (this) {
-      refuseIf(closed || localDoor.isPresent(), "the local socket is open already");
-      localDoor = Optional.of(door);
+      refuseIf(closed || localListener.isPresent(), "the local socket is open already");
+      localListener = Optional.of(listener);
     }
     return serverProbe
         .answers(io.next())
         .thenCombine(enginePing.start(), (ready, asked) -> asked)
-        .thenRunAsync(door::open)
+        .thenRunAsync(listener::open)
         .whenComplete(
             (opened, failure) -> {
               if (failure == null) {
-                LOG.log(Level.INFO, "open: {0}", socket);
+                LOG.log(Level.INFO, "listening on {0}", socket);
               } else {
                 forgetLocal();
               }
@@ -122,18 +143,19 @@ public final class Gate implements AutoCloseable {
       Files.setPosixFilePermissions(
           socket.directory(), PosixFilePermissions.fromString("rwxr-xr-x"));
     } catch (IOException e) {
-      throw new GateException("cannot make " + socket.directory() + ": " + e.getMessage(), e);
+      throw new GateException("cannot create " + socket.directory() + ": " + e.getMessage(), e);
     }
-    LocalDoor door =
-        new LocalDoor(socket.file(), Optional.of(socket.engine()), shared, accepting, io);
+    SocketListener listener =
+        new SocketListener(socket.file(), Optional.of(socket.engine()), context, accepting, io);
     synchronized (this) {
-      refuseIf(closed || containersDoor.isPresent(), "the socket for containers is open already");
-      containersDoor = Optional.of(door);
+      refuseIf(
+          closed || containersListener.isPresent(), "the socket for containers is open already");
+      containersListener = Optional.of(listener);
     }
-    door.open();
-    shared.containers().set(socket);
+    listener.open();
+    socketForContainers = Optional.of(socket);
     long seconds = ENGINE_PERIOD.toSeconds();
-    io.next().scheduleWithFixedDelay(door::follow, seconds, seconds, TimeUnit.SECONDS);
+    io.next().scheduleWithFixedDelay(listener::follow, seconds, seconds, TimeUnit.SECONDS);
   }
 
   /**
@@ -142,11 +164,11 @@ public final class Gate implements AutoCloseable {
    * @param state as this manager has applied it, empty on a worker; must not block
    */
   public void callNodesOf(Supplier<Optional<ClusterState>> state) {
-    shared.calls().follow(state);
+    calls.follow(state);
   }
 
   private synchronized void forgetLocal() {
-    localDoor = Optional.empty();
+    localListener = Optional.empty();
   }
 
   /**
@@ -158,19 +180,19 @@ public final class Gate implements AutoCloseable {
    * @throws GateException if the port cannot be bound
    */
   public CompletionStage<InetSocketAddress> openCluster(InetSocketAddress listen) {
-    ClusterDoor door;
+    ClusterListener listener;
     synchronized (this) {
-      refuseIf(closed || clusterDoor.isPresent(), "the cluster port is open already");
-      door = ClusterDoor.bind(listen, shared, accepting, io);
-      clusterDoor = Optional.of(door);
+      refuseIf(closed || clusterListener.isPresent(), "the cluster port is open already");
+      listener = ClusterListener.bind(listen, context, accepting, io);
+      clusterListener = Optional.of(listener);
     }
     return serverProbe
         .answers(io.next())
         .thenApply(
             ready -> {
-              door.letIn();
-              LOG.log(Level.INFO, "open: {0}", door.address());
-              return door.address();
+              listener.letIn();
+              LOG.log(Level.INFO, "listening on {0}", listener.address());
+              return listener.address();
             })
         .exceptionallyCompose(
             failure -> {
@@ -181,17 +203,17 @@ public final class Gate implements AutoCloseable {
 
   /** The address that the cluster port is bound to; empty while it is closed. */
   public synchronized Optional<InetSocketAddress> clusterAddress() {
-    return clusterDoor.map(ClusterDoor::address);
+    return clusterListener.map(ClusterListener::address);
   }
 
   /** Closes the cluster port and every connection that came through it; waits for that. */
   public void closeCluster() {
-    Optional<ClusterDoor> door;
+    Optional<ClusterListener> listener;
     synchronized (this) {
-      door = clusterDoor;
-      clusterDoor = Optional.empty();
+      listener = clusterListener;
+      clusterListener = Optional.empty();
     }
-    door.ifPresent(ClusterDoor::close);
+    listener.ifPresent(ClusterListener::close);
   }
 
   /**
@@ -202,26 +224,26 @@ public final class Gate implements AutoCloseable {
    * @param action run on a thread that carries many connections: it must not block
    */
   public void whenGone(String connectionId, Runnable action) {
-    shared.departures().whenGone(connectionId, action);
+    context.backends().disconnects().whenGone(connectionId, action);
   }
 
-  /** Shuts both doors, ends their connections and removes the socket. May be called twice. */
+  /** Shuts both listeners, ends their connections and removes the socket. May be called twice. */
   @Override
   public void close() {
-    Optional<LocalDoor> local;
-    Optional<LocalDoor> containers;
+    Optional<SocketListener> local;
+    Optional<SocketListener> containers;
     synchronized (this) {
       closed = true;
-      local = localDoor;
-      localDoor = Optional.empty();
-      containers = containersDoor;
-      containersDoor = Optional.empty();
+      local = localListener;
+      localListener = Optional.empty();
+      containers = containersListener;
+      containersListener = Optional.empty();
     }
-    local.ifPresent(LocalDoor::close);
-    containers.ifPresent(LocalDoor::close);
+    local.ifPresent(SocketListener::close);
+    containers.ifPresent(SocketListener::close);
     closeCluster();
     enginePing.close();
-    shared.leaderChanges().close();
+    context.backends().leaderChanges().close();
     accepting.shutdownGracefully(0, 2, TimeUnit.SECONDS);
     io.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
   }

@@ -1,12 +1,19 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.manager.adapter.gate.access.Certificates;
+import dev.waggle.manager.adapter.gate.access.Clients;
+import dev.waggle.manager.adapter.gate.access.Managers;
+import dev.waggle.manager.adapter.gate.agents.Heartbeats;
+import dev.waggle.manager.adapter.gate.events.EventSources;
+import dev.waggle.manager.adapter.gate.upstream.EngineAddress;
+import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
  * What the gate asks of the rest of the node. Every supplier is asked anew for each connection, so
- * that certificates and addresses can change while the doors are open; none may block.
+ * that certificates and addresses can change while the listeners are open; none may block.
  *
  * @param serverPort the loopback port of the server that the gate stands before
  * @param engine the host's container engine

@@ -1,6 +1,8 @@
 package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.GateSecret;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * refused. To what lies behind, the caller is the request's principal: its name is {@code local
  * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY} or {@code
  * anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code worker}, {@code client}.
- * For a node's request that a manager hands on, that is the node, not the manager.
+ * For a node's request that a manager forwards, that is the node, not the manager.
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public final class GateFilter implements Filter {

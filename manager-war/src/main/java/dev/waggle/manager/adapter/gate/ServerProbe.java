@@ -1,6 +1,9 @@
 package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.listener.GateException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.URI;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until the server on loopback answers for us. It listens long before the application is
- * loaded, and a door that is open earlier would answer 404.
+ * loaded, and a listener that is open earlier would answer 404.
  */
 final class ServerProbe {
   private static final Duration PERIOD = Duration.ofMillis(50);

@@ -1,7 +1,8 @@
 /**
- * Every outside door of a node: the local unix socket and the cluster port. Requests of the swarm
- * go to the server's listener on loopback or, on a manager that does not lead, to the leader; the
- * rest goes to the host's container engine as it is, upgrades and half-closed streams included.
+ * The gate: all listeners of a node, and a proxy behind them. {@code access.Routes} says who may
+ * send which request and where it goes; {@code Handlers} lists what the gate does beyond
+ * forwarding. The packages below import only downwards, in the order of {@code
+ * docs/design/gate.md}.
  */
 @NullMarked
 package dev.waggle.manager.adapter.gate;

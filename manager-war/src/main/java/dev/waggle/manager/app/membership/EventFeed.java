@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.adapter.gate.EventJournal;
+import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;

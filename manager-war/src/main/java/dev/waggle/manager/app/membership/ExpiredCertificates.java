@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.adapter.gate.Certificates;
+import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;

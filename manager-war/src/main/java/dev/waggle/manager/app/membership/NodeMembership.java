@@ -2,8 +2,8 @@ package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.manager.adapter.gate.Certificates;
-import dev.waggle.manager.adapter.gate.EventJournal;
+import dev.waggle.manager.adapter.gate.access.Certificates;
+import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.NodeHome;

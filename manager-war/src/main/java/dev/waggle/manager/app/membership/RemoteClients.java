@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.adapter.gate.Clients;
+import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.ClientCertificates;
 import dev.waggle.manager.adapter.security.DoorTls;

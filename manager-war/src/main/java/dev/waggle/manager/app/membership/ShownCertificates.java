@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.adapter.gate.Certificates;
+import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.RootCertificate;
 import java.security.cert.X509Certificate;

@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** An HTTP answer as it stood on the wire. */
-record Answer(int status, Map<String, String> headers, byte[] body) {
+public record Answer(int status, Map<String, String> headers, byte[] body) {
 
-  String text() {
+  public String text() {
     return new String(body, StandardCharsets.UTF_8);
   }
 
-  String header(String name) {
+  public String header(String name) {
     return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
   }
 
   /** Reads one answer; {@code withBody} is false after HEAD. */
-  static Answer read(InputStream in, boolean withBody) throws IOException {
+  public static Answer read(InputStream in, boolean withBody) throws IOException {
     Answer head = readHead(in);
     byte[] body = new byte[0];
     if (withBody && head.status >= 200 && head.status != 204 && head.status != 304) {
@@ -37,7 +37,7 @@ record Answer(int status, Map<String, String> headers, byte[] body) {
     return new Answer(head.status, head.headers, body);
   }
 
-  static Answer readHead(InputStream in) throws IOException {
+  public static Answer readHead(InputStream in) throws IOException {
     String first = readLine(in);
     int status = Integer.parseInt(List.of(first.split(" ")).get(1));
     Map<String, String> headers = new TreeMap<>();
@@ -62,7 +62,7 @@ record Answer(int status, Map<String, String> headers, byte[] body) {
   }
 
   /** Reads one chunk; the last one is empty and its final line end is left. */
-  static byte[] readChunk(InputStream in) throws IOException {
+  public static byte[] readChunk(InputStream in) throws IOException {
     int size = Integer.parseInt(readLine(in), 16);
     if (size == 0) {
       return new byte[0];
@@ -80,7 +80,7 @@ record Answer(int status, Map<String, String> headers, byte[] body) {
     return bytes;
   }
 
-  static String readLine(InputStream in) throws IOException {
+  public static String readLine(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     for (int c = in.read(); c != '\n'; c = in.read()) {
       if (c < 0) {

@@ -5,10 +5,10 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /** Waits for what happens soon, with a budget that a busy machine does not use up. */
-final class Eventually {
+public final class Eventually {
   private Eventually() {}
 
-  static void holds(Callable<Boolean> condition) {
+  public static void holds(Callable<Boolean> condition) {
     Awaitility.await()
         .pollInterval(Duration.ofMillis(10))
         .atMost(Duration.ofSeconds(30))

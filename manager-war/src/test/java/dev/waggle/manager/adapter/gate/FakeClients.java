@@ -1,15 +1,16 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.manager.adapter.gate.access.Clients;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 
 /** What a manager knows of clients, as a test says. */
-final class FakeClients implements Clients {
-  final Set<String> revoked = ConcurrentHashMap.newKeySet();
-  volatile Optional<SSLContext> tls = Optional.empty();
-  volatile boolean informed = true;
+public final class FakeClients implements Clients {
+  public final Set<String> revoked = ConcurrentHashMap.newKeySet();
+  public volatile Optional<SSLContext> tls = Optional.empty();
+  public volatile boolean informed = true;
 
   @Override
   public Optional<SSLContext> tls(String address) {

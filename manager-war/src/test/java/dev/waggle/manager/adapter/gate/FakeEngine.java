@@ -14,8 +14,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** What stands for the container engine: a unix socket and a script for each connection. */
-final class FakeEngine implements AutoCloseable {
-  interface Script {
+public final class FakeEngine implements AutoCloseable {
+  public interface Script {
     /** Serves a request whose head was read; true if the connection can serve another. */
     boolean serve(String head, Wire wire) throws IOException;
   }
@@ -27,29 +27,29 @@ final class FakeEngine implements AutoCloseable {
   private volatile Script script = FakeEngine::describe;
   private volatile Script ping = (head, wire) -> answerPing(wire);
   private volatile String apiVersion = "1.41";
-  final List<String> seen = new CopyOnWriteArrayList<>();
+  public final List<String> seen = new CopyOnWriteArrayList<>();
 
-  FakeEngine(Path socket) throws IOException {
+  public FakeEngine(Path socket) throws IOException {
     this.socket = socket;
     listening = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     listening.bind(UnixDomainSocketAddress.of(socket), 1000);
     threads.execute(this::accept);
   }
 
-  Path socket() {
+  public Path socket() {
     return socket;
   }
 
-  int openConnections() {
+  public int openConnections() {
     return open.size();
   }
 
-  void script(Script newScript) {
+  public void script(Script newScript) {
     script = newScript;
   }
 
   /** Answers the gate's question for the version in another way. */
-  void onPing(Script newPing) {
+  public void onPing(Script newPing) {
     ping = newPing;
   }
 
@@ -61,7 +61,7 @@ final class FakeEngine implements AutoCloseable {
     return true;
   }
 
-  void apiVersion(String version) {
+  public void apiVersion(String version) {
     apiVersion = version;
   }
 
@@ -106,7 +106,7 @@ final class FakeEngine implements AutoCloseable {
   }
 
   /** Answers with the head that came, its body skipped. */
-  static boolean describe(String head, Wire wire) throws IOException {
+  public static boolean describe(String head, Wire wire) throws IOException {
     int length = contentLength(head);
     wire.in.skipNBytes(length);
     String text = "engine\n" + head + "body " + length + "\n";
@@ -114,7 +114,7 @@ final class FakeEngine implements AutoCloseable {
     return true;
   }
 
-  static int contentLength(String head) {
+  public static int contentLength(String head) {
     return head.lines()
         .filter(line -> line.regionMatches(true, 0, "content-length:", 0, 15))
         .mapToInt(line -> Integer.parseInt(line.substring(15).trim()))

@@ -1,13 +1,14 @@
 package dev.waggle.manager.adapter.gate;
 
+import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A view of the leadership that a test sets. */
-final class FakeLeaders implements LeaderView {
+public final class FakeLeaders implements LeaderView {
   private Optional<Leader> leader = Optional.empty();
-  volatile boolean starting;
+  public volatile boolean starting;
   private boolean leads = true;
   private boolean manager = true;
   private CompletableFuture<Void> change = new CompletableFuture<>();
@@ -37,24 +38,24 @@ final class FakeLeaders implements LeaderView {
     return change;
   }
 
-  void thisNode() {
+  public void thisNode() {
     set(true, true, Optional.empty());
   }
 
-  void nobody() {
+  public void nobody() {
     set(true, false, Optional.empty());
   }
 
-  void noManager() {
+  public void noManager() {
     set(false, false, Optional.empty());
   }
 
-  void other(Leader other) {
+  public void other(Leader other) {
     set(true, false, Optional.of(other));
   }
 
   /** As {@link #other}, but nobody is told: its address has only now become known. */
-  synchronized void silently(Leader other) {
+  public synchronized void silently(Leader other) {
     leads = false;
     leader = Optional.of(other);
   }

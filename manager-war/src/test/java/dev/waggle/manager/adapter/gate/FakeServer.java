@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.waggle.manager.adapter.gate.access.GateSecret;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -17,8 +18,8 @@ import java.util.concurrent.Executors;
 /**
  * What stands for the application server: it lets in whoever has the secret and tells all it saw.
  */
-final class FakeServer implements AutoCloseable {
-  interface Handler {
+public final class FakeServer implements AutoCloseable {
+  public interface Handler {
     void handle(HttpExchange exchange) throws IOException;
   }
 
@@ -27,7 +28,7 @@ final class FakeServer implements AutoCloseable {
   private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
   private final GateSecret secret;
   private final String name;
-  final List<String> seen = new CopyOnWriteArrayList<>();
+  public final List<String> seen = new CopyOnWriteArrayList<>();
 
   FakeServer(GateSecret secret, String name) throws IOException {
     this.secret = secret;
@@ -43,7 +44,7 @@ final class FakeServer implements AutoCloseable {
   }
 
   /** Answers requests to that path (without the query) in another way than by default. */
-  void on(String path, Handler handler) {
+  public void on(String path, Handler handler) {
     handlers.put(path, handler);
   }
 
@@ -77,7 +78,7 @@ final class FakeServer implements AutoCloseable {
     return text + "\nbody " + body + "\n";
   }
 
-  static void answer(HttpExchange exchange, int status, String text) throws IOException {
+  public static void answer(HttpExchange exchange, int status, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     boolean head = exchange.getRequestMethod().equals("HEAD");
     exchange.sendResponseHeaders(status, head || bytes.length == 0 ? -1 : bytes.length);

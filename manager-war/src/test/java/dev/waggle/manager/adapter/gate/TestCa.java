@@ -27,23 +27,23 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A certificate authority as a swarm has one, for as long as a test runs. */
-final class TestCa {
+public final class TestCa {
   private static final char[] PASSWORD = "test".toCharArray();
 
   private final AtomicLong serial = new AtomicLong();
   private final KeyPair keys = newKeys();
   private final X509Certificate root = sign(keys, "CN=swarm-ca", "CN=swarm-ca", true);
 
-  SSLContext manager(String id) {
+  public SSLContext manager(String id) {
     return context("CN=" + id + ",OU=swarm-manager,O=cluster1");
   }
 
-  SSLContext worker(String id) {
+  public SSLContext worker(String id) {
     return context("CN=" + id + ",OU=swarm-worker,O=cluster1");
   }
 
   /** Trusts the CA and has no certificate of its own. */
-  SSLContext anonymous() {
+  public SSLContext anonymous() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust().getTrustManagers(), new SecureRandom());
@@ -54,12 +54,12 @@ final class TestCa {
   }
 
   /** A manager's certificate of this CA in the hands of somebody who trusts another. */
-  SSLContext managerTrusting(TestCa other, String id) {
+  public SSLContext managerTrusting(TestCa other, String id) {
     return context("CN=" + id + ",OU=swarm-manager,O=cluster1", other);
   }
 
   /** A certificate with that subject, and trust in this CA. */
-  SSLContext context(String subject) {
+  public SSLContext context(String subject) {
     return context(subject, this);
   }
 

@@ -3,6 +3,12 @@ package dev.waggle.manager.adapter.gate;
 import static dev.waggle.manager.core.dispatch.Dispatcher.Heard.NO_SESSION;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.manager.adapter.gate.access.Certificates;
+import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.agents.Heartbeats;
+import dev.waggle.manager.adapter.gate.events.EventJournal;
+import dev.waggle.manager.adapter.gate.events.EventSources;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.core.history.EntryLog;
 import dev.waggle.manager.core.history.HistoryTail;
 import java.io.IOException;
@@ -23,9 +29,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** A gate with a server and an engine behind it, in a directory of its own. */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
   /** Short waits, so that a test of a limit is over soon; the rest is the real thing. */
-  static final GateLimits SHORT =
+  public static final GateLimits SHORT =
       new GateLimits(
           2000,
           200,
@@ -40,7 +46,7 @@ final class TestNode implements AutoCloseable {
           Duration.ofSeconds(60));
 
   /** Where nothing is to run out but the places of one address. */
-  static final GateLimits PATIENT =
+  public static final GateLimits PATIENT =
       new GateLimits(
           2000,
           200,
@@ -55,29 +61,30 @@ final class TestNode implements AutoCloseable {
           Duration.ofSeconds(60));
 
   /** What the clock of its events shows. */
-  static final Instant NOW = EntryLog.START.plusSeconds(3_600);
+  public static final Instant NOW = EntryLog.START.plusSeconds(3_600);
 
-  final EventJournal journal = new EventJournal(InstantSource.fixed(NOW));
-  volatile HistoryTail history = (wanted, answer) -> {};
-  final Path dir;
+  public final EventJournal journal = new EventJournal(InstantSource.fixed(NOW));
+  public volatile HistoryTail history = (wanted, answer) -> {};
+  public final Path dir;
   final GateSecret secret = GateSecret.random();
-  final FakeServer server;
-  final FakeEngine engine;
-  final FakeLeaders leaders = new FakeLeaders();
-  final Set<String> formerManagers = ConcurrentHashMap.newKeySet();
-  final FakeClients clients = new FakeClients();
-  final Gate gate;
-  volatile Optional<String> swarm = Optional.empty();
-  volatile Heartbeats heartbeats = (node, session, beat, answer) -> answer.accept(NO_SESSION);
-  volatile Optional<Path> engineSocket;
-  volatile Optional<SSLContext> tls = Optional.empty();
-  volatile Certificates.Worth worth = Certificates.Worth.VALID;
+  public final FakeServer server;
+  public final FakeEngine engine;
+  public final FakeLeaders leaders = new FakeLeaders();
+  public final Set<String> formerManagers = ConcurrentHashMap.newKeySet();
+  public final FakeClients clients = new FakeClients();
+  public final Gate gate;
+  public volatile Optional<String> swarm = Optional.empty();
+  public volatile Heartbeats heartbeats =
+      (node, session, beat, answer) -> answer.accept(NO_SESSION);
+  public volatile Optional<Path> engineSocket;
+  public volatile Optional<SSLContext> tls = Optional.empty();
+  public volatile Certificates.Worth worth = Certificates.Worth.VALID;
 
-  TestNode() throws IOException {
+  public TestNode() throws IOException {
     this("one", GateLimits.DEFAULTS);
   }
 
-  TestNode(String name, GateLimits limits) throws IOException {
+  public TestNode(String name, GateLimits limits) throws IOException {
     dir = Files.createTempDirectory("gate");
     server = new FakeServer(secret, name);
     engine = new FakeEngine(dir.resolve("engine.sock"));
@@ -100,24 +107,24 @@ final class TestNode implements AutoCloseable {
             limits);
   }
 
-  Path socket() {
+  public Path socket() {
     return dir.resolve("waggle.sock");
   }
 
-  TestNode openLocal() {
+  public TestNode openLocal() {
     await(gate.openLocal(socket()));
     return this;
   }
 
-  InetSocketAddress openCluster() {
+  public InetSocketAddress openCluster() {
     return await(gate.openCluster(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
   }
 
-  Wire connect() throws IOException {
+  public Wire connect() throws IOException {
     return Wire.unix(socket());
   }
 
-  static <T> T await(CompletionStage<T> stage) {
+  public static <T> T await(CompletionStage<T> stage) {
     return stage.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
   }
 

@@ -16,13 +16,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /** A client's end of a connection, byte by byte. */
-final class Wire implements AutoCloseable {
+public final class Wire implements AutoCloseable {
   private interface Closing {
     void run() throws IOException;
   }
 
-  final InputStream in;
-  final OutputStream out;
+  public final InputStream in;
+  public final OutputStream out;
   private final Closing halfClose;
   private final Closing close;
 
@@ -33,7 +33,7 @@ final class Wire implements AutoCloseable {
     this.close = close;
   }
 
-  static Wire unix(Path socket) throws IOException {
+  public static Wire unix(Path socket) throws IOException {
     return of(SocketChannel.open(StandardProtocolFamily.UNIX), socket);
   }
 
@@ -42,7 +42,7 @@ final class Wire implements AutoCloseable {
     return of(channel);
   }
 
-  static Wire of(SocketChannel channel) {
+  public static Wire of(SocketChannel channel) {
     return new Wire(
         new BufferedInputStream(new ChannelInput(channel)),
         new ChannelOutput(channel),
@@ -50,7 +50,7 @@ final class Wire implements AutoCloseable {
         channel::close);
   }
 
-  static Wire tcp(InetSocketAddress address) throws IOException {
+  public static Wire tcp(InetSocketAddress address) throws IOException {
     Socket socket = new Socket(address.getAddress(), address.getPort());
     socket.setSoTimeout(20_000);
     return new Wire(
@@ -60,7 +60,7 @@ final class Wire implements AutoCloseable {
         socket::close);
   }
 
-  static Wire tls(InetSocketAddress address, SSLContext context, String... protocols)
+  public static Wire tls(InetSocketAddress address, SSLContext context, String... protocols)
       throws IOException {
     SSLSocket socket =
         (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", address.getPort());
@@ -76,14 +76,14 @@ final class Wire implements AutoCloseable {
         socket::close);
   }
 
-  Wire send(String text) throws IOException {
+  public Wire send(String text) throws IOException {
     out.write(text.getBytes(StandardCharsets.UTF_8));
     out.flush();
     return this;
   }
 
   /** Sends a request without a body; each header is a whole line. */
-  Wire request(String method, String target, String... headers) throws IOException {
+  public Wire request(String method, String target, String... headers) throws IOException {
     StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: x\r\n");
     for (String header : headers) {
       head.append(header).append("\r\n");
@@ -91,12 +91,12 @@ final class Wire implements AutoCloseable {
     return send(head + "\r\n");
   }
 
-  Answer get(String target, String... headers) throws IOException {
+  public Answer get(String target, String... headers) throws IOException {
     request("GET", target, headers);
     return answer();
   }
 
-  Answer post(String target, String body, String... headers) throws IOException {
+  public Answer post(String target, String body, String... headers) throws IOException {
     String[] all = java.util.Arrays.copyOf(headers, headers.length + 1);
     all[headers.length] = "Content-Length: " + body.getBytes(StandardCharsets.UTF_8).length;
     request("POST", target, all);
@@ -104,11 +104,11 @@ final class Wire implements AutoCloseable {
     return answer();
   }
 
-  Answer answer() throws IOException {
+  public Answer answer() throws IOException {
     return Answer.read(in, true);
   }
 
-  void halfClose() throws IOException {
+  public void halfClose() throws IOException {
     halfClose.run();
   }
 

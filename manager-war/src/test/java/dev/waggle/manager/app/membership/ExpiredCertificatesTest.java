@@ -6,7 +6,7 @@ import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.adapter.gate.Certificates.Worth;
+import dev.waggle.manager.adapter.gate.access.Certificates.Worth;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;

@@ -1,0 +1,128 @@
+package dev.waggle.manager.adapter.gate;
+
+import static dev.waggle.manager.adapter.gate.handler.HandlerTable.Row.engine;
+import static dev.waggle.manager.adapter.gate.handler.HandlerTable.Row.swarm;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.gate.agents.CallOffer;
+import dev.waggle.manager.adapter.gate.agents.ContainerSearch;
+import dev.waggle.manager.adapter.gate.agents.HeartbeatHandler;
+import dev.waggle.manager.adapter.gate.agents.Heartbeats;
+import dev.waggle.manager.adapter.gate.agents.LogRequest;
+import dev.waggle.manager.adapter.gate.agents.NodeCalls;
+import dev.waggle.manager.adapter.gate.engine.BuildPrune;
+import dev.waggle.manager.adapter.gate.engine.ClusterVolumes;
+import dev.waggle.manager.adapter.gate.engine.ContainerCreation;
+import dev.waggle.manager.adapter.gate.engine.DiskUsage;
+import dev.waggle.manager.adapter.gate.engine.ImagePlatforms;
+import dev.waggle.manager.adapter.gate.engine.NewerField;
+import dev.waggle.manager.adapter.gate.engine.NewerParameter;
+import dev.waggle.manager.adapter.gate.engine.OlderNetworkCreation;
+import dev.waggle.manager.adapter.gate.engine.VolumePrune;
+import dev.waggle.manager.adapter.gate.events.EventSources;
+import dev.waggle.manager.adapter.gate.events.HistoryEvents;
+import dev.waggle.manager.adapter.gate.events.MergedEvents;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.HandlerTable;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.network.ContainerList;
+import dev.waggle.manager.adapter.gate.network.MissingNetwork;
+import dev.waggle.manager.adapter.gate.network.NetworkConnect;
+import dev.waggle.manager.adapter.gate.network.NetworkCreation;
+import dev.waggle.manager.adapter.gate.network.NetworkDisconnect;
+import dev.waggle.manager.adapter.gate.network.NetworkInspection;
+import dev.waggle.manager.adapter.gate.network.NetworkListing;
+import dev.waggle.manager.adapter.gate.network.NetworkPrune;
+import dev.waggle.manager.adapter.gate.network.NetworkRemoval;
+import dev.waggle.manager.adapter.gate.network.StandaloneContainers;
+import dev.waggle.manager.adapter.gate.network.TopNetworks;
+import dev.waggle.node.SharedSocket;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The one list of all that the gate does with requests beyond forwarding them. {@code Routes} has
+ * decided before who may send a request, and whether it is the engine's or the swarm's.
+ */
+final class Handlers {
+  private static final String CREATE_CONTAINER = "POST /containers/create";
+  private static final String CONNECT = "POST /networks/*/connect";
+  private static final String MOUNTS = "HostConfig/Mounts/*/";
+  private static final String SYSCTLS = "DriverOpts/com.docker.network.endpoint.sysctls";
+
+  private Handlers() {}
+
+  /**
+   * @param socket this node's socket for containers, once it is open
+   */
+  static HandlerTable of(
+      EventSources events,
+      Heartbeats heartbeats,
+      GateLimits limits,
+      NodeCalls calls,
+      Supplier<Optional<SharedSocket>> socket) {
+    Handler containerSearch = new ContainerSearch(calls, limits.head());
+    return new HandlerTable(
+        List.of(
+            // Agents
+            swarm(
+                "POST " + Paths.SESSION + "/*/" + Paths.HEARTBEAT,
+                new HeartbeatHandler(heartbeats)),
+            swarm("GET " + Paths.CALL, new CallOffer(calls)),
+            swarm("GET /services/*/logs", new LogRequest(calls)),
+            swarm("GET /tasks/*/logs", new LogRequest(calls)),
+
+            // Events
+            swarm("GET /events", MergedEvents.handler(events)),
+            swarm("GET " + Paths.V1 + "/events", HistoryEvents.handler(events)),
+
+            // The host's networks and the swarm's as one list
+            swarm("POST /services/create", new TopNetworks()),
+            swarm("POST /services/*/update", new TopNetworks()),
+            swarm("POST /services/*", new MissingNetwork()),
+            engine("GET /networks", new NetworkListing()),
+            engine("GET /networks/*", new NetworkInspection()),
+            engine("DELETE /networks/*", new NetworkRemoval()),
+            engine("POST /networks/create", new NetworkCreation()),
+            engine("POST /networks/prune", NetworkPrune::handle),
+            engine(CONNECT, new NetworkConnect()),
+            engine("POST /networks/*/disconnect", new NetworkDisconnect()),
+            engine("GET /containers/json", new ContainerList()),
+            engine(CREATE_CONTAINER, new StandaloneContainers()),
+
+            // Options that an older engine would ignore, and then do something else
+            engine("POST /images/*/push", new NewerParameter("platform", "1.46")),
+            engine("GET /images/*/history", new NewerParameter("platform", "1.48")),
+            engine("GET /images/*/json", new NewerParameter("platform", "1.49")),
+            engine("DELETE /images/*", new NewerParameter("platforms", "1.50")),
+            engine("GET /images/get", new ImagePlatforms()),
+            engine("GET /images/*/get", new ImagePlatforms()),
+            engine("POST /images/load", new ImagePlatforms()),
+            engine("POST /build/prune", new NewerParameter("max-used-space", "1.48")),
+            engine("POST /build/prune", new NewerParameter("min-free-space", "1.48")),
+            engine(
+                CREATE_CONTAINER,
+                new NewerField(MOUNTS + "BindOptions/ReadOnlyForceRecursive", "1.44")),
+            engine(CREATE_CONTAINER, new NewerField(MOUNTS + "VolumeOptions/Subpath", "1.45")),
+            engine(CREATE_CONTAINER, new NewerField(MOUNTS + "TmpfsOptions/Options", "1.46")),
+            engine(
+                CREATE_CONTAINER,
+                new NewerField("NetworkingConfig/EndpointsConfig/*/" + SYSCTLS, "1.46")),
+            engine(CREATE_CONTAINER, new NewerField("HostConfig/Umask", "1.56")),
+            engine(CONNECT, new NewerField("EndpointConfig/" + SYSCTLS, "1.46")),
+
+            // Translations for an engine of another version than the client's
+            engine(CREATE_CONTAINER, new ContainerCreation(socket)),
+            engine("POST /networks/create", new OlderNetworkCreation()),
+            engine("POST /volumes/create", ClusterVolumes::create),
+            engine("PUT /volumes/*", ClusterVolumes::update),
+            engine("POST /volumes/prune", VolumePrune::handle),
+            engine("POST /build/prune", new BuildPrune()),
+            engine("GET /system/df", DiskUsage::handle),
+
+            // Containers of tasks on other nodes
+            engine("* /containers/*", containerSearch),
+            engine("* /exec/*", containerSearch)));
+  }
+}

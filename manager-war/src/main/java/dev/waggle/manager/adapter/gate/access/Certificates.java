@@ -1,0 +1,32 @@
+package dev.waggle.manager.adapter.gate.access;
+
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The validity of a certificate that the handshake has accepted: an expired one still identifies
+ * its node. Thread-safe; no call blocks.
+ */
+@FunctionalInterface
+public interface Certificates {
+  /** What its owner may have. */
+  enum Worth {
+    /** All that its role opens. */
+    VALID,
+    /** The next one. */
+    ENDED,
+    /** To hear that the swarm goes on without it. */
+    FORGOTTEN
+  }
+
+  Worth of(X509Certificate shown);
+
+  /**
+   * Whether the root of a chain that a handshake has let in is still trusted; asked for each
+   * request of that connection, on its thread. Where roots never change it is.
+   */
+  default BooleanSupplier stillTrusted(List<X509Certificate> chain) {
+    return () -> true;
+  }
+}

@@ -1,0 +1,115 @@
+package dev.waggle.manager.adapter.gate.access;
+
+import dev.waggle.dispatch.Headers;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.AsciiString;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The headers that only the gate may write, and the ones that end at it. What a client says in them
+ * is taken away; a manager's certificate may say who asked it.
+ */
+public final class GateHeaders {
+  private static final List<String> OURS =
+      List.of(Headers.GATE, Headers.CALLER, Headers.CONNECTION, Headers.BUILDER);
+  private static final List<String> MANAGERS =
+      List.of(
+          Headers.PEER, Headers.FORWARDED_FOR, Headers.HOPS, Headers.REQUEST, Headers.API_VERSION);
+  private static final List<AsciiString> HOP_BY_HOP =
+      List.of(
+          HttpHeaderNames.CONNECTION,
+          AsciiString.cached("keep-alive"),
+          AsciiString.cached("proxy-connection"),
+          HttpHeaderNames.PROXY_AUTHORIZATION,
+          HttpHeaderNames.TE,
+          HttpHeaderNames.UPGRADE);
+
+  private GateHeaders() {}
+
+  /** A copy of a client's request without anything that it may not say. */
+  public static HttpRequest cleaned(HttpRequest request, Caller caller) {
+    HttpHeaders headers = request.headers().copy();
+    removeHopByHop(headers);
+    OURS.forEach(headers::remove);
+    if (!caller.isManager()) {
+      MANAGERS.forEach(headers::remove);
+    }
+    headers.remove(HttpHeaderNames.EXPECT);
+    for (String name : List.copyOf(headers.names())) {
+      String lower = name.toLowerCase(Locale.ROOT);
+      if (lower.startsWith("x-forwarded-") || lower.equals("forwarded")) {
+        headers.remove(name);
+      }
+    }
+    return new DefaultHttpRequest(
+        request.protocolVersion(), request.method(), request.uri(), headers);
+  }
+
+  /** Takes out what is meant for one connection only, the headers named by it included. */
+  public static void removeHopByHop(HttpHeaders headers) {
+    for (String line : headers.getAll(HttpHeaderNames.CONNECTION)) {
+      for (String name : line.split(",")) {
+        String named = name.trim();
+        // Naming a header that frames the body would change where the message ends.
+        if (!named.isEmpty()
+            && !named.equalsIgnoreCase("content-length")
+            && !named.equalsIgnoreCase("transfer-encoding")) {
+          headers.remove(named);
+        }
+      }
+    }
+    HOP_BY_HOP.forEach(headers::remove);
+  }
+
+  /** How often the request was forwarded already; 0 unless a manager says otherwise. */
+  public static int hops(HttpRequest request, Caller caller) {
+    String value = caller.isManager() ? request.headers().get(Headers.HOPS) : null;
+    if (value == null) {
+      return 0;
+    }
+    return value.matches("\\d{1,4}") ? Integer.parseInt(value) : Integer.MAX_VALUE;
+  }
+
+  /** Whether another node's gate sends this, for somebody who asked it. */
+  public static boolean isForwarded(HttpRequest request, Caller caller) {
+    return !caller.isOperator()
+        && !(caller instanceof Caller.Barred)
+        && request.headers().contains(Headers.HOPS);
+  }
+
+  /**
+   * The same from a node that is no manager, or none any more: it is not believed for whom it asks,
+   * and must not get for itself what another node asked for, its certificate least of all.
+   */
+  public static boolean isForwardedByNonManager(HttpRequest request, Caller caller) {
+    return isForwarded(request, caller) && !caller.isManager();
+  }
+
+  /** Whether a leader's answer says that it has decided nothing. */
+  public static boolean isUndecided(HttpObject answer) {
+    return answer instanceof HttpResponse head && head.headers().contains(Headers.UNDECIDED)
+        || missedBody(answer);
+  }
+
+  /** Whether the leader's gate says that it did not get the body, all of which was sent to it. */
+  public static boolean missedBody(HttpObject answer) {
+    return answer instanceof HttpResponse head
+        && head.status().equals(HttpResponseStatus.REQUEST_TIMEOUT);
+  }
+
+  public static Routes.Wish wish(HttpRequest request) {
+    if ("stale".equalsIgnoreCase(request.headers().get(Headers.READ))) {
+      return Routes.Wish.STALE_READ;
+    }
+    return "leader".equalsIgnoreCase(request.headers().get(Headers.RELAY))
+        ? Routes.Wish.RELAY
+        : Routes.Wish.NOTHING;
+  }
+}

@@ -1,0 +1,14 @@
+package dev.waggle.manager.adapter.gate.access;
+
+/**
+ * The check whether a node with a manager's certificate still is a manager: a certificate stays
+ * valid for months after its node was demoted or removed. Thread-safe; no call blocks.
+ */
+@FunctionalInterface
+public interface Managers {
+
+  /**
+   * @param nodeId the node that the certificate names
+   */
+  boolean includes(String nodeId);
+}

@@ -1,0 +1,57 @@
+package dev.waggle.manager.adapter.gate.access;
+
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+
+/** The identities in the certificates of a TLS connection. */
+public final class TlsPeers {
+  private TlsPeers() {}
+
+  /** This node, as it has authenticated itself. */
+  public static Optional<Caller.Node> own(SSLEngine engine) {
+    return node(engine.getSession().getLocalCertificates());
+  }
+
+  /** The node on the other end of a TLS connection, by its certificate. */
+  public static Optional<Caller.Node> peer(SSLEngine engine) {
+    try {
+      return node(engine.getSession().getPeerCertificates());
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The same for an incoming connection, where the certificate may have expired. */
+  public static Optional<Caller> caller(SSLEngine engine, Certificates certificates) {
+    return peer(engine)
+        .map(
+            node ->
+                worth(engine, certificates) == Certificates.Worth.VALID
+                    ? node
+                    : new Caller.Expired(
+                        node.id(),
+                        node.cluster(),
+                        // Its key may be replaced while the connection stands.
+                        () -> worth(engine, certificates) != Certificates.Worth.FORGOTTEN));
+  }
+
+  private static Certificates.Worth worth(SSLEngine engine, Certificates certificates) {
+    try {
+      return engine.getSession().getPeerCertificates()[0] instanceof X509Certificate shown
+          ? certificates.of(shown)
+          : Certificates.Worth.FORGOTTEN;
+    } catch (SSLPeerUnverifiedException e) {
+      return Certificates.Worth.FORGOTTEN;
+    }
+  }
+
+  private static Optional<Caller.Node> node(Certificate @Nullable [] chain) {
+    return chain != null && chain.length > 0 && chain[0] instanceof X509Certificate certificate
+        ? Caller.Node.of(certificate.getSubjectX500Principal())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,24 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.model.id.NodeId;
+import java.util.concurrent.CompletableFuture;
+
+/** An agent's offer of a connection on which this manager can call it later. */
+public record CallOffer(NodeCalls calls) implements Handler {
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    NodeId node =
+        calls
+            .member(request.caller())
+            .filter(any -> !request.isForwarded())
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        403, "this route needs the certificate of a node that this manager knows"));
+    return NextHop.takenOver(client -> () -> calls.keep(node, client));
+  }
+}

@@ -1,0 +1,135 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.exec.ContainerOperation;
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.Dialer;
+import dev.waggle.model.id.NodeId;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes a node's waiting call the back connection of one request. Touched by the client
+ * connection's event loop only.
+ */
+final class ContainerDial {
+  private static final int POLL_MILLIS = 10;
+
+  /** Twice the pause of an agent that has found this manager away. */
+  private static final int OFFER_MILLIS = 2_000;
+
+  /** A node offers one call after the other, and many clients may want one at once. */
+  private static final int QUEUE_MILLIS = 30_000;
+
+  /** What an engine tells of an exec has the command line in it. */
+  private static final int MOST_EXEC_BYTES = 4 << 20;
+
+  private final NodeCalls calls;
+  private final RemoteContainer target;
+  private final Channel client;
+
+  private final Promise<BackHandler> ready;
+  private int waitedMillis;
+  private boolean calledAgain;
+
+  ContainerDial(RemoteContainer target, Channel client) {
+    this.calls = target.reach().calls();
+    this.target = target;
+    this.client = client;
+
+    this.ready = client.eventLoop().newPromise();
+  }
+
+  /** Succeeds when the agent has found the container; fails with an {@link Refusal}. */
+  Future<BackHandler> dial() {
+    if (target.operation() == ContainerOperation.EXEC_INSPECT
+        && target.exec().filter(target.reach().brokenExecs()::take).isPresent()) {
+      fail("was lost while the command ran: its output may be cut short, and it may still run");
+    } else {
+      look();
+    }
+    return ready;
+  }
+
+  private void look() {
+    NodeId node = target.node();
+    if (calls.isDown(node)) {
+      fail("is down: docker service ps shows where its tasks run now");
+    } else if (calls.hasNoRoom(node)) {
+      fail(
+          "was not contacted, because too many exec, attach and log streams are open through this manager: close some, or use another manager");
+    } else if (!client.isActive()) {
+      fail("was not contacted, because the client has disconnected");
+    } else {
+      calls.take(node).ifPresentOrElse(this::open, this::lookAgain);
+    }
+  }
+
+  private void lookAgain() {
+    waitedMillis += POLL_MILLIS;
+    if (waitedMillis > (calls.wasJustTaken(target.node()) ? QUEUE_MILLIS : OFFER_MILLIS)) {
+      fail(
+          "is not connected to this manager: it is stopped, frozen, unreachable or runs an older version; use the docker command on that node");
+    } else {
+      client.eventLoop().schedule(this::look, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void open(NodeCall call) {
+    call.moveTo(client.eventLoop(), this::speak, this::hungUp);
+  }
+
+  private void speak(Channel call) {
+    BackHandler back = new BackHandler(target);
+    Promise<BackHandler> answered = client.eventLoop().newPromise();
+    answered.addListener(
+        done -> {
+          if (done.isSuccess()) {
+            ready.trySuccess(back);
+          } else if (done.cause() instanceof Refusal) {
+            ready.tryFailure(done.cause());
+          } else {
+            hungUp();
+          }
+        });
+    ContainerStream stream = new ContainerStream(target, client, back, answered);
+    ContainerOperation operation = target.operation();
+    call.pipeline()
+        .addLast(
+            new LengthFieldBasedFrameDecoder(ExecFrame.HEADER_BYTES + ExecFrame.MOST_BYTES, 1, 2),
+            stream,
+            new HttpResponseDecoder(Dialer.answerLimits()) {
+              @Override
+              protected boolean isContentAlwaysEmpty(HttpMessage answer) {
+                return operation.method().equals("HEAD") || super.isContentAlwaysEmpty(answer);
+              }
+            });
+    if (operation == ContainerOperation.EXEC_CREATE
+        || operation == ContainerOperation.EXEC_INSPECT) {
+      call.pipeline().addLast(new HttpObjectAggregator(MOST_EXEC_BYTES), new ExecId.Writer(target));
+    }
+    call.pipeline().addLast(back);
+    call.read();
+  }
+
+  /** A node gives up its waiting connection when it gets a new certificate. */
+  private void hungUp() {
+    if (calledAgain) {
+      fail("has closed the connection: try again, and upgrade it if it runs an older version");
+    } else {
+      calledAgain = true;
+      lookAgain();
+    }
+  }
+
+  private void fail(String reason) {
+    ready.tryFailure(target.failure(503, reason));
+  }
+}

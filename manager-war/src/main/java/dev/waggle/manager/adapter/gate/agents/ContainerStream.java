@@ -1,0 +1,274 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.exec.ContainerOperation;
+import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.adapter.gate.http.EngineDialect;
+import dev.waggle.manager.adapter.gate.http.KeepAlive;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.HalfClose;
+import dev.waggle.model.api.ApiVersion;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.epoll.AbstractEpollStreamChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The gate's end of a call about a container. To the handlers behind it the call is a connection to
+ * an engine: a request and input become {@link ExecFrame}s, and frames the bytes of the answer.
+ * Touched by the client connection's event loop only.
+ */
+final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
+  /** A shell that is open should outlast a hiccup that a new request does not wait for. */
+  private static final int PATIENCE_WHEN_OPEN = 2;
+
+  /** For a process to read what a client sent before it left. */
+  private static final int DELIVERY_SECONDS = 600;
+
+  private final RemoteContainer target;
+  private final Channel client;
+  private final Duration patience;
+  private final BrokenExecs brokenExecs;
+  private final BackHandler back;
+  private final Promise<BackHandler> ready;
+  private EngineDialect dialect = EngineDialect.UNKNOWN;
+  private boolean awaitsFrame;
+  private boolean over;
+  private boolean inputUnderWay;
+  private int silentSeconds;
+  private int secondsWithoutClient;
+
+  /**
+   * @param ready gets {@code back} when the agent has found the container
+   */
+  ContainerStream(
+      RemoteContainer target, Channel client, BackHandler back, Promise<BackHandler> ready) {
+    this.target = target;
+    this.client = client;
+    this.patience = target.reach().timeout();
+    this.brokenExecs = target.reach().brokenExecs();
+    this.back = back;
+    this.ready = ready;
+  }
+
+  /** Ends a process's input by a frame: the call itself has to stay open both ways. */
+  @Override
+  public void endOutput(Channel call) {
+    call.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext ctx) {
+    if (client instanceof EpollSocketChannel) {
+      KeepAlive.enable(client);
+    }
+    Future<?> ticks =
+        ctx.executor().scheduleWithFixedDelay(() -> tick(ctx), 1, 1, TimeUnit.SECONDS);
+    ctx.channel().closeFuture().addListener(closed -> ticks.cancel(false));
+    ExecFrame.Open open =
+        new ExecFrame.Open(target.task(), target.operation().name(), target.exec());
+    ctx.writeAndFlush(
+        Unpooled.wrappedBuffer(
+            new byte[] {ExecFrame.PURPOSE},
+            ExecFrame.OPEN.around(EngineJson.log().toJsonBytes(open))));
+  }
+
+  /** Only seconds in which the gate reads count as the node's silence. */
+  private void tick(ChannelHandlerContext ctx) {
+    long most = patience.toSeconds() * (ready.isDone() ? PATIENCE_WHEN_OPEN : 1);
+    if (hasLeft(client) && (!inputUnderWay || ++secondsWithoutClient > DELIVERY_SECONDS)) {
+      if (inputUnderWay) {
+        noteLoss();
+      }
+      client.close();
+      ctx.channel().close();
+    } else if (awaitsFrame && ++silentSeconds > most) {
+      String advice =
+          ready.isDone()
+              ? "the request may still be carried out"
+              : "check that the node and its engine are running";
+      fail(ctx, 503, "has not answered for " + most + " s: " + advice);
+    } else if (ctx.channel().isWritable()) {
+      ctx.writeAndFlush(Unpooled.wrappedBuffer(ExecFrame.ALIVE.alone()));
+    }
+  }
+
+  /**
+   * To a reader a client that was killed looks like one that has no more input, and its process may
+   * never print again. A write of no bytes tells them apart; over TCP once a keep-alive has failed.
+   */
+  private static boolean hasLeft(Channel client) {
+    if (client.isActive()
+        && client instanceof AbstractEpollStreamChannel socket
+        && socket.isInputShutdown()) {
+      ByteBuf nothing = client.alloc().directBuffer(1);
+      try {
+        socket.fd().write(nothing.nioBuffer(0, 1), 0, 0);
+      } catch (IOException e) {
+        return true;
+      } finally {
+        nothing.release();
+      }
+    }
+    return !client.isActive();
+  }
+
+  @Override
+  public void read(ChannelHandlerContext ctx) {
+    awaitsFrame = true;
+    ctx.read();
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object msg) {
+    awaitsFrame = false;
+    silentSeconds = 0;
+    ByteBuf frame = (ByteBuf) msg;
+    try {
+      ExecFrame.of(frame.getByte(frame.readerIndex()))
+          .ifPresentOrElse(
+              kind -> take(ctx, kind, frame.skipBytes(ExecFrame.HEADER_BYTES)),
+              () -> outOfStep(ctx));
+    } catch (MalformedJsonException e) {
+      outOfStep(ctx);
+    } finally {
+      frame.release();
+    }
+  }
+
+  private void take(ChannelHandlerContext ctx, ExecFrame kind, ByteBuf content) {
+    boolean open = ready.isSuccess();
+    if (kind == ExecFrame.REFUSAL) {
+      ExecFrame.Refusal refusal = parse(content, ExecFrame.Refusal.class);
+      fail(ctx, (int) Math.max(400, Math.min(599, refusal.status())), refusal.reason());
+    } else if (kind == ExecFrame.READY && !open) {
+      ExecFrame.Ready engine = parse(content, ExecFrame.Ready.class);
+      dialect =
+          new EngineDialect(
+              ApiVersion.parse(engine.lowestApi()).orElse(dialect.lowest()),
+              ApiVersion.parse(engine.highestApi()).orElse(dialect.highest()));
+      ready.trySuccess(back);
+    } else if (kind == ExecFrame.DATA && open) {
+      ctx.fireChannelRead(content.retain());
+    } else if (kind == ExecFrame.END && open) {
+      ctx.channel().close();
+    } else if (kind == ExecFrame.DELIVERED && open) {
+      inputUnderWay = false;
+    } else if (kind != ExecFrame.ALIVE || !open) {
+      outOfStep(ctx);
+    }
+  }
+
+  private static <T> T parse(ByteBuf json, Class<T> type) {
+    return EngineJson.log().fromJson(ByteBufUtil.getBytes(json), type);
+  }
+
+  @Override
+  public void write(ChannelHandlerContext ctx, Object msg, ChannelPromise promise) {
+    if (msg instanceof HttpRequest request) {
+      writeHead(ctx, request, promise);
+      return;
+    }
+    ByteBuf bytes = msg instanceof HttpContent part ? part.content() : (ByteBuf) msg;
+    inputUnderWay |= msg instanceof ByteBuf && bytes.isReadable();
+    ByteBuf frames = ctx.alloc().buffer(bytes.readableBytes() + 2 * ExecFrame.HEADER_BYTES);
+    while (bytes.isReadable()) {
+      int length = Math.min(bytes.readableBytes(), ExecFrame.MOST_BYTES);
+      frames.writeBytes(ExecFrame.DATA.header(length)).writeBytes(bytes, length);
+    }
+    if (msg instanceof LastHttpContent) {
+      frames.writeBytes(ExecFrame.END.alone());
+    }
+    bytes.release();
+    ctx.write(frames, promise);
+  }
+
+  private void writeHead(ChannelHandlerContext ctx, HttpRequest request, ChannelPromise promise) {
+    byte[] json = EngineJson.log().toJsonBytes(head(request));
+    if (json.length > ExecFrame.MOST_BYTES) {
+      promise.setSuccess();
+      fail(ctx, 414, "accepts at most 64 KB of query and headers");
+    } else {
+      ctx.write(Unpooled.wrappedBuffer(ExecFrame.HEAD.around(json)), promise);
+    }
+  }
+
+  private ExecFrame.Head head(HttpRequest request) {
+    QueryStringDecoder uri = new QueryStringDecoder(dialect.target(request.uri()));
+    return new ExecFrame.Head(
+        ApiVersion.split(uri.rawPath()).map(path -> path.version().text()),
+        uri.rawQuery(),
+        ExecFrame.Head.HEADERS.stream()
+            .filter(request.headers()::contains)
+            .collect(Collectors.toMap(name -> name, request.headers()::get)),
+        HttpUtil.isTransferEncodingChunked(request) ? -1 : HttpUtil.getContentLength(request, 0L),
+        request.protocolVersion().equals(HttpVersion.HTTP_1_0));
+  }
+
+  /** Beneath TLS, whose own close would wait for input that a process does not take. */
+  @Override
+  public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
+    over = true;
+    ctx.pipeline().firstContext().close(promise);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
+      noteLoss();
+    }
+    ctx.fireUserEventTriggered(event);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    noteLoss();
+    ctx.fireExceptionCaught(cause);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    noteLoss();
+    ready.tryFailure(new IOException("the node has closed the connection"));
+    ctx.fireChannelInactive();
+  }
+
+  /** A call that goes well is closed by the gate. */
+  private void noteLoss() {
+    if (!over && ready.isSuccess() && target.operation() == ContainerOperation.EXEC_START) {
+      target.exec().ifPresent(brokenExecs::add);
+    }
+    over = true;
+  }
+
+  private void outOfStep(ChannelHandlerContext ctx) {
+    fail(ctx, 502, "sent a malformed frame");
+  }
+
+  private void fail(ChannelHandlerContext ctx, int status, String reason) {
+    Refusal failure = target.failure(status, reason);
+    ready.tryFailure(failure);
+    exceptionCaught(ctx, failure);
+  }
+}

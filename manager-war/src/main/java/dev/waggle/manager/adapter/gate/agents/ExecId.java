@@ -1,0 +1,85 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.TaskId;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpUtil;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What clients call an exec on another node: its engine's id, then its task's in hexadecimal. So
+ * every manager finds it, and none has to remember it.
+ */
+record ExecId(String ofEngine, TaskId task) {
+  private static final Pattern FORM = Pattern.compile("([0-9a-f]{64})([0-9a-f]{50})");
+
+  /** Empty for the id of an exec on this host. */
+  static Optional<ExecId> parse(String text) {
+    Matcher parts = FORM.matcher(text);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+            new String(HexFormat.of().parseHex(parts.group(2)), StandardCharsets.US_ASCII))
+        .filter(Ids::isWellFormed)
+        .map(task -> new ExecId(parts.group(1), new TaskId(task)));
+  }
+
+  String text() {
+    return ofEngine + HexFormat.of().formatHex(task.value().getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Puts such an id in the place of the engine's, in an answer that has been gathered. */
+  static final class Writer extends SimpleChannelInboundHandler<FullHttpResponse> {
+    private final RemoteContainer target;
+
+    Writer(RemoteContainer target) {
+      this.target = target;
+    }
+
+    /** A client starts the exec that this names, so the node must not choose its task. */
+    private String created(String json) {
+      String id =
+          new ExecId(
+                  JsonTree.text(JsonTree.parse(json.getBytes(StandardCharsets.UTF_8)), "Id"),
+                  target.task())
+              .text();
+      if (parse(id).isEmpty()) {
+        throw target.failure(502, "answered without an exec id");
+      }
+      return "{\"Id\":\"" + id + "\"}\n";
+    }
+
+    private String rewritten(String json) {
+      return target
+          .exec()
+          .map(id -> json.replace(id, new ExecId(id, target.task()).text()))
+          .orElseGet(() -> created(json));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse whole) {
+      String json = whole.content().toString(StandardCharsets.UTF_8);
+      ByteBuf body =
+          Unpooled.copiedBuffer(
+              whole.status().code() / 100 == 2 ? rewritten(json) : json, StandardCharsets.UTF_8);
+      HttpResponse head =
+          new DefaultHttpResponse(whole.protocolVersion(), whole.status(), whole.headers());
+      head.setDecoderResult(whole.decoderResult());
+      HttpUtil.setContentLength(head, body.readableBytes());
+      ctx.fireChannelRead(head).fireChannelRead(new DefaultLastHttpContent(body));
+    }
+  }
+}

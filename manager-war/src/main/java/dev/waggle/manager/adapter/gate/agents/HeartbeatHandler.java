@@ -1,0 +1,66 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.Headers;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.Route;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * An agent's heartbeat, which the gate answers itself. Each node sends one a second, and the way
+ * through the server would be most of what that costs the leader. A caller that is no node, or
+ * names no session, gets the server's answer.
+ */
+public record HeartbeatHandler(Heartbeats heartbeats) implements Handler {
+  /** Far more than any heartbeat: it is parsed on a thread that other connections need. */
+  private static final int MOST_BYTES = 256 << 10;
+
+  private static final DockerAnswer TAKEN = new DockerAnswer(204, "");
+  private static final DockerAnswer OVER =
+      DockerAnswer.error(404, "the session is over: open a new one");
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    Caller origin =
+        request.caller().onBehalfOf(request.head().headers().get(Headers.FORWARDED_FOR));
+    if (request.route() instanceof Route.AtLeader && request.upstreams().isFollower()
+        || !(origin instanceof Caller.Node node)
+        || !Ids.isWellFormed(node.id())
+        || !Ids.isWellFormed(request.name())) {
+      return NextHop.unchanged();
+    }
+    CompletableFuture<NextHop> answer = new CompletableFuture<>();
+    heartbeats.take(
+        new NodeId(node.id()),
+        new SessionId(request.name()),
+        parse(request.body()),
+        heard -> answer.complete(new NextHop.Answered(heard == Heard.GOES_ON ? TAKEN : OVER)));
+    return answer;
+  }
+
+  private static Heartbeat parse(byte[] body) {
+    if (body.length > MOST_BYTES) {
+      throw new Refusal(413, "heartbeat too large: at most " + MOST_BYTES + " bytes");
+    }
+    try {
+      if (EngineJson.log().fromJson(body, AgentMessage.class) instanceof Heartbeat beat) {
+        return beat;
+      }
+    } catch (MalformedJsonException | IllegalArgumentException e) {
+      throw new Refusal(400, String.valueOf(e.getMessage()));
+    }
+    throw new Refusal(400, "not a heartbeat");
+  }
+}

@@ -1,0 +1,159 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.handler.ClientConnection;
+import dev.waggle.manager.adapter.gate.handler.Responder;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.logs.LogMerge;
+import dev.waggle.manager.core.logs.LogOrder;
+import dev.waggle.manager.core.state.ClusterState;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.concurrent.Future;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the order with which the leader has answered a request for logs. Touched by the
+ * client connection's event loop only.
+ */
+final class LogAnswer implements Responder, LogMerge.Output {
+  private static final DockerAnswer TOO_MANY =
+      DockerAnswer.error(
+          503,
+          "too many clients read logs through this manager: try again, or use another manager");
+
+  private static final Logger LOG = System.getLogger(LogAnswer.class.getName());
+  private static final long TURN_MILLIS = 100;
+  private static final int CHUNK_BYTES = 32 << 10;
+
+  private final ClientConnection client;
+  private final HttpVersion protocol;
+  private final HttpResponse ordered;
+  private final NodeCalls calls;
+  private final LogMerge merge;
+  private final long beganNanos = System.nanoTime();
+  private @Nullable Future<?> turns;
+  private @Nullable ByteBuf chunk;
+  private boolean writing;
+  private boolean due;
+
+  LogAnswer(ClientConnection client, HttpVersion protocol, NodeCalls calls, HttpResponse ordered) {
+    this.client = client;
+    this.protocol = protocol;
+    this.ordered = ordered;
+    this.calls = calls;
+    byte[] order = ordered.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
+    this.merge =
+        new LogMerge(
+            EngineJson.log().fromJson(order, LogOrder.class),
+            calls.from(client.loop()),
+            this,
+            this::soon,
+            Instant.now());
+  }
+
+  /** Sends the head at once, unless there are too many readers. */
+  @Override
+  public void start() {
+    if (!calls.enter()) {
+      throw new Refusal(TOO_MANY);
+    }
+    turns = client.loop().scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
+    HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+    head.headers()
+        .set(ordered.headers())
+        .remove(Headers.LOGS)
+        .remove(HttpHeaderNames.CONTENT_LENGTH);
+    HttpUtil.setTransferEncodingChunked(head, !protocol.equals(HttpVersion.HTTP_1_0));
+    client.answer(head);
+    client.flush();
+  }
+
+  /** Closes all its calls. */
+  @Override
+  public void stop() {
+    if (turns != null) {
+      turns.cancel(false);
+      turns = null;
+      calls.leave();
+      merge.close();
+    }
+  }
+
+  private void soon() {
+    if (!due) {
+      due = true;
+      client.loop().execute(this::turn);
+    }
+  }
+
+  private void turn() {
+    due = false;
+    if (turns == null) {
+      return;
+    }
+    try {
+      calls.state().ifPresentOrElse(this::turnIn, client::close);
+    } catch (RuntimeException e) {
+      LOG.log(Level.ERROR, "a log stream failed; closing its connection", e);
+      send();
+      client.close();
+    }
+  }
+
+  private void turnIn(ClusterState state) {
+    boolean complete =
+        merge.turn(state, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos));
+    send();
+    if (complete) {
+      client.answer(LastHttpContent.EMPTY_LAST_CONTENT);
+    }
+  }
+
+  private void send() {
+    ByteBuf full = chunk;
+    chunk = null;
+    if (full != null) {
+      writing = true;
+      client
+          .write(full)
+          .addListener(
+              written -> {
+                if (written.isSuccess()) {
+                  writing = false;
+                  soon();
+                } else {
+                  client.close();
+                }
+              });
+      client.flush();
+    }
+  }
+
+  @Override
+  public boolean hasRoom() {
+    return !writing && (chunk == null || chunk.readableBytes() < CHUNK_BYTES);
+  }
+
+  @Override
+  public void write(ByteBuffer bytes) {
+    if (chunk == null) {
+      chunk = client.channel().alloc().buffer();
+    }
+    chunk.writeBytes(bytes);
+  }
+}

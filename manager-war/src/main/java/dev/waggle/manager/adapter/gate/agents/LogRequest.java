@@ -1,0 +1,41 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpVersion;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code docker service logs}. The leader answers with an order that names the tasks, and the gate
+ * nearest to the client carries it out, so that the stream outlasts a change of the leader.
+ */
+public record LogRequest(NodeCalls calls) implements Handler {
+  @Override
+  public boolean needsBody() {
+    return false;
+  }
+
+  /** Tells the leader's gate to pass the order back. */
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    if (!request.isForwarded()) {
+      request.head().headers().set(Headers.LOGS, "here");
+    }
+    return NextHop.unchanged();
+  }
+
+  @Override
+  public Optional<CompletableFuture<NextHop>> replaceAnswer(
+      ApiRequest request, HttpResponse answer) {
+    boolean passedBack = request.isForwarded() && request.head().headers().contains(Headers.LOGS);
+    if (passedBack || !answer.headers().contains(Headers.LOGS)) {
+      return Optional.empty();
+    }
+    HttpVersion protocol = request.head().protocolVersion();
+    return Optional.of(NextHop.takenOver(client -> new LogAnswer(client, protocol, calls, answer)));
+  }
+}

@@ -1,0 +1,145 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.handler.ClientConnection;
+import dev.waggle.manager.core.logs.Calls;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.NodeState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * The connections that agents keep open so that this manager can call them: one for each node, and
+ * those in use. Safe for use by several threads.
+ */
+public final class NodeCalls {
+  static final int MOST_PER_NODE = 128;
+  private static final Duration REDIAL = Duration.ofSeconds(4);
+
+  private final int most;
+  private final Map<NodeId, NodeCall> waiting = new HashMap<>();
+  private final Map<NodeId, Integer> inUse = new HashMap<>();
+  private final Map<NodeId, Long> takenNanos = new HashMap<>();
+  private int allInUse;
+  private int readers;
+  private volatile Supplier<Optional<ClusterState>> state = Optional::empty;
+
+  /**
+   * @param most calls at once, and clients that make them
+   */
+  public NodeCalls(int most) {
+    this.most = most;
+  }
+
+  public void follow(Supplier<Optional<ClusterState>> known) {
+    state = known;
+  }
+
+  /** Empty while this node is no manager. */
+  Optional<ClusterState> state() {
+    return state.get();
+  }
+
+  /** The caller's node, if the swarm has it. */
+  Optional<NodeId> member(Caller caller) {
+    return caller instanceof Caller.Node node && Ids.isWellFormed(node.id())
+        ? state().flatMap(now -> now.nodes().get(new NodeId(node.id()))).map(found -> found.id())
+        : Optional.empty();
+  }
+
+  /** Answers an agent's request and keeps its connection, in the place of the one before. */
+  void keep(NodeId node, ClientConnection agent) {
+    NodeCall call = NodeCall.takeOver(agent);
+    NodeCall before;
+    synchronized (this) {
+      before = waiting.put(node, call);
+      takenNanos.remove(node);
+    }
+    call.whenClosed(() -> forget(node, call));
+    if (before != null) {
+      before.hangUp();
+    }
+  }
+
+  private synchronized void forget(NodeId node, NodeCall call) {
+    waiting.remove(node, call);
+  }
+
+  /** Counts a client until it {@link #leave}s; false if there are too many. */
+  synchronized boolean enter() {
+    if (readers == most) {
+      return false;
+    }
+    readers++;
+    return true;
+  }
+
+  synchronized void leave() {
+    readers--;
+  }
+
+  /** For a client that lives on that thread. */
+  Calls from(Executor loop) {
+    return new Calls() {
+      @Override
+      public Optional<Calls.Call> call(NodeId node, Calls.Hearer hearer) {
+        return take(node)
+            .map(
+                call -> {
+                  call.begin(loop, hearer);
+                  return call;
+                });
+      }
+
+      @Override
+      public boolean isRedialing(NodeId node) {
+        return wasJustTaken(node);
+      }
+
+      @Override
+      public boolean isFull(NodeId node) {
+        return hasNoRoom(node);
+      }
+    };
+  }
+
+  boolean isDown(NodeId node) {
+    return state()
+        .flatMap(now -> now.nodes().get(node))
+        .filter(known -> known.status().state() != NodeState.DOWN)
+        .isEmpty();
+  }
+
+  /** The node's waiting connection, which counts as in use until it is closed. */
+  synchronized Optional<NodeCall> take(NodeId node) {
+    NodeCall call = hasNoRoom(node) ? null : waiting.remove(node);
+    if (call != null) {
+      allInUse++;
+      inUse.merge(node, 1, Integer::sum);
+      takenNanos.put(node, System.nanoTime());
+      call.whenClosed(() -> release(node));
+    }
+    return Optional.ofNullable(call);
+  }
+
+  private synchronized void release(NodeId node) {
+    allInUse--;
+    inUse.computeIfPresent(node, (id, calls) -> calls == 1 ? null : calls - 1);
+  }
+
+  synchronized boolean wasJustTaken(NodeId node) {
+    long now = System.nanoTime();
+    takenNanos.values().removeIf(taken -> now - taken > REDIAL.toNanos());
+    return takenNanos.containsKey(node) || waiting.containsKey(node);
+  }
+
+  synchronized boolean hasNoRoom(NodeId node) {
+    return allInUse >= most || inUse.getOrDefault(node, 0) >= MOST_PER_NODE;
+  }
+}

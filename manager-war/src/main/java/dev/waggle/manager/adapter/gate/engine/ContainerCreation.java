@@ -1,0 +1,58 @@
+package dev.waggle.manager.adapter.gate.engine;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.node.SharedSocket;
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The creation of a container that takes the engine several requests: it has several networks on an
+ * engine below API 1.44, or it mounts the engine's socket.
+ *
+ * @param socket this node's socket for containers, once it is open
+ */
+public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) implements Handler {
+  private static final String SEVERAL_NETWORKS = "1.44";
+
+  @Override
+  public boolean applies(ApiRequest request) {
+    return request.lacks(SEVERAL_NETWORKS) || socket.get().isPresent();
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    Map<String, @Nullable Object> fields = JsonTree.parse(request.body());
+    if (request.lacks(SEVERAL_NETWORKS) && ContainerEndpoints.areNew(fields)) {
+      ContainerEndpoints endpoints = new ContainerEndpoints(fields, request.upstreams());
+      byte[] first = endpoints.withFirstOnly();
+      return withSocket(request, first)
+          .orElseGet(() -> request.upstreams().engine(HttpMethod.POST, request.target(), first))
+          .thenCompose(endpoints::connectOthers)
+          .thenApply(NextHop.Answered::new);
+    }
+    return withSocket(request, request.body())
+        .map(created -> created.<NextHop>thenApply(NextHop.Answered::new))
+        .orElseGet(NextHop::unchanged);
+  }
+
+  /** Creates the container if it mounts the engine's socket. */
+  private Optional<CompletableFuture<DockerAnswer>> withSocket(ApiRequest request, byte[] body) {
+    return socket
+        .get()
+        .flatMap(
+            ours ->
+                ContainerRequest.of(body, ours)
+                    .map(
+                        container ->
+                            new SocketLinks(request.upstreams(), ours)
+                                .create(request.target(), container)));
+  }
+}

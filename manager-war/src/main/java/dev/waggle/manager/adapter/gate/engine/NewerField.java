@@ -1,0 +1,45 @@
+package dev.waggle.manager.adapter.gate.engine;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The refusal of a field in the body that an older engine would ignore, and then do something else:
+ * mount a whole volume, say.
+ *
+ * @param path names separated by slashes, where {@code *} is every element
+ * @param since the API version that has introduced it
+ */
+public record NewerField(String path, String since) implements Handler {
+  @Override
+  public boolean applies(ApiRequest request) {
+    return request.lacks(since);
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    if (isSet(JsonTree.parse(request.body()), List.of(path.split("/")))) {
+      throw NewerOptions.refusal(request, path.replace("/*", "").replace('/', '.'), since);
+    }
+    return NextHop.unchanged();
+  }
+
+  private static boolean isSet(@Nullable Object at, List<String> path) {
+    if (at == null || path.isEmpty()) {
+      return at != null && NewerOptions.isSet(at);
+    }
+    List<String> rest = path.subList(1, path.size());
+    if (!path.get(0).equals("*")) {
+      return isSet(JsonTree.object(at).get(path.get(0)), rest);
+    }
+    Collection<?> elements = at instanceof Map<?, ?> map ? map.values() : JsonTree.list(at);
+    return elements.stream().anyMatch(element -> isSet(element, rest));
+  }
+}

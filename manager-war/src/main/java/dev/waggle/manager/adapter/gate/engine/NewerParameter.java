@@ -1,0 +1,28 @@
+package dev.waggle.manager.adapter.gate.engine;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The refusal of a query parameter that an older engine would ignore, and then do something else:
+ * remove all platforms of an image, say. Harmless options need no row, since programs send them to
+ * any engine.
+ *
+ * @param since the API version that has introduced it
+ */
+public record NewerParameter(String name, String since) implements Handler {
+  @Override
+  public boolean needsBody() {
+    return false;
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    if (request.lacks(since) && request.values(name).stream().anyMatch(NewerOptions::isSet)) {
+      throw NewerOptions.refusal(request, name, since);
+    }
+    return NextHop.unchanged();
+  }
+}

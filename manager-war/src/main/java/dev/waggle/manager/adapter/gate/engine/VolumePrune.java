@@ -1,0 +1,168 @@
+package dev.waggle.manager.adapter.gate.engine;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import dev.waggle.manager.core.query.PruneFilter;
+import dev.waggle.model.api.GoBoolean;
+import io.netty.handler.codec.http.HttpMethod;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code docker volume prune}. Since API 1.42 it spares named volumes unless the filter {@code
+ * all} is set. An older engine would remove them, so the gate picks the anonymous ones itself.
+ */
+public final class VolumePrune {
+  private static final String SPARES_NAMED = "1.42";
+  private static final String ALL = "all";
+  private static final byte[] NOTHING = {};
+  private static final String UNUSED =
+      "/volumes?filters=" + URLEncoder.encode("{\"dangling\":[\"true\"]}", StandardCharsets.UTF_8);
+
+  /** An older engine does not mark the volumes whose names it made up. */
+  private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
+
+  private final ApiRequest request;
+  private final Upstreams upstreams;
+  private final List<String> deleted = new ArrayList<>();
+  private final Map<String, Long> sizes = new LinkedHashMap<>();
+  private long reclaimedBytes;
+
+  private VolumePrune(ApiRequest request) {
+    this.request = request;
+    this.upstreams = request.upstreams();
+  }
+
+  /** If the filters are malformed, nothing is removed. */
+  public static CompletableFuture<NextHop> handle(ApiRequest request) {
+    return new VolumePrune(request).prune();
+  }
+
+  private CompletableFuture<NextHop> prune() {
+    boolean olderClient = request.dialect().imposes(request.target(), SPARES_NAMED);
+    if (!olderClient && !request.lacks(SPARES_NAMED)) {
+      return NextHop.unchanged();
+    }
+    Map<String, List<String>> filters = new LinkedHashMap<>(request.filters());
+    if (olderClient) {
+      filters.putIfAbsent(ALL, List.of("true"));
+    } else if (!isTrue(filters.remove(ALL))) {
+      return pruneAnonymous(filters);
+    }
+    return completedFuture(
+        new NextHop.Rewritten(
+            request.targetWith("filters", EngineJson.api().toJson(filters)), NOTHING));
+  }
+
+  private static boolean isTrue(@Nullable List<String> all) {
+    String value = all == null ? "false" : String.join(",", all);
+    return GoBoolean.strict(value)
+        .orElseThrow(() -> new Refusal(400, "invalid filter 'all=" + value + "'"));
+  }
+
+  private CompletableFuture<NextHop> pruneAnonymous(Map<String, List<String>> filters) {
+    if (filters.containsKey("until")) {
+      throw new Refusal(400, "invalid filter 'until'");
+    }
+    Predicate<Map<String, String>> filter =
+        taking(filters)
+            .and(labels -> !labels.containsKey("com.docker.compose.volume"))
+            .and(sparingEach(filters));
+    return upstreams
+        .engine(HttpMethod.GET, UNUSED, NOTHING)
+        .thenApply(
+            unused ->
+                volumes(unused.required()).stream()
+                    .filter(volume -> goes(volume, filter))
+                    .map(volume -> JsonTree.text(volume, "Name"))
+                    .toList())
+        .thenCompose(this::removeEach)
+        .thenApply(
+            done ->
+                NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
+  }
+
+  /**
+   * Of volumes, unlike networks, any one of these labels spares; a filter without any spares all.
+   */
+  private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
+    return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream()
+        .map(label -> taking(Map.of(PruneFilter.SPARED, List.of(label))))
+        .reduce(Predicate::and)
+        .orElse(labels -> !filters.containsKey(PruneFilter.SPARED));
+  }
+
+  private static Predicate<Map<String, String>> taking(Map<String, List<String>> filters) {
+    PruneFilter filter =
+        PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
+    return labels -> filter.takes(Instant.EPOCH, labels);
+  }
+
+  private static List<?> volumes(DockerAnswer list) {
+    return JsonTree.list(JsonTree.parse(list).get("Volumes"));
+  }
+
+  private static boolean goes(Object volume, Predicate<Map<String, String>> filter) {
+    Map<String, String> labels = new LinkedHashMap<>();
+    JsonTree.object(JsonTree.at(volume, "Labels"))
+        .forEach((key, value) -> labels.put(key, String.valueOf(value)));
+    return ANONYMOUS.matcher(JsonTree.text(volume, "Name")).matches()
+        && JsonTree.text(volume, "Driver").equals("local")
+        && JsonTree.object(JsonTree.at(volume, "Options")).isEmpty()
+        && filter.test(labels);
+  }
+
+  private CompletableFuture<?> removeEach(List<String> names) {
+    CompletableFuture<?> last = names.isEmpty() ? completedFuture(deleted) : measure();
+    for (String name : names) {
+      last = last.thenCompose(before -> remove(name));
+    }
+    return last;
+  }
+
+  /** The engine measures all that it has, which may take minutes: then the sizes stay unknown. */
+  private CompletableFuture<?> measure() {
+    return upstreams
+        .engine(HttpMethod.GET, "/system/df")
+        .thenAccept(
+            usage -> {
+              if (usage.status() == 200) {
+                for (Object volume : volumes(usage)) {
+                  sizes.put(
+                      JsonTree.text(volume, "Name"), JsonTree.number(volume, "UsageData", "Size"));
+                }
+              }
+            });
+  }
+
+  /** The engine refuses if a container has taken the volume meanwhile. */
+  private CompletableFuture<?> remove(String name) {
+    return upstreams
+        .engine(HttpMethod.DELETE, "/volumes/" + name)
+        .thenAccept(
+            answer -> {
+              if (answer.status() == 204) {
+                deleted.add(name);
+                reclaimedBytes += Math.max(0, sizes.getOrDefault(name, 0L));
+              }
+            });
+  }
+}

@@ -1,0 +1,144 @@
+package dev.waggle.manager.adapter.gate.events;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The engine's events for one client, in whole lines. Used on that client's event loop only. */
+final class EngineEvents implements BackHandler.Receiver {
+  private static final int LONGEST_LINE = 4 << 20;
+  private static final Pattern TIME = Pattern.compile("\"timeNano\":(\\d{1,10})(\\d{9})");
+
+  /** Who merges them. */
+  interface Reader {
+    void engineAnswers();
+
+    /** Gives the write that the next read waits for. */
+    ChannelFuture engineEvent(String line, Instant time);
+
+    void engineEnded();
+  }
+
+  private final EventOutlet out;
+  private final Reader reader;
+  private ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private @Nullable BackHandler back;
+  private boolean refused;
+  private boolean closed;
+
+  EngineEvents(EventOutlet out, Reader reader) {
+    this.out = out;
+    this.reader = reader;
+  }
+
+  /** Asks with the client's own parameters. */
+  void open() {
+    ApiRequest request = out.request();
+    request
+        .upstreams()
+        .dialEngine()
+        .addListener(
+            dialed -> {
+              if (dialed.isSuccess()) {
+                ask((BackHandler) dialed.getNow(), request.dialect().target(request.target()));
+              } else {
+                failed(dialed.cause());
+              }
+            });
+  }
+
+  private void ask(BackHandler engine, String target) {
+    back = engine;
+    if (closed) {
+      engine.close();
+      return;
+    }
+    HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target);
+    head.headers().set(HttpHeaderNames.HOST, "localhost");
+    engine.begin(this, head);
+    engine.send(LastHttpContent.EMPTY_LAST_CONTENT);
+    engine.flush();
+  }
+
+  @Override
+  public @Nullable ChannelFuture answer(HttpObject part) {
+    refused |= part instanceof HttpResponse head && head.status().code() != 200;
+    if (refused) {
+      return out.client().answer(part);
+    }
+    if (!(part instanceof HttpContent content)) {
+      reader.engineAnswers();
+      return null;
+    }
+    byte[] bytes = ByteBufUtil.getBytes(content.content());
+    content.release();
+    ChannelFuture written = lines(bytes);
+    if (line.size() > LONGEST_LINE) {
+      failed(new IOException("an event is over " + LONGEST_LINE + " bytes"));
+    } else if (part instanceof LastHttpContent && !closed) {
+      close();
+      reader.engineEnded();
+    }
+    return written;
+  }
+
+  private @Nullable ChannelFuture lines(byte[] bytes) {
+    ChannelFuture written = null;
+    int from = 0;
+    for (int i = 0; i < bytes.length && !closed; i++) {
+      if (bytes[i] == '\n') {
+        line.write(bytes, from, i - from);
+        from = i + 1;
+        String text = line.toString(StandardCharsets.UTF_8);
+        line = new ByteArrayOutputStream();
+        // An engine may be in a swarm of its own, whose objects this socket does not show.
+        if (!text.contains("},\"scope\":\"swarm\"")) {
+          written = reader.engineEvent(text, time(text));
+        }
+      }
+    }
+    line.write(bytes, from, bytes.length - from);
+    return written;
+  }
+
+  private static Instant time(String event) {
+    Matcher time = TIME.matcher(event);
+    return time.find()
+        ? Instant.ofEpochSecond(Long.parseLong(time.group(1)), Long.parseLong(time.group(2)))
+        : Instant.EPOCH;
+  }
+
+  @Override
+  public void failed(Throwable cause) {
+    close();
+    out.fail(
+        502,
+        "cannot reach the engine: "
+            + cause.getMessage()
+            + "; with --filter scope=swarm you get the swarm's events without it");
+  }
+
+  void close() {
+    closed = true;
+    if (back != null) {
+      back.close();
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.waggle.manager.adapter.gate.events;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.handler.Responder;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.HistoryTail;
+import io.netty.channel.ChannelFuture;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * {@code GET /waggle/v1/events} for one client: it reads a page of the history, waits until the
+ * client has taken it, and reads the next. Used on the client's event loop only.
+ */
+public final class HistoryEvents implements Responder {
+  private static final long PAUSE_MILLIS = 250;
+
+  private final EventSources sources;
+
+  private final EventOutlet out;
+  private HistoryTail.Wanted wanted;
+  private boolean placed;
+  private boolean reading;
+  private boolean stopped;
+
+  public static Handler handler(EventSources sources) {
+    return request ->
+        NextHop.takenOver(client -> new HistoryEvents(sources, new EventOutlet(client, request)));
+  }
+
+  private HistoryEvents(EventSources sources, EventOutlet out) {
+    this.sources = sources;
+    this.out = out;
+    this.wanted = wanted(name -> out.request().values(name).stream().findFirst());
+  }
+
+  private static HistoryTail.Wanted wanted(Function<String, Optional<String>> said) {
+    for (String name : List.of("until", "swarm", "limit")) {
+      if (said.apply(name).isPresent()) {
+        throw invalid(name, "not supported for a stream, use /waggle/v1/history");
+      }
+    }
+    Optional<String> since = said.apply("since");
+    if (since.isPresent() && !since.get().matches("\\d{1,18}")) {
+      throw invalid("since", since.get() + " is not an index of the Raft log");
+    }
+    return new HistoryTail.Wanted(
+        said.apply("cursor")
+            .map(text -> HistoryCursor.parse(text).orElseThrow(() -> invalid("cursor", text))),
+        since.stream().mapToLong(Long::parseLong).findFirst(),
+        new HistoryQuery(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            said.apply("type"),
+            said.apply("id"),
+            said.apply("name"),
+            said.apply("service"),
+            said.apply("node"),
+            Optional.empty(),
+            HistoryQuery.DEFAULT_LIMIT),
+        false);
+  }
+
+  private static Refusal invalid(String name, String why) {
+    return new Refusal(400, "invalid value for " + name + ": " + why);
+  }
+
+  @Override
+  public void start() {
+    placed = sources.places().tryAcquire();
+    if (placed) {
+      read();
+    } else {
+      out.fail(
+          503,
+          EventSources.PLACES
+              + " clients follow this manager's history already: use another manager");
+    }
+  }
+
+  private void read() {
+    if (stopped) {
+      return;
+    }
+    if (!out.request().upstreams().isManager()) {
+      out.fail(503, "this node is not a swarm manager: use a manager");
+      return;
+    }
+    reading = true;
+    sources.history().read(wanted, found -> out.later(() -> take(found)));
+  }
+
+  private void take(HistoryTail.Found found) {
+    reading = false;
+    if (stopped) {
+      leavePlace();
+    } else if (found instanceof HistoryTail.Rows rows) {
+      write(rows);
+    } else if (found instanceof HistoryTail.Gone gone) {
+      out.fail(410, gone.why());
+    } else if (found instanceof HistoryTail.Unreadable unreadable) {
+      out.fail(503, "the history of this node cannot be read: " + unreadable.why());
+    }
+  }
+
+  private void write(HistoryTail.Rows page) {
+    if (!out.client().hasAnswerStarted()) {
+      out.begin("application/x-ndjson");
+    }
+    ChannelFuture written = out.client().channel().newSucceededFuture();
+    for (HistoryRow row : page.rows()) {
+      String members = EngineJson.api().toJson(row).substring(1);
+      written = out.line("{\"Cursor\":\"" + row.key().cursor().text() + "\"," + members);
+    }
+    out.client().flush();
+    wanted =
+        new HistoryTail.Wanted(
+            Optional.of(page.next()), OptionalLong.empty(), wanted.filter(), page.reached());
+    long pause = page.rows().size() < wanted.filter().limit() ? PAUSE_MILLIS : 0;
+    written.addListener(
+        done -> out.client().loop().schedule(this::read, pause, TimeUnit.MILLISECONDS));
+  }
+
+  @Override
+  public void stop() {
+    stopped = true;
+    leavePlace();
+  }
+
+  /** Not while a read waits: clients that come and go would pile reads up. */
+  private void leavePlace() {
+    if (placed && !reading) {
+      placed = false;
+      sources.places().release();
+    }
+  }
+}

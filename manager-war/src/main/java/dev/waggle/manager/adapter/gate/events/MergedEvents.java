@@ -1,0 +1,195 @@
+package dev.waggle.manager.adapter.gate.events;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.handler.Responder;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.events.EventQuery;
+import dev.waggle.manager.core.events.SwarmEvent;
+import dev.waggle.model.api.ApiVersion;
+import io.netty.channel.ChannelFuture;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code GET /events} for one client: the journal's events and the engine's. If one of the two
+ * cannot go on without a hole, the stream ends. Used on the client's event loop only.
+ */
+public final class MergedEvents implements Responder, EngineEvents.Reader {
+  /** Less than the journal keeps, so that a replay is not overtaken at once. */
+  private static final int REPLAYED = 1_024;
+
+  private static final Duration ENGINE_ANSWERS = Duration.ofSeconds(30);
+
+  /** An engine does not mark the end of its replay. Only the order depends on this guess. */
+  private static final Duration ENGINE_REPLAYS = Duration.ofMillis(250);
+
+  private final EventOutlet out;
+  private final EventJournal journal;
+  private final EventQuery query;
+  private final EventFormat format;
+  private final EngineEvents engine;
+  private final Runnable wake = this::wake;
+  private final AtomicBoolean woken = new AtomicBoolean();
+  private final boolean onlyPast;
+  private final long firstLive;
+  private long next;
+  private long end = Long.MAX_VALUE;
+  private @Nullable Future<?> timer;
+  private boolean flowing;
+  private boolean awaitsClient;
+  private boolean stopped;
+
+  public static Handler handler(EventSources sources) {
+    return request ->
+        NextHop.takenOver(
+            client -> new MergedEvents(sources.journal(), new EventOutlet(client, request)));
+  }
+
+  private MergedEvents(EventJournal journal, EventOutlet out) {
+    this.journal = journal;
+    this.out = out;
+    ApiRequest request = out.request();
+    Optional<ApiVersion> version =
+        ApiVersion.split(request.target()).map(ApiVersion.Versioned::version);
+    Optional<String> refusal = version.flatMap(asked -> asked.refusal(ApiVersion.HIGHEST));
+    if (refusal.isPresent()) {
+      throw new Refusal(400, refusal.get());
+    }
+    format = EventFormat.of(version, String.join(",", request.head().headers().getAll("Accept")));
+    query = EventQuery.parse(request.value("since"), request.value("until"), request.filters());
+    onlyPast = query.until().filter(journal.now()::isAfter).isPresent();
+    firstLive = journal.end();
+    next = query.replays() ? Math.max(0, firstLive - REPLAYED) : firstLive;
+    engine = new EngineEvents(out, this);
+  }
+
+  @Override
+  public void start() {
+    journal.watch(wake);
+    if (out.request().upstreams().hasEngine() && query.concernsEngine()) {
+      after(ENGINE_ANSWERS, () -> engine.failed(new IOException("it does not answer")));
+      engine.open();
+    } else {
+      query.until().ifPresent(until -> after(Duration.between(journal.now(), until), this::finish));
+      out.begin(format.contentType());
+      flow();
+    }
+  }
+
+  @Override
+  public void engineAnswers() {
+    stopTimer();
+    if (!onlyPast) {
+      after(query.replays() ? ENGINE_REPLAYS : Duration.ZERO, this::flow);
+    }
+    out.begin(format.contentType());
+  }
+
+  @Override
+  public ChannelFuture engineEvent(String line, Instant time) {
+    while (!flowing
+        && !stopped
+        && next < firstLive
+        && journal
+            .at(next)
+            .filter(noted -> !isWanted(noted) || !noted.event().time().isAfter(time))
+            .isPresent()) {
+      writeNext();
+    }
+    return out.line(format.ofEngine(line));
+  }
+
+  /** It has reached {@code until}, or it shuts down. */
+  @Override
+  public void engineEnded() {
+    finish();
+  }
+
+  private void finish() {
+    end = journal.end();
+    flow();
+  }
+
+  private void flow() {
+    flowing = true;
+    pump();
+  }
+
+  private void wake() {
+    if (woken.compareAndSet(false, true)) {
+      out.later(
+          () -> {
+            woken.set(false);
+            pump();
+          });
+    }
+  }
+
+  private void pump() {
+    if (!flowing || stopped) {
+      return;
+    }
+    long available = Math.min(end, journal.end());
+    while (!stopped && !awaitsClient && next < available) {
+      writeNext();
+    }
+    if (!stopped && next >= end) {
+      out.end();
+    }
+    out.client().flush();
+  }
+
+  private void writeNext() {
+    Optional<EventJournal.Noted> noted = journal.at(next);
+    if (noted.isEmpty()) {
+      stop();
+      out.fail(500, "the client is more than " + EventJournal.KEPT + " events behind");
+      return;
+    }
+    if (isWanted(noted.get())) {
+      ChannelFuture written = out.line(format.ofSwarm(noted.get().event()));
+      if (!awaitsClient && !out.client().channel().isWritable()) {
+        awaitsClient = true;
+        written.addListener(
+            done -> {
+              awaitsClient = !done.isSuccess();
+              wake();
+            });
+      }
+    }
+    next++;
+  }
+
+  /** No clock decides on news: the leader's may differ from the client's. */
+  private boolean isWanted(EventJournal.Noted atNext) {
+    SwarmEvent event = atNext.event();
+    boolean live = next >= firstLive && atNext.news() && !onlyPast;
+    return (live || query.covers(event.time())) && query.matches(event);
+  }
+
+  private void after(Duration time, Runnable action) {
+    timer = out.client().loop().schedule(action, time.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void stopTimer() {
+    if (timer != null) {
+      timer.cancel(false);
+    }
+  }
+
+  @Override
+  public void stop() {
+    stopped = true;
+    stopTimer();
+    journal.unwatch(wake);
+    engine.close();
+  }
+}

@@ -1,0 +1,111 @@
+package dev.waggle.manager.adapter.gate.handler;
+
+import dev.waggle.json.FilterJson;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.GateHeaders;
+import dev.waggle.manager.adapter.gate.access.Route;
+import dev.waggle.manager.adapter.gate.http.EngineDialect;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import dev.waggle.model.api.ApiVersion;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.QueryStringEncoder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A request as a {@link Handler} sees it.
+ *
+ * @param head as the client sent it
+ * @param target path and query, as the handlers before have left them
+ * @param name what the {@code *} in the row's path stands for; empty if it has none
+ * @param body empty unless the handler {@linkplain Handler#needsBody needs it}
+ * @param dialect of the host's engine
+ */
+public record ApiRequest(
+    HttpRequest head,
+    Caller caller,
+    Route route,
+    String target,
+    String name,
+    byte[] body,
+    EngineDialect dialect,
+    Upstreams upstreams) {
+
+  public static ApiRequest of(
+      HttpRequest head, Caller caller, Route route, EngineDialect dialect, Upstreams upstreams) {
+    return new ApiRequest(head, caller, route, head.uri(), "", new byte[0], dialect, upstreams);
+  }
+
+  ApiRequest named(String matched) {
+    return new ApiRequest(head, caller, route, target, matched, body, dialect, upstreams);
+  }
+
+  ApiRequest with(String newTarget, byte[] newBody) {
+    return new ApiRequest(head, caller, route, newTarget, name, newBody, dialect, upstreams);
+  }
+
+  /** Whether another manager's gate has forwarded it, and has run its handlers already. */
+  public boolean isForwarded() {
+    return GateHeaders.isForwarded(head, caller);
+  }
+
+  /** What precedes the path, such as {@code /v1.41}; empty if the client names no version. */
+  public String version() {
+    return ApiVersion.split(target).map(asked -> "/v" + asked.version().text()).orElse("");
+  }
+
+  /** Whether the client counts on a change of that version, which the engine does not have. */
+  public boolean lacks(String change) {
+    return dialect.lacks(target, change);
+  }
+
+  /** Whether the client names a version, and an older one than this. */
+  public boolean isBelow(String version) {
+    return ApiVersion.split(target).filter(asked -> asked.version().isBelow(version)).isPresent();
+  }
+
+  /**
+   * The values of a query parameter that are not empty.
+   *
+   * @throws Refusal if the query cannot be decoded
+   */
+  public List<String> values(String parameter) {
+    return parameters().getOrDefault(parameter, List.of()).stream()
+        .filter(value -> !value.isEmpty())
+        .toList();
+  }
+
+  /** The first of its {@link #values}, or the empty text. */
+  public String value(String parameter) {
+    return values(parameter).stream().findFirst().orElse("");
+  }
+
+  /**
+   * The parameter {@code filters}.
+   *
+   * @throws Refusal if it is malformed
+   */
+  public Map<String, List<String>> filters() {
+    return FilterJson.parse(value("filters")).orElseThrow(() -> new Refusal(400, "invalid filter"));
+  }
+
+  /** The target with this as the parameter's only value. */
+  public String targetWith(String parameter, String value) {
+    Map<String, List<String>> parameters = new LinkedHashMap<>(parameters());
+    parameters.put(parameter, List.of(value));
+    QueryStringEncoder changed = new QueryStringEncoder(new QueryStringDecoder(target).rawPath());
+    parameters.forEach((key, values) -> values.forEach(each -> changed.addParam(key, each)));
+    return changed.toString();
+  }
+
+  private Map<String, List<String>> parameters() {
+    try {
+      return new QueryStringDecoder(target).parameters();
+    } catch (IllegalArgumentException e) {
+      throw new Refusal(400, "the query has a broken percent-encoding");
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.waggle.manager.adapter.gate.handler;
+
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpObject;
+import org.jspecify.annotations.Nullable;
+
+/** The client's connection, for a {@link Responder}. Used on its event loop only. */
+public interface ClientConnection {
+  Channel channel();
+
+  default EventLoop loop() {
+    return channel().eventLoop();
+  }
+
+  /**
+   * Writes a part of the answer, without a flush. The last part completes the request.
+   *
+   * @return the write, unless the part is dropped
+   */
+  @Nullable ChannelFuture answer(HttpObject part);
+
+  /** Writes bytes of the body as one chunk, without a flush. */
+  ChannelFuture write(ByteBuf chunk);
+
+  void flush();
+
+  /** Whether the head of the answer has been written. */
+  boolean hasAnswerStarted();
+
+  /** Gives this answer instead or, if another has started, closes the connection. */
+  void finishWith(DockerAnswer answer);
+
+  /** Answers 101 and gives the connection to this handler; it is HTTP no longer. */
+  void upgrade(ChannelHandler handler);
+
+  /** Closes it, so that the client sees an incomplete answer. */
+  void close();
+}

@@ -1,0 +1,84 @@
+package dev.waggle.manager.adapter.gate.handler;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.netty.handler.codec.http.HttpResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The handlers of one request. Used on its event loop only. */
+public final class HandlerChain {
+
+  /** What the chain needs of the request's connection. As an executor it is its event loop. */
+  public interface Client extends Executor {
+    /** Never completes if the body is refused or the client leaves. */
+    CompletableFuture<byte[]> wholeBody();
+
+    boolean hasLeft();
+  }
+
+  /** A handler, and the name in the path as its row has matched it. */
+  record Step(Handler handler, String name) {}
+
+  private final ApiRequest original;
+  private final List<Step> steps;
+  private NextHop.@Nullable Rewritten rewritten;
+
+  HandlerChain(ApiRequest request, List<Step> steps) {
+    this.original = request;
+    this.steps = steps;
+  }
+
+  /** Runs the handlers until one decides. Never fails: a refusal is an answer. */
+  public CompletableFuture<NextHop> run(Client client) {
+    return from(0, client).exceptionally(NextHop::failed);
+  }
+
+  private CompletableFuture<NextHop> from(int index, Client client) {
+    if (index == steps.size() || client.hasLeft()) {
+      return rewritten == null ? NextHop.unchanged() : completedFuture(rewritten);
+    }
+    return completedFuture(steps.get(index))
+        .thenCompose(step -> call(step, client))
+        .thenComposeAsync(
+            hop -> {
+              if (hop instanceof NextHop.Rewritten changed) {
+                rewritten = changed;
+              } else if (!(hop instanceof NextHop.Unchanged)) {
+                return completedFuture(hop);
+              }
+              return from(index + 1, client);
+            },
+            client);
+  }
+
+  private CompletableFuture<NextHop> call(Step step, Client client) {
+    Handler handler = step.handler();
+    ApiRequest request =
+        (rewritten == null ? original : original.with(rewritten.target(), rewritten.body()))
+            .named(step.name());
+    if (!handler.applies(request)) {
+      return NextHop.unchanged();
+    }
+    return handler.needsBody() && rewritten == null
+        ? client
+            .wholeBody()
+            .thenCompose(body -> handler.handle(request.with(request.target(), body)))
+        : handler.handle(request);
+  }
+
+  /** As {@link Handler#replaceAnswer}, by the first handler that does. Never fails. */
+  public Optional<CompletableFuture<NextHop>> replaceAnswer(HttpResponse answer) {
+    for (Step step : steps) {
+      Optional<CompletableFuture<NextHop>> replaced =
+          step.handler().replaceAnswer(original.named(step.name()), answer);
+      if (replaced.isPresent()) {
+        return replaced.map(hop -> hop.exceptionally(NextHop::failed));
+      }
+    }
+    return Optional.empty();
+  }
+}

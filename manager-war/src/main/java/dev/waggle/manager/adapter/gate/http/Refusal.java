@@ -1,0 +1,21 @@
+package dev.waggle.manager.adapter.gate.http;
+
+/** Aborts the steps that it is thrown in; the client gets its answer. */
+public final class Refusal extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final transient DockerAnswer answer;
+
+  public Refusal(DockerAnswer answer) {
+    super(answer.body(), null, false, false);
+    this.answer = answer;
+  }
+
+  public Refusal(int status, String message) {
+    this(DockerAnswer.error(status, message));
+  }
+
+  public DockerAnswer answer() {
+    return answer;
+  }
+}

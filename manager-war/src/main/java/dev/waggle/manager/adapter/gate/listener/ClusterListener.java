@@ -1,0 +1,123 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import dev.waggle.manager.adapter.gate.access.Trust;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.unix.Errors.NativeIoException;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+
+/** The cluster port: TLS 1.3, certificates of the swarm asked for and not required. */
+public final class ClusterListener {
+  static final String PROTOCOL = "TLSv1.3";
+
+  /** For clients only: docker-py before version 6 speaks nothing newer. */
+  private static final String OLDER_PROTOCOL = "TLSv1.2";
+
+  /** Those of TLS 1.3, and their equals in 1.2. */
+  private static final Pattern CIPHERS =
+      Pattern.compile("TLS_(ECDHE_ECDSA_WITH_)?(AES_\\d+_GCM|CHACHA20_POLY1305)_SHA\\d+");
+
+  /** Linux' numbers of errors on both processors that the gate runs on. */
+  private static final int ADDRESS_IN_USE = 98;
+
+  private static final int NO_SUCH_ADDRESS = 99;
+
+  private final Channel listening;
+  private final FrontInitializer front;
+
+  private ClusterListener(Channel listening, FrontInitializer front) {
+    this.listening = listening;
+    this.front = front;
+  }
+
+  /** Binds without accepting anyone: who connects already waits in the kernel's queue. */
+  public static ClusterListener bind(
+      InetSocketAddress listen, GateContext context, EventLoopGroup accepting, EventLoopGroup io) {
+    FrontInitializer front = FrontInitializer.cluster(context);
+    ChannelFuture binding =
+        new ServerBootstrap()
+            .group(accepting, io)
+            .channel(EpollServerSocketChannel.class)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .option(ChannelOption.SO_BACKLOG, 1024)
+            .option(ChannelOption.AUTO_READ, false)
+            .childOption(ChannelOption.AUTO_READ, false)
+            .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.clusterReadSizes())
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childHandler(front)
+            .bind(listen);
+    binding.awaitUninterruptibly();
+    if (!binding.isSuccess()) {
+      throw new GateException(why(listen, binding.cause()), binding.cause());
+    }
+    return new ClusterListener(binding.channel(), front);
+  }
+
+  /** The server's side of TLS for a connection; empty while the node has no certificate. */
+  static Optional<SSLEngine> engine(Trust trust, Channel channel) {
+    return Optional.ofNullable((InetSocketAddress) channel.localAddress())
+        .flatMap(here -> trust.clients().tls(NetUtil.toAddressString(here.getAddress())))
+        .map(tls -> engine(tls, PROTOCOL, OLDER_PROTOCOL))
+        .or(() -> trust.serverTls().get().map(tls -> engine(tls, PROTOCOL)));
+  }
+
+  private static SSLEngine engine(SSLContext tls, String... protocols) {
+    SSLEngine engine = tls.createSSLEngine();
+    engine.setUseClientMode(false);
+    engine.setWantClientAuth(true);
+    engine.setEnabledProtocols(protocols);
+    engine.setEnabledCipherSuites(
+        Stream.of(engine.getEnabledCipherSuites())
+            .filter(CIPHERS.asMatchPredicate())
+            .toArray(String[]::new));
+    return engine;
+  }
+
+  private static String why(InetSocketAddress listen, Throwable cause) {
+    // The system's words are in the machine's language, its numbers are not.
+    int error = cause instanceof NativeIoException told ? -told.expectedErr() : 0;
+    if (error == ADDRESS_IN_USE) {
+      return "port "
+          + listen.getPort()
+          + " is already in use: stop what listens there (another node, dockerd in swarm mode?) or"
+          + " choose another with --listen ADDR:PORT";
+    }
+    if (error == NO_SUCH_ADDRESS) {
+      return "cannot listen on "
+          + listen.getHostString()
+          + ": this machine has no such address; choose one that it has with --listen ADDR:PORT";
+    }
+    return "cannot listen on "
+        + listen.getHostString()
+        + ":"
+        + listen.getPort()
+        + ": "
+        + cause.getMessage();
+  }
+
+  public InetSocketAddress address() {
+    return (InetSocketAddress) listening.localAddress();
+  }
+
+  public void letIn() {
+    listening.config().setAutoRead(true);
+  }
+
+  public void close() {
+    listening.close().awaitUninterruptibly();
+    front.closeAll();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.ClientGuard;
+import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
+import dev.waggle.manager.adapter.gate.http.Deadline;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.http.KeepAlive;
+import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
+import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.unix.PeerCredentials;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
+
+/**
+ * The set-up of each connection that one listener accepts. It counts them and can close them all.
+ */
+@Sharable
+final class FrontInitializer extends ChannelInitializer<Channel> {
+  private final GateContext context;
+  private final boolean local;
+  private final ConnectionLimit known;
+  private final ConnectionLimit clients;
+  private final Strangers strangers;
+  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+
+  private FrontInitializer(GateContext context, boolean local) {
+    this.context = context;
+    this.local = local;
+    GateLimits limits = context.limits();
+    this.known =
+        new ConnectionLimit(
+            limits.connections(), local ? limits.connections() : limits.connectionsPerNode());
+    // Places of their own: no tool can take those of the agents.
+    this.clients = new ConnectionLimit(limits.connections() / 4, limits.connectionsPerNode());
+    this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
+  }
+
+  static FrontInitializer local(GateContext context) {
+    return new FrontInitializer(context, true);
+  }
+
+  static FrontInitializer cluster(GateContext context) {
+    return new FrontInitializer(context, false);
+  }
+
+  @Override
+  protected void initChannel(Channel channel) throws IOException {
+    open.add(channel);
+    if (local) {
+      PeerCredentials process = ((EpollDomainSocketChannel) channel).peerCredentials();
+      letIn(channel, new Caller.Local(process.uid(), process.pid()), "");
+    } else {
+      greet(channel);
+    }
+  }
+
+  private void greet(Channel channel) {
+    String peer =
+        channel.remoteAddress() instanceof InetSocketAddress address
+            ? address.getAddress().getHostAddress()
+            : "";
+    Optional<SSLEngine> tls = ClusterListener.engine(context.trust(), channel);
+    if (tls.isEmpty() || !strangers.enter(channel, peer)) {
+      channel.close();
+      return;
+    }
+    channel.closeFuture().addListener(closed -> strangers.leave(channel));
+    SslHandler ssl = new SslHandler(tls.get());
+    ssl.setHandshakeTimeout(context.limits().head().toMillis(), TimeUnit.MILLISECONDS);
+    channel
+        .pipeline()
+        .addLast(
+            ssl,
+            new Greeting(
+                context.trust().certificates(),
+                caller -> greeted(channel, caller.orElse(new Caller.Anonymous(peer)), peer)));
+  }
+
+  private void greeted(Channel channel, Caller shown, String peer) {
+    Caller caller = ClientGuard.checked(shown, context.trust().clients());
+    if (caller.isStranger()) {
+      Deadline.closes(channel, context.limits().strangerLife());
+      FrontHandler.install(channel, context, caller, peer);
+    } else {
+      strangers.leave(channel);
+      letIn(channel, caller, peer);
+    }
+  }
+
+  private void letIn(Channel channel, Caller caller, String peer) {
+    if (caller.amongst(context.trust().managers()).isManager()) {
+      // It forwards what others ask it, and has counted those at its own listeners.
+      FrontHandler.install(channel, context, caller, peer);
+      return;
+    }
+    if (caller instanceof Caller.Client client) {
+      KeepAlive.enable(channel);
+      ClientGuard.watch(channel, client, context.trust().clients());
+      letInCounted(channel, caller, peer, clients, client.name());
+    } else {
+      letInCounted(channel, caller, peer, known, caller.nodeId());
+    }
+  }
+
+  private void letInCounted(
+      Channel channel, Caller caller, String peer, ConnectionLimit places, String client) {
+    if (places.admit(channel, client)) {
+      FrontHandler.install(channel, context, caller, peer);
+    } else {
+      channel.close();
+    }
+  }
+
+  /** Ends every connection of this listener, and each that still slips in. */
+  void closeAll() {
+    open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+  }
+}

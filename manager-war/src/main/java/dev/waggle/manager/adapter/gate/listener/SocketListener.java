@@ -1,0 +1,152 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A unix socket: whoever may open the file may do everything, so only its owner may, and who may
+ * open the engine's if it is for containers.
+ */
+public final class SocketListener {
+  private static final Logger LOG = System.getLogger(SocketListener.class.getName());
+
+  /** The kernel's limit is 107; the hidden name that is bound first is shorter than the last. */
+  private static final int PATH_BYTES = 100;
+
+  private final Path socket;
+  private final ServerBootstrap bootstrap;
+  private final FrontInitializer front;
+  private final Optional<Path> asOpenAs;
+  private Optional<Channel> listening = Optional.empty();
+  private Optional<Object> file = Optional.empty();
+  private boolean closed;
+
+  /**
+   * @param asOpenAs another socket, whose group may use this one too if it may use that; that tells
+   *     nobody more who can come near this one
+   */
+  public SocketListener(
+      Path socket,
+      Optional<Path> asOpenAs,
+      GateContext context,
+      EventLoopGroup accepting,
+      EventLoopGroup io) {
+    this.asOpenAs = asOpenAs;
+    this.socket = socket.toAbsolutePath();
+    int bytes = this.socket.toString().getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > PATH_BYTES) {
+      throw new GateException(
+          "the path of the socket is "
+              + bytes
+              + " bytes long, at most "
+              + PATH_BYTES
+              + " are possible: choose a shorter data directory than "
+              + this.socket.getParent());
+    }
+    this.front = FrontInitializer.local(context);
+    this.bootstrap =
+        new ServerBootstrap()
+            .group(accepting, io)
+            .channel(EpollServerDomainSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, 1024)
+            .childOption(ChannelOption.AUTO_READ, false)
+            .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.readSizes())
+            .childHandler(front);
+  }
+
+  /** Binds in a directory that nobody else can enter, sets the mode, then moves into place. */
+  public synchronized void open() {
+    if (closed) {
+      return;
+    }
+    Path hidden = socket.resolveSibling(".gate");
+    Path bound = hidden.resolve("s");
+    try {
+      clear(hidden);
+      Files.createDirectory(
+          hidden,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      ChannelFuture binding = bootstrap.bind(new DomainSocketAddress(bound.toFile()));
+      binding.awaitUninterruptibly();
+      if (!binding.isSuccess()) {
+        throw new IOException(binding.cause().getMessage(), binding.cause());
+      }
+      listening = Optional.of(binding.channel());
+      Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-------"));
+      asOpenAs.ifPresent(other -> letGroupIn(bound, other));
+      file = Optional.of(key(bound));
+      Files.move(bound, socket, StandardCopyOption.ATOMIC_MOVE);
+      clear(hidden);
+    } catch (IOException e) {
+      listening.ifPresent(Channel::close);
+      throw new GateException("cannot open the socket " + socket + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Looks again at who may use the other socket: an engine may start later than the node. */
+  public void follow() {
+    asOpenAs.ifPresent(other -> letGroupIn(socket, other));
+  }
+
+  /** A node that may not give the group away keeps the socket for its owner. */
+  private static void letGroupIn(Path bound, Path other) {
+    try {
+      Object group = Files.getAttribute(other, "unix:gid");
+      Set<PosixFilePermission> open = PosixFilePermissions.fromString("rw-rw-rw-");
+      open.retainAll(Files.getPosixFilePermissions(other));
+      open.addAll(PosixFilePermissions.fromString("rw-------"));
+      boolean asOpen = Files.getPosixFilePermissions(bound).equals(open);
+      if (!(asOpen && group.equals(Files.getAttribute(bound, "unix:gid")))) {
+        Files.setAttribute(bound, "unix:gid", group);
+        Files.setPosixFilePermissions(bound, open);
+      }
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "the group of " + other + " may not use " + bound, e);
+    }
+  }
+
+  private static void clear(Path hidden) throws IOException {
+    Files.deleteIfExists(hidden.resolve("s"));
+    Files.deleteIfExists(hidden);
+  }
+
+  private static Object key(Path path) throws IOException {
+    return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+        .fileKey();
+  }
+
+  /** Removes the socket, then ends the connections: new clients see at once that it is shut. */
+  public synchronized void close() {
+    closed = true;
+    try {
+      if (file.isPresent() && Files.exists(socket) && key(socket).equals(file.get())) {
+        Files.delete(socket);
+      }
+    } catch (IOException e) {
+      throw new GateException("cannot remove the socket " + socket + ": " + e.getMessage(), e);
+    } finally {
+      listening.ifPresent(channel -> channel.close().awaitUninterruptibly());
+      front.closeAll();
+    }
+  }
+}

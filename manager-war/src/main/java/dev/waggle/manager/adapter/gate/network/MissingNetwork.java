@@ -1,0 +1,59 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import io.netty.handler.codec.http.HttpResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The refusal of a service on a network that the swarm does not have. The leader cannot know
+ * whether it is a network of the client's host, for which Docker has another error.
+ */
+public final class MissingNetwork implements Handler {
+  @Override
+  public boolean needsBody() {
+    return false;
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    return NextHop.unchanged();
+  }
+
+  @Override
+  public Optional<CompletableFuture<NextHop>> replaceAnswer(
+      ApiRequest request, HttpResponse answer) {
+    String reference = answer.headers().get(Headers.MISSING_NETWORK);
+    if (reference == null || request.isForwarded()) {
+      return Optional.empty();
+    }
+    NetworkSearch search = NetworkSearch.of(request);
+    return Optional.of(
+        search
+            .onEngine()
+            .thenApply(all -> new NextHop.Answered(refusal(reference, search.hostsOwn(all)))));
+  }
+
+  private static DockerAnswer refusal(String reference, List<ListedNetwork> ofHost) {
+    return ofHost.stream()
+        .filter(
+            n ->
+                n.name().equals(reference)
+                    || reference.length() >= NetworkSearch.SHORT_ID && n.id().startsWith(reference))
+        .findFirst()
+        .map(
+            own ->
+                DockerAnswer.error(
+                    403,
+                    "The network "
+                        + own.name()
+                        + " cannot be used with services. Only networks scoped to the swarm can be"
+                        + " used, such as those created with the overlay driver."))
+        .orElse(DockerAnswer.error(500, "network " + reference + " not found"));
+  }
+}

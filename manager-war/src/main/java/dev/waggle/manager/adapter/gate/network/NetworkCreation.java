@@ -1,0 +1,66 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.model.api.NetworkCreateRequest;
+import dev.waggle.model.net.OverlayLabels;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code docker network create}: driver and scope decide between the leader and the engine. */
+public final class NetworkCreation implements Handler {
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    NextHop toLeader = new NextHop.ToLeader(request.target());
+    NetworkCreateRequest asked;
+    try {
+      asked = EngineJson.api().fromJson(request.body(), NetworkCreateRequest.class);
+    } catch (MalformedJsonException e) {
+      // An engine that accepts the body after all would say of an overlay that it is in no swarm.
+      boolean overlay =
+          new String(request.body(), StandardCharsets.UTF_8)
+              .contains('"' + OverlayLabels.DRIVER + '"');
+      return request.upstreams().hasEngine() && !overlay
+          ? NextHop.unchanged()
+          : completedFuture(toLeader);
+    }
+    String name = asked.name().orElse("");
+    boolean ofSwarm =
+        !asked.configOnly().orElse(false)
+            && (asked.driver().orElse("").equals(OverlayLabels.DRIVER)
+                || asked.scope().orElse("").equals("swarm"));
+    // Each side checks its own names; the gate checks the other's.
+    NetworkSearch search = NetworkSearch.of(request);
+    return (ofSwarm ? hostHas(search, name) : swarmHas(search, name))
+        .thenApply(
+            taken -> {
+              if (taken) {
+                throw new Refusal(409, NetworkCommands.nameTaken(name).message());
+              }
+              return ofSwarm ? toLeader : new NextHop.Unchanged();
+            });
+  }
+
+  private static CompletableFuture<Boolean> hostHas(NetworkSearch search, String name) {
+    return search
+        .onEngine()
+        .thenApply(
+            all -> all.stream().anyMatch(n -> n.swarmId().isEmpty() && n.name().equals(name)));
+  }
+
+  private static CompletableFuture<Boolean> swarmHas(NetworkSearch search, String name) {
+    return search
+        .read(name, "")
+        .thenApply(
+            found ->
+                found.status() == 200 && JsonTree.text(JsonTree.parse(found), "Name").equals(name));
+  }
+}

@@ -1,0 +1,63 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.query.NetworkList;
+import dev.waggle.model.api.NetworkInspect;
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code docker network ls}: the host's networks and the swarm's, without the stand-ins. */
+public final class NetworkListing implements Handler {
+  @Override
+  public boolean applies(ApiRequest request) {
+    return request.upstreams().swarm().isPresent();
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    Map<String, List<String>> filters = request.filters();
+    String target = request.version() + "/networks" + NetworkSearch.query(filters);
+    NetworkSearch search = NetworkSearch.of(request);
+    CompletableFuture<DockerAnswer> ofHost = request.upstreams().engine(HttpMethod.GET, target);
+    return request
+        .upstreams()
+        .read(target)
+        .thenCompose(swarm -> ofHost.thenCompose(host -> merged(search, host, swarm, filters)));
+  }
+
+  private static CompletableFuture<NextHop> merged(
+      NetworkSearch search,
+      DockerAnswer host,
+      DockerAnswer swarm,
+      Map<String, List<String>> filters) {
+    // A manager deploys and removes stacks while its engine is down.
+    if (host.status() != 200 && !(host.status() == 502 && swarm.status() == 200)) {
+      throw new Refusal(host);
+    }
+    List<Object> shown = new ArrayList<>();
+    search.hostsOwn(ListedNetwork.listed(host)).forEach(network -> shown.add(network.json()));
+    if (swarm.status() == 200) {
+      shown.addAll(JsonTree.parseList(swarm));
+      return completedFuture(NextHop.json(shown));
+    }
+    return search
+        .onEngine()
+        .thenApply(
+            all -> {
+              List<NetworkInspect> here =
+                  search.standIns(all).stream().map(ListedNetwork::asOfSwarm).toList();
+              shown.addAll(NetworkList.of(here, filters, network -> false).orThrow());
+              return NextHop.json(shown);
+            });
+  }
+}

@@ -1,0 +1,108 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import dev.waggle.manager.core.query.PruneFilter;
+import dev.waggle.model.net.OverlayLabels;
+import io.netty.handler.codec.http.HttpMethod;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code docker network prune}: the host's unused networks without any swarm's stand-ins, then
+ * the swarm's. As in Docker, the swarm's stay if no leader answers.
+ */
+public final class NetworkPrune {
+  private static final String DELETED = "NetworksDeleted";
+
+  private final Upstreams upstreams;
+  private final String networks;
+  private final List<Object> deleted = new ArrayList<>();
+
+  private NetworkPrune(ApiRequest request) {
+    this.upstreams = request.upstreams();
+    this.networks = request.version() + "/networks";
+  }
+
+  /** If the filters are malformed, nothing is removed. */
+  public static CompletableFuture<NextHop> handle(ApiRequest request) {
+    return new NetworkPrune(request).prune(request.filters());
+  }
+
+  private CompletableFuture<NextHop> prune(Map<String, List<String>> filters) {
+    PruneFilter filter =
+        PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
+    return pruneHost(filters, filter)
+        .thenCompose(done -> upstreams.leader(HttpMethod.POST, target(filters)))
+        .thenApply(
+            ofSwarm -> {
+              note(ofSwarm);
+              Map<String, @Nullable Object> report = new LinkedHashMap<>();
+              report.put(DELETED, deleted.isEmpty() ? null : deleted);
+              return NextHop.json(report);
+            });
+  }
+
+  private CompletableFuture<?> pruneHost(Map<String, List<String>> filters, PruneFilter filter) {
+    if (!upstreams.hasEngine()) {
+      return completedFuture(deleted);
+    }
+    // The engine spares only what has all labels of this filter: ours cannot join the client's.
+    if (filters.containsKey(PruneFilter.SPARED)) {
+      return upstreams
+          .engine(
+              HttpMethod.GET,
+              networks
+                  + NetworkSearch.query(
+                      Map.of("dangling", List.of("true"), "scope", List.of("local"))))
+          .thenCompose(unused -> removeEach(ListedNetwork.listed(unused.required()), filter));
+    }
+    Map<String, List<String>> sparing = new LinkedHashMap<>(filters);
+    sparing.put(PruneFilter.SPARED, List.of(OverlayLabels.NETWORK));
+    return upstreams
+        .engine(HttpMethod.POST, target(sparing))
+        .thenAccept(report -> note(report.required()));
+  }
+
+  private CompletableFuture<?> removeEach(List<ListedNetwork> unused, PruneFilter filter) {
+    CompletableFuture<?> last = completedFuture(deleted);
+    for (ListedNetwork network : unused) {
+      if (network.swarmId().isEmpty()
+          && !network.is("ConfigOnly")
+          && filter.takes(network.created(), network.labels())) {
+        last = last.thenCompose(before -> remove(network));
+      }
+    }
+    return last;
+  }
+
+  private CompletableFuture<?> remove(ListedNetwork network) {
+    return upstreams
+        .engine(HttpMethod.DELETE, networks + "/" + network.id())
+        .thenAccept(
+            answer -> {
+              if (answer.status() == 204) {
+                deleted.add(network.name());
+              }
+            });
+  }
+
+  private String target(Map<String, List<String>> filters) {
+    return networks + "/prune" + NetworkSearch.query(filters);
+  }
+
+  private void note(DockerAnswer report) {
+    deleted.addAll(JsonTree.list(JsonTree.parse(report).get(DELETED)));
+  }
+}

@@ -1,0 +1,226 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import dev.waggle.model.api.NetworkInspect;
+import io.netty.handler.codec.http.HttpMethod;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Finds the network that a client means: by the whole id, else the name, else the beginning of an
+ * id, and the host's before the swarm's. So the host's own need no leader.
+ *
+ * @param version what precedes the path in the client's request, such as {@code /v1.41}
+ */
+record NetworkSearch(Upstreams upstreams, String version) {
+  /**
+   * No list shows the engine's id of a stand-in, so a word like "db" is not meant as its beginning.
+   */
+  static final int SHORT_ID = 12;
+
+  /** What a reference means. */
+  sealed interface Meant {}
+
+  /** A network of the host, or several: the engine decides. */
+  record OfHost() implements Meant {}
+
+  /**
+   * A network of the swarm.
+   *
+   * @param standIn empty while the engine has none
+   */
+  record OfSwarm(NetworkInspect network, Optional<ListedNetwork> standIn) implements Meant {}
+
+  /**
+   * None that this node knows.
+   *
+   * @param leftover a stand-in that the engine would take for it, such as that of a removed network
+   */
+  record Unknown(Optional<ListedNetwork> leftover) implements Meant {}
+
+  static NetworkSearch of(ApiRequest request) {
+    return new NetworkSearch(request.upstreams(), request.version());
+  }
+
+  /** The path of a network, in the client's version. */
+  String path(String network) {
+    return version + "/networks/" + network;
+  }
+
+  /** The engine answers, unless it would take a stand-in for the network. */
+  NextHop leaveToEngine(Meant meant, String reference) {
+    if (meant instanceof OfHost
+        || meant instanceof Unknown unknown
+            && unknown.leftover().isEmpty()
+            && upstreams.hasEngine()) {
+      return new NextHop.Unchanged();
+    }
+    throw notFound(reference);
+  }
+
+  /** Sends a request for an action such as {@code /connect} to the stand-in, if there is one. */
+  NextHop atStandIn(Optional<ListedNetwork> standIn, String action, byte[] body) {
+    return standIn.isEmpty()
+        ? new NextHop.Unchanged()
+        : new NextHop.Rewritten(path(standIn.get().name()) + action, body);
+  }
+
+  static Refusal notFound(String network) {
+    return new Refusal(404, "network " + network + " not found");
+  }
+
+  /** The engine's networks, stand-ins included; none if it does not answer. */
+  CompletableFuture<List<ListedNetwork>> onEngine() {
+    return upstreams.engine(HttpMethod.GET, "/networks").thenApply(ListedNetwork::listed);
+  }
+
+  CompletableFuture<Meant> find(String reference) {
+    return find(reference, false, "");
+  }
+
+  /**
+   * Fails with {@link Refusal} if the reference is ambiguous or a manager refuses the request.
+   *
+   * @param verbose the client's parameter of that name
+   */
+  CompletableFuture<Meant> find(String reference, boolean swarmOnly, String verbose) {
+    return onEngine()
+        .thenCompose(
+            all -> {
+              List<ListedNetwork> own = swarmOnly ? List.of() : hostsOwn(all);
+              if (own.stream()
+                  .anyMatch(n -> n.id().equals(reference) || n.name().equals(reference))) {
+                return completedFuture(new OfHost());
+              }
+              long begun = own.stream().filter(n -> n.id().startsWith(reference)).count();
+              return inSwarm(reference, standIns(all), verbose)
+                  .thenApply(meant -> certain(beside(meant, reference, begun), reference));
+            });
+  }
+
+  /** A manager that has not caught up must not say of a network that it does not exist. */
+  private Meant certain(Meant meant, String reference) {
+    if (meant instanceof Unknown && upstreams.isStarting()) {
+      throw new Refusal(
+          503,
+          "cannot look up network "
+              + reference
+              + ": this manager has not reached a leader since its start. Try again, or see \"docker"
+              + " info\"");
+    }
+    return meant;
+  }
+
+  /** Weighs what the swarm has against so many of the host's ids that begin with the reference. */
+  private static Meant beside(Meant inSwarm, String reference, long begun) {
+    if (begun == 0) {
+      return inSwarm;
+    }
+    if (!(inSwarm instanceof OfSwarm found)) {
+      return new OfHost();
+    }
+    if (found.network().name().equals(reference)) {
+      return found;
+    }
+    throw ambiguous(reference, begun + 1);
+  }
+
+  List<ListedNetwork> hostsOwn(List<ListedNetwork> all) {
+    return all.stream().filter(network -> !network.standsInFor(upstreams.swarm())).toList();
+  }
+
+  List<ListedNetwork> standIns(List<ListedNetwork> all) {
+    return all.stream().filter(network -> network.standsInFor(upstreams.swarm())).toList();
+  }
+
+  private CompletableFuture<Meant> inSwarm(
+      String reference, List<ListedNetwork> standIns, String verbose) {
+    return read(reference, verbose)
+        .thenCompose(
+            answer -> {
+              if (answer.status() != 404) {
+                return completedFuture(meant(answer, reference, standIns));
+              }
+              // A container shows the id and the name that its network has on the engine.
+              return standIn(reference, standIns)
+                  .map(known -> read(known.swarmId(), verbose))
+                  .orElseGet(() -> completedFuture(answer))
+                  .thenApply(second -> meant(second, reference, standIns));
+            });
+  }
+
+  /** Asks the swarm for one network. */
+  CompletableFuture<DockerAnswer> read(String reference, String verbose) {
+    // Other characters are in no name or id of the swarm, and a server might read them as a path.
+    return reference.matches("[\\w-]{1,100}")
+        ? upstreams.read(
+            version + "/networks/" + reference + "?scope=swarm&verbose=" + encoded(verbose))
+        : completedFuture(new DockerAnswer(404, ""));
+  }
+
+  private static Meant meant(DockerAnswer answer, String reference, List<ListedNetwork> standIns) {
+    if (answer.status() == 200) {
+      NetworkInspect network = EngineJson.api().fromJson(answer.body(), NetworkInspect.class);
+      return new OfSwarm(network, standIn(network.id(), standIns));
+    }
+    if (answer.status() == 400) {
+      throw new Refusal(answer);
+    }
+    Optional<ListedNetwork> standIn = standIn(reference, standIns);
+    return answer.status() == 404 || standIn.isEmpty()
+        ? new Unknown(
+            standIn.or(
+                () -> standIns.stream().filter(n -> n.id().startsWith(reference)).findFirst()))
+        : new OfSwarm(standIn.get().asOfSwarm(), standIn);
+  }
+
+  /** Of two with one name the older is left from a removed network. */
+  private static Optional<ListedNetwork> standIn(String reference, List<ListedNetwork> standIns) {
+    Optional<ListedNetwork> named =
+        standIns.stream()
+            .filter(n -> n.swarmName().equals(reference) || n.name().equals(reference))
+            .max(Comparator.comparing(ListedNetwork::created));
+    List<ListedNetwork> begun =
+        standIns.stream()
+            .filter(
+                n ->
+                    n.swarmId().startsWith(reference)
+                        || reference.length() >= SHORT_ID && n.id().startsWith(reference))
+            .toList();
+    if (named.isEmpty() && begun.size() > 1) {
+      throw ambiguous(reference, begun.size());
+    }
+    return named.or(() -> begun.stream().findFirst());
+  }
+
+  private static Refusal ambiguous(String reference, long matches) {
+    return new Refusal(
+        400,
+        "network "
+            + reference
+            + " is ambiguous ("
+            + matches
+            + " matches found based on ID prefix)");
+  }
+
+  /** A query with these filters, from its question mark on. */
+  static String query(Map<String, List<String>> filters) {
+    return "?filters=" + encoded(EngineJson.api().toJson(filters));
+  }
+
+  private static String encoded(String value) {
+    return URLEncoder.encode(value, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,34 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import io.netty.handler.codec.DateFormatter;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import java.time.Instant;
+import java.util.Date;
+
+/**
+ * Writes answers. It is told which request is being answered, instead of counting requests as
+ * Netty's server codec does, which an interim 100 puts out of step.
+ */
+final class AnswerEncoder extends HttpResponseEncoder {
+  private HttpMethod answering = HttpMethod.GET;
+
+  void answering(HttpMethod method) {
+    answering = method;
+  }
+
+  /** The server behind the gate sends no date. Docker does, and HTTP asks for it. */
+  @Override
+  protected void sanitizeHeadersBeforeEncode(HttpResponse response, boolean isAlwaysEmpty) {
+    super.sanitizeHeadersBeforeEncode(response, isAlwaysEmpty);
+    if (response.status().code() >= 200 && !response.headers().contains("Date")) {
+      response.headers().set("Date", DateFormatter.format(Date.from(Instant.now())));
+    }
+  }
+
+  @Override
+  protected boolean isContentAlwaysEmpty(HttpResponse response) {
+    return HttpMethod.HEAD.equals(answering) || super.isContentAlwaysEmpty(response);
+  }
+}

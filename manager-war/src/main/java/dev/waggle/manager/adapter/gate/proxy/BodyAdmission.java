@@ -1,0 +1,95 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.http.ServerSyntax;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether a request's body is let in to the server: how it is framed and how large it gets. */
+final class BodyAdmission {
+  private final HttpRequest request;
+  private final BodyBudget budget;
+  private final boolean stranger;
+  private final long limit;
+  private final long declared;
+  private long taken;
+
+  BodyAdmission(HttpRequest request, Caller caller, GateContext context) {
+    this.request = request;
+    this.stranger = caller.isStranger();
+    this.budget = stranger ? context.strangersBodies() : context.bodies();
+    long body = context.limits().body();
+    this.limit = stranger ? Math.min(GateLimits.STRANGERS_BODY, body) : body;
+    this.declared = HttpUtil.getContentLength(request, -1L);
+  }
+
+  boolean isEmpty() {
+    return declared <= 0 && !request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
+  }
+
+  /** Why nobody could say for sure where the body ends; empty if everybody can. */
+  Optional<String> framingFault() {
+    List<String> encodings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
+    if (encodings.isEmpty()) {
+      return Optional.empty();
+    }
+    if (encodings.size() > 1 || !encodings.get(0).trim().equalsIgnoreCase("chunked")) {
+      return Optional.of("the only supported Transfer-Encoding is chunked");
+    }
+    return request.protocolVersion().equals(HttpVersion.HTTP_1_0)
+        ? Optional.of("HTTP/1.0 has no Transfer-Encoding")
+        : Optional.empty();
+  }
+
+  /**
+   * Takes the whole body out of the budget if the request says how long it is. A stranger's word
+   * takes nothing from anybody: of that one counts what has come. Nor does a small body take any,
+   * so that large ones that do not end hold up no heartbeat.
+   */
+  Optional<DockerAnswer> refuseDeclared() {
+    Optional<DockerAnswer> badType =
+        isEmpty() ? Optional.empty() : ServerSyntax.refuseType(request);
+    if (declared <= 0 || badType.isPresent()) {
+      return badType;
+    }
+    return stranger || declared <= GateLimits.SMALL_BODY
+        ? refuseLength(declared)
+        : refuse(declared);
+  }
+
+  /** Takes a part that {@link #refuseDeclared} did not take already. */
+  Optional<DockerAnswer> refusePart(int bytes) {
+    return declared >= 0 && !stranger ? Optional.empty() : refuse(bytes);
+  }
+
+  private Optional<DockerAnswer> refuseLength(long bytes) {
+    return bytes <= limit
+        ? Optional.empty()
+        : Optional.of(
+            DockerAnswer.error(413, "request body too large: at most " + limit + " bytes"));
+  }
+
+  private Optional<DockerAnswer> refuse(long bytes) {
+    Optional<DockerAnswer> tooLong = refuseLength(taken + bytes);
+    if (tooLong.isPresent()) {
+      return tooLong;
+    }
+    if (!budget.take(bytes)) {
+      return Optional.of(
+          DockerAnswer.undecided(503, "too many large requests at once: try again in a second"));
+    }
+    taken += bytes;
+    return Optional.empty();
+  }
+
+  void release() {
+    budget.giveBack(taken);
+    taken = 0;
+  }
+}

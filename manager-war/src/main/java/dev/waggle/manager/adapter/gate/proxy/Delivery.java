@@ -1,0 +1,325 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.GateHeaders;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.EngineDialect;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.Backends;
+import dev.waggle.manager.adapter.gate.upstream.LeaderSearch;
+import dev.waggle.manager.adapter.gate.upstream.OutgoingHead;
+import dev.waggle.manager.adapter.gate.upstream.Target;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.model.api.ApiVersion;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.util.ReferenceCountUtil;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The delivery of a request to its {@link Target}, and of the answer back. Touched by the client
+ * connection's event loop only.
+ *
+ * <p>(searching the leader) → dialing → sent → answering; back from sent to dialing or searching as
+ * {@link Tries} allows.
+ */
+final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
+  private static final DockerAnswer UNKNOWN = DockerAnswer.error(500, Undecided.DEADLINE.message());
+
+  private final Exchange exchange;
+  private final FrontHandler front;
+  private final Backends backends;
+  private final Duration leaderWait;
+  private final HttpRequest request;
+  private final Caller caller;
+  private final EngineDialect dialect;
+  private final int hops;
+  private final IncomingBody body;
+  private final OutgoingBody outgoing;
+  private final AnswerRelay answer;
+  private Tries tries = Tries.once();
+  private @Nullable LeaderSearch search;
+  private @Nullable BackHandler back;
+  private String connectionId = "";
+  private int dials;
+
+  Delivery(Exchange exchange, Exchange.Asked asked, IncomingBody body, AnswerRelay answer) {
+    this.exchange = exchange;
+    this.front = asked.front();
+    this.backends = asked.context().backends();
+    this.leaderWait = asked.context().limits().leaderWait();
+    this.request = asked.request();
+    this.caller = asked.caller();
+    this.dialect = asked.dialect();
+    this.hops = GateHeaders.hops(request, caller);
+    this.body = body;
+    this.outgoing = body.outgoing();
+    this.answer = answer;
+  }
+
+  /** The connection that carries the request now. */
+  @Nullable BackHandler back() {
+    return back;
+  }
+
+  /** By which this node's server knows the request; empty if that has not got it. */
+  String connectionId() {
+    return connectionId;
+  }
+
+  boolean isAtEngine() {
+    return back != null
+        && (back.target() instanceof Target.Engine || back.target() instanceof Target.RemoteEngine);
+  }
+
+  void repeatIfRead() {
+    if (isRead() && body.admission().isEmpty()) {
+      tries = Tries.ofRead();
+      outgoing.keep();
+    }
+  }
+
+  /** Not even a read is sent again. */
+  void askOnce(Target target) {
+    tries = Tries.once();
+    ask(target);
+  }
+
+  void searchLeader(boolean repeatable) {
+    boolean forwardedHere = hops > 0;
+    if (isRead() && outgoing.isKept()) {
+      tries = Tries.ofReadAtLeader();
+    } else if (repeatable && !forwardedHere && !isRead()) {
+      tries = Tries.ofKnownWrite();
+      outgoing.keep();
+    }
+    search = new LeaderSearch(backends, leaderWait, front.loop(), this, forwardedHere);
+    search.begin();
+  }
+
+  @Override
+  public void ask(Target target) {
+    BackHandler kept = front.back();
+    if (kept != null
+        && kept.target().equals(target)
+        && kept.isOpen()
+        && !backends.dialer().isOutdated(kept)) {
+      connected(kept);
+      return;
+    }
+    BackHandler idle = front.isLocal() ? backends.pool().take(target) : null;
+    if (idle != null) {
+      front.keep(idle);
+      connected(idle);
+      return;
+    }
+    dial(target);
+  }
+
+  private void dial(Target target) {
+    front.keep(null);
+    int dial = ++dials;
+    (target instanceof Target.RemoteEngine remote
+            ? remote.dial(front.channel())
+            : backends.dialer().dial(target, front.loop()))
+        .addListener(
+            dialed -> {
+              BackHandler fresh = dialed.isSuccess() ? (BackHandler) dialed.getNow() : null;
+              if (exchange.isFinished() || dial != dials) {
+                if (fresh != null) {
+                  fresh.close();
+                }
+              } else if (fresh != null) {
+                front.keep(fresh);
+                connected(fresh);
+              } else {
+                dialFailed(target, dialed.cause());
+              }
+            });
+  }
+
+  private void dialFailed(Target target, Throwable cause) {
+    if (target instanceof Target.Leader && search != null) {
+      search.dialFailed(cause);
+    } else if (cause instanceof Refusal refusal) {
+      exchange.finishWith(refusal.answer());
+    } else if (target instanceof Target.Engine) {
+      exchange.refuse(502, "cannot reach the engine: " + cause.getMessage());
+    } else {
+      exchange.finishWith(
+          DockerAnswer.undecided(503, "this node's server does not answer: " + cause.getMessage()));
+    }
+  }
+
+  private void connected(BackHandler to) {
+    back = to;
+    if (search != null) {
+      search.sent();
+    }
+    to.begin(this, head(to));
+    body.sendTo(to);
+  }
+
+  private HttpRequest head(BackHandler to) {
+    OutgoingHead head = new OutgoingHead(request, caller);
+    if (to.target() instanceof Target.Engine) {
+      return head.toEngine().setUri(dialect.target(request.uri()));
+    }
+    if (to.target() instanceof Target.RemoteEngine) {
+      return head.toEngine();
+    }
+    HttpRequest outgoing;
+    if (to.target() instanceof Target.Leader) {
+      outgoing = head.toLeader(to.ownNodeId(), hops, tries.forwarded());
+    } else {
+      backends.disconnects().answered(connectionId);
+      connectionId = backends.disconnects().open();
+      outgoing = head.toServer(backends.secret(), connectionId, tries.forwarded());
+      if (caller.isOperator()) {
+        backends
+            .engineVersions()
+            .builder()
+            .ifPresent(word -> outgoing.headers().set(Headers.BUILDER, word));
+      }
+    }
+    if (!front.peer().isEmpty() && !outgoing.headers().contains(Headers.PEER)) {
+      outgoing.headers().set(Headers.PEER, front.peer());
+    }
+    return outgoing;
+  }
+
+  @Override
+  public @Nullable ChannelFuture answer(HttpObject part) {
+    if (back != null
+        && back.target() instanceof Target.RemoteEngine remote
+        && part instanceof HttpResponse head
+        && !remote.mayAnswer(request, head.status().code())) {
+      failed(remote.failure(502, "answered with the unexpected status " + head.status().code()));
+      return null;
+    }
+    if (search != null
+        && GateHeaders.isUndecided(part)
+        && askNextLeader(search, GateHeaders.missedBody(part))) {
+      ReferenceCountUtil.release(part);
+      return null;
+    }
+    if (!isAtEngine()
+        && part instanceof HttpResponse head
+        && exchange.routing().replacesAnswer(head, this::dropAnswer)) {
+      return null;
+    }
+    if (isAtEngine()
+        && part instanceof HttpResponse head
+        && head.headers().contains("Api-Version")) {
+      head.headers().set("Api-Version", ApiVersion.HIGHEST.text());
+    }
+    return answer.part(part);
+  }
+
+  /** Asks the next leader, or answers with what is known if the time is over. */
+  private boolean askNextLeader(LeaderSearch among, boolean missedBody) {
+    if (!outgoing.isKept()) {
+      return false;
+    }
+    if (among.undecided()) {
+      takeBack();
+      return true;
+    }
+    if (tries.isUncertain() || missedBody) {
+      exchange.finishWith(UNKNOWN);
+      return true;
+    }
+    return false;
+  }
+
+  /** The back connection broke. */
+  @Override
+  public void failed(Throwable cause) {
+    if (exchange.isFinished()) {
+      return;
+    }
+    Target target = back == null ? null : back.target();
+    if (answer.isStarted()) {
+      front.close();
+    } else if (target != null && tries.brokeOff()) {
+      takeBack();
+      if (search != null) {
+        search.brokeOff();
+      } else {
+        dial(target);
+      }
+    } else {
+      drop();
+      exchange.finishWith(broken(target, cause));
+    }
+  }
+
+  /** The request is to be sent again, on another connection. */
+  private void takeBack() {
+    drop();
+    body.rewind();
+  }
+
+  private boolean isRead() {
+    return HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method());
+  }
+
+  private DockerAnswer broken(@Nullable Target target, Throwable cause) {
+    if (tries.isUncertain()) {
+      return UNKNOWN;
+    }
+    if (target instanceof Target.Leader leader) {
+      return DockerAnswer.error(
+          500,
+          "rpc error: code = Unknown desc = the connection to the leader "
+              + leader.nodeId()
+              + " broke before it answered"
+              + (isRead() ? "" : ": the request may or may not have been carried out"));
+    }
+    if (target instanceof Target.RemoteEngine remote) {
+      return (cause instanceof Refusal refusal
+              ? refusal
+              : remote.failure(502, "broke off before it answered"))
+          .answer();
+    }
+    String who = target instanceof Target.Engine ? "the engine" : "this node's server";
+    return DockerAnswer.error(502, who + " broke off before it answered: " + cause.getMessage());
+  }
+
+  @Override
+  public void noLeader(int status, String message) {
+    exchange.finishWith(tries.isUncertain() ? UNKNOWN : DockerAnswer.undecided(status, message));
+  }
+
+  @Override
+  public void deposed() {
+    BackHandler to = back;
+    if (to != null && !answer.isStarted()) {
+      to.close();
+      failed(new IllegalStateException("another manager leads"));
+    }
+  }
+
+  private void dropAnswer() {
+    endSearch();
+    drop();
+  }
+
+  private void drop() {
+    back = null;
+    body.detach();
+    front.keep(null);
+  }
+
+  void endSearch() {
+    if (search != null) {
+      search.end();
+    }
+  }
+}

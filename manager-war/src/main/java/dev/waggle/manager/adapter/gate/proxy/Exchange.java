@@ -1,0 +1,229 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.GateHeaders;
+import dev.waggle.manager.adapter.gate.handler.ClientConnection;
+import dev.waggle.manager.adapter.gate.handler.Responder;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.EngineDialect;
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import dev.waggle.manager.adapter.gate.upstream.Target;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request and its answer, and how they end: answered, as a tunnel, or left by the client.
+ * {@link IncomingBody} reads the request, {@link Routing} decides who gets it, {@link Delivery}
+ * brings it there, and {@link AnswerRelay} writes the answer. Touched by the client connection's
+ * event loop only.
+ */
+final class Exchange implements AnswerRelay.Course, ClientConnection {
+  /**
+   * What the parts of an exchange know from the start.
+   *
+   * @param dialect taken once: the request must get the version for which it was translated
+   */
+  record Asked(
+      FrontHandler front,
+      GateContext context,
+      HttpRequest request,
+      Caller caller,
+      EngineDialect dialect) {}
+
+  private final FrontHandler front;
+  private final GateContext context;
+  private final HttpRequest request;
+  private final IncomingBody body;
+  private final AnswerRelay answer;
+  private final Delivery delivery;
+  private final Routing routing;
+  private @Nullable Responder responder;
+  private boolean finished;
+
+  Exchange(FrontHandler front, GateContext context, HttpRequest request, Caller caller) {
+    this.front = front;
+    this.context = context;
+    this.request = request;
+    Asked asked =
+        new Asked(front, context, request, caller, context.backends().engineVersions().dialect());
+    this.body = new IncomingBody(this, asked);
+    this.answer = new AnswerRelay(front, request, this, GateHeaders.isForwarded(request, caller));
+    this.delivery = new Delivery(this, asked, body, answer);
+    this.routing = new Routing(this, asked, body, delivery);
+  }
+
+  IncomingBody body() {
+    return body;
+  }
+
+  Routing routing() {
+    return routing;
+  }
+
+  boolean isFinished() {
+    return finished;
+  }
+
+  /** Called when the request's head is there and, if it has no body, its end. */
+  void start() {
+    routing.start();
+  }
+
+  HttpMethod method() {
+    return request.method();
+  }
+
+  /** From here on the answer depends neither on the server nor on who leads. */
+  void respondWith(Responder own) {
+    responder = own;
+    own.start();
+  }
+
+  @Override
+  public Channel channel() {
+    return front.channel();
+  }
+
+  @Override
+  public @Nullable ChannelFuture answer(HttpObject part) {
+    return answer.part(part);
+  }
+
+  @Override
+  public ChannelFuture write(ByteBuf chunk) {
+    return front.write(new DefaultHttpContent(chunk));
+  }
+
+  @Override
+  public void flush() {
+    front.flush();
+  }
+
+  @Override
+  public boolean hasAnswerStarted() {
+    return answer.isStarted();
+  }
+
+  @Override
+  public void upgrade(ChannelHandler handler) {
+    finish();
+    front.keep(null);
+    HttpResponse switching =
+        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
+    switching
+        .headers()
+        .set(HttpHeaderNames.CONNECTION, "Upgrade")
+        .set(HttpHeaderNames.UPGRADE, "tcp");
+    front.write(switching);
+    front.flush();
+    front.become(handler);
+    front.handOver();
+  }
+
+  @Override
+  public void close() {
+    front.close();
+  }
+
+  @Override
+  public boolean mayTunnel() {
+    return delivery.isAtEngine() && body.hasEnded();
+  }
+
+  @Override
+  public void started() {
+    delivery.endSearch();
+  }
+
+  @Override
+  public void tunnel() {
+    BackHandler to = delivery.back();
+    if (to == null) {
+      throw new AssertionError("an answer without a connection: " + request.uri());
+    }
+    finish();
+    front.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    to.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    Tunnel[] directions = Tunnel.between(front.channel(), to.channel());
+    front.become(directions[0]);
+    to.become(directions[1]);
+    front.handOver();
+    front.channel().flush();
+    front.channel().read();
+    to.channel().read();
+  }
+
+  void refuse(int status, String message) {
+    finishWith(DockerAnswer.error(status, message));
+  }
+
+  @Override
+  public void finishWith(DockerAnswer own) {
+    if (finished) {
+      return;
+    }
+    if (answer.isStarted()) {
+      front.close();
+      return;
+    }
+    if (delivery.back() != null) {
+      front.keep(null);
+    }
+    answer.write(own, !body.hasEnded());
+    ended();
+  }
+
+  @Override
+  public void ended() {
+    if (finished) {
+      return;
+    }
+    finish();
+    context.backends().disconnects().answered(delivery.connectionId());
+    BackHandler back = delivery.back();
+    if (back != null) {
+      if (answer.closesBack() || !body.hasEnded() || back.target() instanceof Target.RemoteEngine) {
+        front.keep(null);
+      } else {
+        back.release();
+      }
+    }
+    front.answered(answer.closesFront() || !body.hasEnded());
+  }
+
+  /** The client left. */
+  void gone() {
+    if (!finished) {
+      finish();
+      context.backends().disconnects().gone(delivery.connectionId());
+    }
+  }
+
+  @Override
+  public void failed(Throwable cause) {
+    delivery.failed(cause);
+  }
+
+  /** Frees all that it holds but the connections. */
+  void finish() {
+    finished = true;
+    if (responder != null) {
+      responder.stop();
+    }
+    delivery.endSearch();
+    body.release();
+  }
+}

@@ -1,0 +1,311 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.ClientGuard;
+import dev.waggle.manager.adapter.gate.access.RootGuard;
+import dev.waggle.manager.adapter.gate.http.Deadline;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client connection: its requests in order, one under way at a time. After a request's end it
+ * goes on reading, because only so a client that leaves is noticed; what comes early the decoder
+ * holds, also while the client does not take its answers.
+ */
+public final class FrontHandler extends ChannelInboundHandlerAdapter {
+  private final GateContext gate;
+  private final RequestDecoder decoder;
+  private final AnswerEncoder encoder;
+  private final HeadTimeout headTimeout;
+  private final String peer;
+  private final Caller caller;
+  private @Nullable ChannelHandlerContext ctx;
+  private @Nullable HttpRequest withoutBody;
+  private @Nullable Exchange current;
+  private @Nullable BackHandler back;
+  private boolean closing;
+
+  private FrontHandler(GateContext gate, Caller caller, String peer) {
+    this.gate = gate;
+    this.decoder = RequestDecoder.of(caller);
+    this.encoder = new AnswerEncoder();
+    this.headTimeout = new HeadTimeout(gate.limits().head());
+    this.caller = caller;
+    this.peer = peer;
+  }
+
+  /**
+   * Serves HTTP on the connection.
+   *
+   * @param peer the client's address, empty on the local socket
+   */
+  public static void install(Channel channel, GateContext gate, Caller caller, String peer) {
+    FrontHandler front = new FrontHandler(gate, caller, peer);
+    channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, front);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    ctx = context;
+  }
+
+  private ChannelHandlerContext ctx() {
+    if (ctx == null) {
+      throw new AssertionError("not in a pipeline");
+    }
+    return ctx;
+  }
+
+  Channel channel() {
+    return ctx().channel();
+  }
+
+  EventLoop loop() {
+    return channel().eventLoop();
+  }
+
+  String peer() {
+    return peer;
+  }
+
+  /** Whether its client is one of this machine, by the local socket. */
+  boolean isLocal() {
+    return peer.isEmpty();
+  }
+
+  @Nullable BackHandler back() {
+    return back;
+  }
+
+  /** Keeps this back connection for the next request and closes the one kept before. */
+  void keep(@Nullable BackHandler newBack) {
+    if (back != null && back != newBack) {
+      back.close();
+    }
+    back = newBack;
+  }
+
+  ChannelFuture write(HttpObject part) {
+    if (part instanceof HttpResponse) {
+      encoder.answering(current == null ? HttpMethod.GET : current.method());
+    }
+    return ctx().write(part);
+  }
+
+  void flush() {
+    ctx().flush();
+  }
+
+  void close() {
+    ctx().close();
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    context.read();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslCloseCompletionEvent) {
+      context.close();
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object msg) {
+    if (closing) {
+      ReferenceCountUtil.release(msg);
+    } else {
+      take((HttpObject) msg);
+    }
+  }
+
+  private void take(HttpObject part) {
+    if (part instanceof HttpRequest request) {
+      takeHead(request);
+    } else if (current != null) {
+      current.body().part((HttpContent) part);
+    } else if (withoutBody != null && part instanceof LastHttpContent last) {
+      HttpRequest request = withoutBody;
+      withoutBody = null;
+      current = new Exchange(this, gate, request, callerNow(request));
+      current.body().part(last);
+      current.start();
+    } else {
+      ReferenceCountUtil.release(part);
+    }
+  }
+
+  private void takeHead(HttpRequest request) {
+    headTimeout.headComplete();
+    if (RootGuard.bars(channel(), caller)) {
+      takeNoMore();
+      close();
+    } else if (request.decoderResult().isFailure()) {
+      HttpResponse answer = malformed(request.decoderResult().cause()).response();
+      HttpUtil.setKeepAlive(answer, false);
+      write(answer);
+      linger();
+    } else if (HttpUtil.getContentLength(request, 0L) == 0
+        && !HttpUtil.isTransferEncodingChunked(request)) {
+      // Its end is the next thing that the decoder hands over.
+      withoutBody = request;
+    } else {
+      current = new Exchange(this, gate, request, callerNow(request));
+      current.start();
+    }
+  }
+
+  /** Asked for each request: a connection may stand longer than its node is a manager. */
+  private Caller callerNow(HttpRequest request) {
+    if (caller instanceof Caller.Barred) {
+      HttpUtil.setKeepAlive(request, false); // its next connection is judged anew
+    }
+    return ClientGuard.checked(
+        caller.amongst(gate.trust().managers()), request, gate.trust().clients());
+  }
+
+  private static DockerAnswer malformed(Throwable cause) {
+    int status =
+        cause instanceof TooLongHttpLineException
+            ? 414
+            : cause instanceof TooLongHttpHeaderException ? 431 : 400;
+    return DockerAnswer.error(status, "malformed request: " + cause.getMessage());
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    if (!closing && current != null && !current.body().hasEnded()) {
+      current.body().flushAndRead();
+      return;
+    }
+    if (!closing && current != null) {
+      current.body().flush();
+    }
+    if (!decoder.holdsNext()) {
+      context.read();
+    }
+  }
+
+  /** Reads more of the body of the request, if it is still the one under way. */
+  void readBody(Exchange exchange) {
+    if (exchange == current) {
+      ctx().read();
+    }
+  }
+
+  /** The request under way has its whole answer. */
+  void answered(boolean close) {
+    Exchange done = current;
+    current = null;
+    if (close) {
+      if (done != null && done.body().hasEnded()) {
+        takeNoMore();
+        ctx().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+      } else {
+        linger();
+      }
+      return;
+    }
+    flush();
+    // Not from within the back connection's read: its own turn must end first.
+    loop().execute(this::next);
+  }
+
+  /** Goes on to the next request, unless the client leaves its answers to lie here. */
+  private void next() {
+    ChannelHandlerContext before = channel().pipeline().context(headTimeout);
+    if (closing || current != null || before == null || !channel().isWritable()) {
+      return;
+    }
+    boolean begun = decoder.holdsNext();
+    headTimeout.awaitHead(ctx(), begun);
+    decoder.next();
+    if (begun) {
+      before.fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    loop().execute(this::next);
+  }
+
+  /**
+   * Closes so that the answer arrives: with bytes of the client unread, the kernel would tell it of
+   * a broken connection instead.
+   */
+  private void linger() {
+    takeNoMore();
+    flush();
+    if (channel() instanceof DuplexChannel duplex
+        && channel().pipeline().get(SslHandler.class) == null) {
+      ctx().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> duplex.shutdownOutput());
+    }
+    Deadline.closes(channel(), gate.limits().linger());
+    ctx().read();
+  }
+
+  /** What still comes is thrown away as the bytes that it is. */
+  private void takeNoMore() {
+    closing = true;
+    if (channel().pipeline().context(decoder) != null) {
+      channel().pipeline().remove(decoder);
+    }
+  }
+
+  /** Stops being HTTP, but for what the client has sent already: {@link #handOver}. */
+  void become(ChannelHandler tunnel) {
+    current = null;
+    back = null;
+    channel().pipeline().addLast(tunnel);
+    channel().pipeline().remove(this);
+    channel().pipeline().remove(headTimeout);
+    channel().pipeline().remove(encoder);
+  }
+
+  /** What the decoder still holds goes to the tunnel, whose other end takes bytes by now. */
+  void handOver() {
+    channel().pipeline().remove(decoder);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    if (current != null) {
+      current.gone();
+      current = null;
+    } else if (back != null && isLocal()) {
+      gate.backends().pool().add(back);
+      back = null;
+    }
+    keep(null);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    context.close();
+  }
+}

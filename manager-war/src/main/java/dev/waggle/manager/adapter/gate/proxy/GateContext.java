@@ -1,0 +1,26 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.access.Trust;
+import dev.waggle.manager.adapter.gate.handler.HandlerTable;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.upstream.Backends;
+
+/** What all connections of one gate share. */
+public record GateContext(
+    GateLimits limits,
+    Trust trust,
+    Backends backends,
+    HandlerTable handlers,
+    BodyBudget bodies,
+    BodyBudget strangersBodies) {
+
+  public GateContext(GateLimits limits, Trust trust, Backends backends, HandlerTable handlers) {
+    this(
+        limits,
+        trust,
+        backends,
+        handlers,
+        new BodyBudget(limits.bodiesInFlight()),
+        new BodyBudget(GateLimits.STRANGERS_BODIES));
+  }
+}

@@ -1,0 +1,44 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+
+/**
+ * The header lines of a request, limited in number: each takes some 200 bytes of memory, however
+ * short it is.
+ */
+final class HeaderLimit extends DefaultHttpHeaders {
+  /** The server behind takes 100, of which the gate writes some. */
+  static final int MOST = 80;
+
+  static final HttpHeadersFactory FACTORY =
+      new HttpHeadersFactory() {
+        @Override
+        public HttpHeaders newHeaders() {
+          return new HeaderLimit();
+        }
+
+        @Override
+        public HttpHeaders newEmptyHeaders() {
+          return new HeaderLimit();
+        }
+      };
+
+  private HeaderLimit() {
+    super(
+        DefaultHttpHeadersFactory.headersFactory().getNameValidator(),
+        DefaultHttpHeadersFactory.headersFactory().getValueValidator());
+  }
+
+  /** The decoder's way to add a line. */
+  @Override
+  public HttpHeaders add(CharSequence name, Object value) {
+    if (size() >= MOST) {
+      throw new TooLongHttpHeaderException("more than " + MOST + " header lines");
+    }
+    return super.add(name, value);
+  }
+}

@@ -1,0 +1,220 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request's body as the client sends it: gathered within its limits, or read as fast as the back
+ * connection takes it. Touched by the client connection's event loop only.
+ */
+final class IncomingBody {
+  private final Exchange exchange;
+  private final FrontHandler front;
+  private final HttpRequest request;
+  private final Duration patience;
+  private final BodyAdmission admission;
+  private final OutgoingBody outgoing = new OutgoingBody();
+  private @Nullable Runnable whenWhole;
+  private @Nullable Future<?> timeout;
+  private @Nullable BackHandler back;
+  private boolean unlimited;
+  private boolean gathering;
+  private boolean continued;
+  private boolean paused;
+  private boolean ended;
+  private boolean unwanted;
+
+  IncomingBody(Exchange exchange, Exchange.Asked asked) {
+    this.exchange = exchange;
+    this.front = asked.front();
+    this.request = asked.request();
+    GateLimits limits = asked.context().limits();
+    this.patience = asked.caller().isStranger() ? limits.head() : limits.bodyTime();
+    this.admission = new BodyAdmission(request, asked.caller(), asked.context());
+  }
+
+  BodyAdmission admission() {
+    return admission;
+  }
+
+  OutgoingBody outgoing() {
+    return outgoing;
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+
+  /** Unless it is gathered it streams to an engine, so that the gate never holds much of it. */
+  void allowAnySize() {
+    unlimited = true;
+  }
+
+  /**
+   * Runs the action when all of it is here, or refuses the request. So a slow client ties up no
+   * thread of the server or the leader, and one that leaves half-way is nothing to them.
+   */
+  void gather(Runnable action) {
+    if (gathering) {
+      action.run(); // an earlier handler has waited for it
+      return;
+    }
+    gathering = true;
+    unlimited = false;
+    Optional<DockerAnswer> refusal = admission.refuseDeclared();
+    if (refusal.isPresent()) {
+      exchange.finishWith(refusal.get());
+      return;
+    }
+    continueExpected();
+    if (ended) {
+      action.run();
+      return;
+    }
+    whenWhole = action;
+    outgoing.gather(front.channel().alloc());
+    timeout = front.loop().schedule(this::giveUp, patience.toMillis(), TimeUnit.MILLISECONDS);
+    if (paused) {
+      flushAndRead();
+    }
+  }
+
+  /** Only as long as nobody has got the request: afterwards it may be carried out. */
+  private void giveUp() {
+    if (whenWhole != null) {
+      exchange.refuse(408, "timed out reading the request body: send the request again");
+    }
+  }
+
+  private void gathered(Runnable action) {
+    whenWhole = null;
+    stopTimeout();
+    action.run();
+  }
+
+  private void stopTimeout() {
+    if (timeout != null) {
+      timeout.cancel(false);
+    }
+  }
+
+  void continueExpected() {
+    if (!continued && HttpUtil.is100ContinueExpected(request)) {
+      continued = true;
+      front.write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+      front.flush();
+    }
+  }
+
+  /** Puts these bytes in the place of a body that has been gathered. */
+  void replace(byte[] whole) {
+    outgoing.replace(whole);
+    if (HttpUtil.isContentLengthSet(request)) {
+      HttpUtil.setContentLength(request, whole.length);
+    }
+  }
+
+  /** Takes a part of the request's body. */
+  void part(HttpContent part) {
+    boolean malformed = part.decoderResult().isFailure();
+    if (part instanceof LastHttpContent && !malformed) {
+      ended = true;
+    }
+    if (exchange.isFinished() || unwanted && !outgoing.isKept()) {
+      ReferenceCountUtil.release(part);
+      return;
+    }
+    if (malformed) {
+      ReferenceCountUtil.release(part);
+      exchange.refuse(400, "malformed request body");
+      return;
+    }
+    Optional<DockerAnswer> refusal =
+        unlimited ? Optional.empty() : admission.refusePart(part.content().readableBytes());
+    if (refusal.isPresent()) {
+      ReferenceCountUtil.release(part);
+      exchange.finishWith(refusal.get());
+    } else {
+      outgoing.add(part);
+      if (back != null) {
+        outgoing.sendTo(back);
+      }
+      if (ended && whenWhole != null) {
+        gathered(whenWhole);
+      }
+    }
+  }
+
+  /** Sends what came and reads more of the body once it is on its way. */
+  void flushAndRead() {
+    BackHandler to = back;
+    if (to == null) {
+      // Nobody takes the body yet: the rest waits in the kernel.
+      paused = whenWhole == null;
+      if (!paused) {
+        front.readBody(exchange);
+      }
+      return;
+    }
+    to.flush();
+    ChannelFuture written = outgoing.lastWrite();
+    if (written == null) {
+      front.readBody(exchange);
+      return;
+    }
+    written.addListener(
+        done -> {
+          // The other side may refuse the rest and still answer: read on, throw away.
+          unwanted |= !done.isSuccess() && back == to;
+          front.readBody(exchange);
+        });
+  }
+
+  void flush() {
+    if (back != null) {
+      back.flush();
+    }
+  }
+
+  /** Sends what has come behind the request's head, and the rest as it comes. */
+  void sendTo(BackHandler to) {
+    back = to;
+    outgoing.sendTo(to);
+    to.flush();
+    if (!ended) {
+      flushAndRead();
+    }
+  }
+
+  /** The back connection is given up. */
+  void detach() {
+    back = null;
+  }
+
+  /** All of it is to be sent again. */
+  void rewind() {
+    unwanted = false;
+    outgoing.rewind();
+  }
+
+  void release() {
+    stopTimeout();
+    admission.release();
+    outgoing.release();
+  }
+}

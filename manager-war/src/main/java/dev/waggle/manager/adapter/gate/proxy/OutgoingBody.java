@@ -1,0 +1,115 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.upstream.BackHandler;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a request's body on their way. Of a request that may have to be sent a second time
+ * all parts are kept until its end; {@link BodyAdmission} bounds what that can be. Touched by the
+ * exchange's event loop only.
+ */
+final class OutgoingBody {
+  private final Deque<HttpContent> unsent = new ArrayDeque<>();
+  private final Deque<HttpContent> sent = new ArrayDeque<>();
+  private @Nullable ByteBuf gathered;
+  private boolean kept;
+  private @Nullable ChannelFuture lastWrite;
+
+  /** From now on what is sent is kept for {@link #rewind}; to be called before the first send. */
+  void keep() {
+    kept = true;
+  }
+
+  boolean isKept() {
+    return kept;
+  }
+
+  /**
+   * From now on what comes is put together until the last part is here: as parts of a few bytes it
+   * would take many times its size.
+   */
+  void gather(ByteBufAllocator allocator) {
+    gathered = allocator.buffer();
+  }
+
+  /** Takes the part over. */
+  void add(HttpContent part) {
+    ByteBuf bytes = gathered;
+    if (bytes == null) {
+      unsent.add(part);
+      return;
+    }
+    bytes.writeBytes(part.content());
+    part.release();
+    if (part instanceof LastHttpContent) {
+      gathered = null;
+      unsent.add(new DefaultLastHttpContent(bytes));
+    }
+  }
+
+  /** A copy of what was not sent yet. */
+  byte[] unsent() {
+    byte[] bytes = new byte[unsent.stream().mapToInt(part -> part.content().readableBytes()).sum()];
+    int at = 0;
+    for (HttpContent part : unsent) {
+      int length = part.content().readableBytes();
+      part.content().getBytes(part.content().readerIndex(), bytes, at, length);
+      at += length;
+    }
+    return bytes;
+  }
+
+  /** Puts these bytes in the place of a whole body of which nothing was sent. */
+  void replace(byte[] bytes) {
+    release();
+    unsent.add(new DefaultLastHttpContent(Unpooled.wrappedBuffer(bytes)));
+  }
+
+  /** Writes all that came, without a flush. */
+  void sendTo(BackHandler to) {
+    while (!unsent.isEmpty()) {
+      HttpContent part = unsent.remove();
+      if (kept) {
+        sent.add(part.retainedDuplicate());
+      }
+      lastWrite = to.send(part);
+    }
+  }
+
+  /** The write of the newest part; null if nothing was sent on this connection. */
+  @Nullable ChannelFuture lastWrite() {
+    return lastWrite;
+  }
+
+  /** The whole body is to be sent again, on another connection. */
+  void rewind() {
+    if (!kept) {
+      throw new AssertionError("a body that is not kept cannot be sent again");
+    }
+    while (!sent.isEmpty()) {
+      unsent.addFirst(sent.removeLast());
+    }
+    lastWrite = null;
+  }
+
+  void release() {
+    if (gathered != null) {
+      gathered.release();
+      gathered = null;
+    }
+    unsent.forEach(ReferenceCountUtil::release);
+    unsent.clear();
+    sent.forEach(ReferenceCountUtil::release);
+    sent.clear();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.util.List;
+
+/**
+ * Reads requests within the gate's limits, one at a time, and refuses bodies that could end in two
+ * places. What comes behind a request waits as the bytes that it is: as objects it would take many
+ * times that.
+ */
+final class RequestDecoder extends HttpRequestDecoder {
+  /** Go's limit, and so Docker's: clients put long lists into the request line. */
+  private static final int TRUSTED_BYTES = 1 << 20;
+
+  private static final int LINE_BYTES = 8 * 1024;
+  private static final int HEAD_BYTES = 16 * 1024;
+
+  private boolean whole;
+
+  private RequestDecoder(int lineBytes, int headBytes) {
+    super(
+        new HttpDecoderConfig()
+            .setMaxInitialLineLength(lineBytes)
+            .setMaxHeaderSize(headBytes)
+            .setMaxChunkSize(64 * 1024)
+            .setHeadersFactory(HeaderLimit.FACTORY)
+            .setTrailersFactory(HeaderLimit.FACTORY)
+            .setUseRfc9112TransferEncoding(true));
+  }
+
+  /** With the limits for that caller: who may ask for the swarm's objects may name many. */
+  static RequestDecoder of(Caller caller) {
+    return caller.isOperator() || caller.isManager()
+        ? new RequestDecoder(TRUSTED_BYTES, TRUSTED_BYTES)
+        : new RequestDecoder(LINE_BYTES, HEAD_BYTES);
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext ctx, ByteBuf bytes, List<Object> out)
+      throws Exception {
+    if (!whole) {
+      super.decode(ctx, bytes, out);
+      whole = !out.isEmpty() && out.get(out.size() - 1) instanceof LastHttpContent;
+    }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+    if (whole) {
+      // The decoder would read on by itself, since it has made nothing of what came.
+      ctx.fireChannelReadComplete();
+    } else {
+      super.channelReadComplete(ctx);
+    }
+  }
+
+  /** Whether something has come that waits for {@link #next}. */
+  boolean holdsNext() {
+    return whole && actualReadableBytes() > 0;
+  }
+
+  /** The next request may be read; what has come of it already is, with the next bytes or none. */
+  void next() {
+    whole = false;
+  }
+}

@@ -1,0 +1,204 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.GateHeaders;
+import dev.waggle.manager.adapter.gate.access.Route;
+import dev.waggle.manager.adapter.gate.access.Routes;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.HandlerChain;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.Backends;
+import dev.waggle.manager.adapter.gate.upstream.SideCalls;
+import dev.waggle.manager.adapter.gate.upstream.Target;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import dev.waggle.manager.adapter.gate.upstream.WithoutEngine;
+import dev.waggle.manager.core.decision.RejectedException;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of one request: its {@link Route}, then its handlers, until the gate has answered it or
+ * {@link Delivery} takes it to a target. Touched by the client connection's event loop only.
+ */
+final class Routing implements HandlerChain.Client {
+  private static final Logger LOG = System.getLogger(Routing.class.getName());
+  private static final String NO_MANAGER =
+      "the request was forwarded by a node that is no longer a manager: use another manager";
+
+  private final Exchange exchange;
+  private final Exchange.Asked asked;
+  private final FrontHandler front;
+  private final Backends backends;
+  private final HttpRequest request;
+  private final IncomingBody body;
+  private final Delivery delivery;
+  private @Nullable HandlerChain handlers;
+
+  Routing(Exchange exchange, Exchange.Asked asked, IncomingBody body, Delivery delivery) {
+    this.exchange = exchange;
+    this.asked = asked;
+    this.front = asked.front();
+    this.backends = asked.context().backends();
+    this.request = asked.request();
+    this.body = body;
+    this.delivery = delivery;
+  }
+
+  void start() {
+    Caller caller = asked.caller();
+    Optional<String> fault = body.admission().framingFault();
+    if (fault.isPresent()) {
+      exchange.refuse(400, fault.get());
+      return;
+    }
+    if (GateHeaders.isForwardedByNonManager(request, caller)) {
+      exchange.finishWith(DockerAnswer.undecided(503, NO_MANAGER));
+      return;
+    }
+    delivery.repeatIfRead();
+    Route route =
+        Routes.of(caller, request.method().name(), request.uri(), GateHeaders.wish(request));
+    Optional<String> tooNew = asked.dialect().tooNew(request.uri());
+    if (route instanceof Route.Refused refused) {
+      exchange.refuse(refused.status(), refused.message());
+    } else if (tooNew.isPresent() && GateHeaders.hops(request, caller) == 0) {
+      exchange.refuse(400, tooNew.get());
+    } else if (StartHold.concerns(route, caller, backends.leaders())) {
+      new StartHold(asked.context(), front.loop(), exchange).then(() -> runHandlers(route));
+    } else {
+      runHandlers(route);
+    }
+  }
+
+  private void runHandlers(Route route) {
+    if (route instanceof Route.AtEngine) {
+      body.allowAnySize();
+    }
+    Duration startWait = asked.context().limits().startWait();
+    Upstreams upstreams = new SideCalls(backends, startWait, front.loop(), asked.caller());
+    handlers =
+        asked
+            .context()
+            .handlers()
+            .match(ApiRequest.of(request, asked.caller(), route, asked.dialect(), upstreams));
+    follow(handlers.run(this), route);
+  }
+
+  /** Whether a handler replaces this answer of a manager; then {@code drop} runs first. */
+  boolean replacesAnswer(HttpResponse answer, Runnable drop) {
+    Optional<CompletableFuture<NextHop>> replaced =
+        handlers == null ? Optional.empty() : handlers.replaceAnswer(answer);
+    if (replaced.isPresent()) {
+      drop.run();
+      follow(replaced.get(), new Route.Refused(500, "a handler has dropped the answer"));
+    }
+    return replaced.isPresent();
+  }
+
+  private void follow(CompletableFuture<NextHop> decided, Route route) {
+    decided
+        .thenAcceptAsync(hop -> take(hop, route), this)
+        .exceptionally(
+            bug -> {
+              // Without this the client would wait for ever.
+              LOG.log(Level.ERROR, "a request failed in the gate; closing its connection", bug);
+              front.close();
+              return null;
+            });
+  }
+
+  private void take(NextHop hop, Route route) {
+    if (exchange.isFinished()) {
+      return;
+    }
+    if (hop instanceof NextHop.Answered own) {
+      exchange.finishWith(own.answer());
+    } else if (hop instanceof NextHop.TakenOver taken) {
+      takeOver(taken);
+    } else if (hop instanceof NextHop.ToNode to) {
+      body.continueExpected();
+      delivery.askOnce(to.target());
+    } else if (hop instanceof NextHop.ToLeader to) {
+      request.setUri(to.target());
+      send(new Route.AtLeader(true));
+    } else {
+      if (hop instanceof NextHop.Rewritten rewritten) {
+        request.setUri(rewritten.target());
+        body.replace(rewritten.body());
+      }
+      send(route);
+    }
+  }
+
+  private void takeOver(NextHop.TakenOver taken) {
+    try {
+      exchange.respondWith(taken.responder().apply(exchange));
+    } catch (Refusal | RejectedException e) {
+      exchange.finishWith(NextHop.failed(e).answer());
+    }
+  }
+
+  private void send(Route route) {
+    if (route instanceof Route.Refused refused) {
+      exchange.refuse(refused.status(), refused.message());
+    } else if (route instanceof Route.AtEngine) {
+      sendToEngine();
+    } else {
+      body.gather(() -> sendToManager(route));
+    }
+  }
+
+  private void sendToEngine() {
+    Optional<Path> socket = backends.engine().socket();
+    if (socket.isEmpty()) {
+      exchange.finishWith(WithoutEngine.answer(request.method().name(), request.uri()));
+      return;
+    }
+    body.continueExpected();
+    delivery.ask(new Target.Engine(socket.get()));
+  }
+
+  private void sendToManager(Route route) {
+    if (route instanceof Route.AtLeader at && backends.isFollower()) {
+      delivery.searchLeader(at.repeatable());
+    } else {
+      delivery.ask(backends.server());
+    }
+  }
+
+  @Override
+  public CompletableFuture<byte[]> wholeBody() {
+    CompletableFuture<byte[]> whole = new CompletableFuture<>();
+    body.gather(() -> whole.complete(body.outgoing().unsent()));
+    return whole;
+  }
+
+  @Override
+  public boolean hasLeft() {
+    return exchange.isFinished();
+  }
+
+  /** A handler may complete on any thread, also after the gate has closed. */
+  @Override
+  public void execute(Runnable action) {
+    if (front.loop().inEventLoop()) {
+      action.run();
+      return;
+    }
+    try {
+      front.loop().execute(action);
+    } catch (RejectedExecutionException e) {
+      // The connection has closed with the gate.
+    }
+  }
+}

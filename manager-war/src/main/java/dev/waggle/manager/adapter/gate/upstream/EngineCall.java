@@ -1,0 +1,104 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.timeout.ReadTimeoutHandler;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/** A small request to the host's engine for no client, on a connection of its own. */
+record EngineCall(EventLoop loop, Path engine) {
+  private static final int MOST_BYTES = 1 << 20;
+
+  /**
+   * Tells one of the two once, on the event loop.
+   *
+   * @param limitSeconds for which the engine may be silent
+   * @param answered may read the response until it returns
+   * @param failed told why there is none
+   */
+  void send(
+      FullHttpRequest request,
+      int limitSeconds,
+      Consumer<FullHttpResponse> answered,
+      Consumer<String> failed) {
+    request
+        .headers()
+        .set(HttpHeaderNames.HOST, "localhost")
+        .set(HttpHeaderNames.CONNECTION, "close");
+    new Bootstrap()
+        .group(loop)
+        .channel(EpollDomainSocketChannel.class)
+        .handler(
+            new ChannelInitializer<Channel>() {
+              @Override
+              protected void initChannel(Channel channel) {
+                channel
+                    .pipeline()
+                    .addLast(
+                        new ReadTimeoutHandler(limitSeconds),
+                        new HttpClientCodec(),
+                        new HttpObjectAggregator(MOST_BYTES),
+                        new Answer(request, answered, failed));
+              }
+            })
+        .connect(new DomainSocketAddress(engine.toFile()))
+        .addListener(
+            connected -> {
+              if (!connected.isSuccess()) {
+                failed.accept("cannot reach the engine: " + connected.cause().getMessage());
+              }
+            });
+  }
+
+  private static final class Answer extends SimpleChannelInboundHandler<FullHttpResponse> {
+    private final FullHttpRequest request;
+    private final Consumer<FullHttpResponse> answered;
+    private final Consumer<String> failed;
+    private boolean told;
+
+    Answer(FullHttpRequest request, Consumer<FullHttpResponse> answered, Consumer<String> failed) {
+      this.request = request;
+      this.answered = answered;
+      this.failed = failed;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) {
+      ctx.writeAndFlush(request);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse response) {
+      if (!told) {
+        told = true;
+        answered.accept(response);
+      }
+      ctx.close();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+      if (!told) {
+        told = true;
+        failed.accept("the engine broke off before it answered");
+      }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+      ctx.close();
+    }
+  }
+}

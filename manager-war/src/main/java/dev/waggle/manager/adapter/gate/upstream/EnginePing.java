@@ -1,0 +1,143 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+import dev.waggle.manager.adapter.gate.http.EngineDialect;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.model.api.ApiVersion;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** The poll of the engine's API version, on an event loop. */
+public final class EnginePing implements EngineVersions {
+  private static final int ANSWER_SECONDS = 2;
+
+  /** Engines before 29 serve all old versions that Waggle does. */
+  private static final String DROPS_OLD_VERSIONS = "1.52";
+
+  /** An engine that comes up refuses new clients until its version is known here. */
+  private static final long RETRY_MILLIS = 250;
+
+  private final EngineAddress engine;
+  private final EventLoop loop;
+  private final Duration period;
+  private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
+  private volatile EngineDialect seen = EngineDialect.UNKNOWN;
+  private final AtomicBoolean started = new AtomicBoolean();
+  private volatile Optional<String> builder = Optional.empty();
+  private volatile boolean closed;
+  private boolean knowsLowest;
+
+  public EnginePing(EngineAddress engine, EventLoop loop, Duration period) {
+    this.engine = engine;
+    this.loop = loop;
+    this.period = period;
+  }
+
+  @Override
+  public EngineDialect dialect() {
+    return seen;
+  }
+
+  @Override
+  public Optional<String> builder() {
+    return builder;
+  }
+
+  /** Begins to ask; the stage completes when the engine has answered once or did not. */
+  public CompletionStage<@Nullable Void> start() {
+    if (!started.getAndSet(true)) {
+      loop.execute(this::ask);
+    }
+    return first;
+  }
+
+  public void close() {
+    closed = true;
+  }
+
+  private void ask() {
+    if (closed) {
+      return;
+    }
+    engine
+        .socket()
+        .ifPresentOrElse(
+            socket ->
+                new EngineCall(loop, socket)
+                    .send(
+                        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.HEAD, "/_ping"),
+                        ANSWER_SECONDS,
+                        response -> heard(socket, response.headers()),
+                        silent -> missed()),
+            () -> {
+              seen = EngineDialect.UNKNOWN;
+              builder = Optional.empty();
+              asked();
+            });
+  }
+
+  private void heard(Path socket, HttpHeaders headers) {
+    Optional<ApiVersion> highest = ApiVersion.parse(headers.get("Api-Version", ""));
+    if (highest.isEmpty()) {
+      asked();
+      return;
+    }
+    builder = Optional.ofNullable(headers.get("Builder-Version"));
+    if (!highest.get().equals(seen.highest())) {
+      seen = new EngineDialect(ApiVersion.LOWEST, highest.get());
+      knowsLowest = false;
+    }
+    if (knowsLowest || highest.get().isBelow(DROPS_OLD_VERSIONS)) {
+      asked();
+    } else {
+      askLowest(socket, highest.get());
+    }
+  }
+
+  /** Not with every ping: the engine starts programs to answer this. */
+  private void askLowest(Path socket, ApiVersion highest) {
+    new EngineCall(loop, socket)
+        .send(
+            new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/version"),
+            ANSWER_SECONDS,
+            response -> {
+              Optional<ApiVersion> lowest =
+                  ApiVersion.parse(
+                      JsonTree.text(
+                          JsonTree.parse(ByteBufUtil.getBytes(response.content())),
+                          "MinAPIVersion"));
+              lowest.ifPresent(told -> seen = new EngineDialect(told, highest));
+              knowsLowest = lowest.isPresent();
+              asked();
+            },
+            silent -> asked());
+  }
+
+  /** While the engine is silent, what it last said counts on. It may return with other settings. */
+  private void missed() {
+    knowsLowest = false;
+    askAfter(Math.min(RETRY_MILLIS, period.toMillis()));
+  }
+
+  private void asked() {
+    askAfter(period.toMillis());
+  }
+
+  private void askAfter(long millis) {
+    first.complete(null);
+    if (!closed) {
+      loop.schedule(this::ask, millis, TimeUnit.MILLISECONDS);
+    }
+  }
+}

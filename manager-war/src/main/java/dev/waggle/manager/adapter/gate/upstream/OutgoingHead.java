@@ -1,0 +1,76 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.GateHeaders;
+import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.http.ServerSyntax;
+import dev.waggle.manager.core.decision.ForwardedRequest;
+import dev.waggle.model.api.ApiVersion;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The heads that the gate sends on: a client's request as each of the targets may see it. */
+public record OutgoingHead(HttpRequest request, Caller caller) {
+  private static final String HOST = "localhost";
+
+  /** For the engine: as the client sent it, without a word about us. */
+  public HttpRequest toEngine() {
+    HttpRequest head = GateHeaders.cleaned(request, caller);
+    HttpHeaders headers = head.headers();
+    for (String name : List.copyOf(headers.names())) {
+      if (name.toLowerCase(Locale.ROOT).startsWith("x-waggle-")) {
+        headers.remove(name);
+      }
+    }
+    String protocol = request.headers().get(HttpHeaderNames.UPGRADE);
+    if (protocol != null && wantsUpgrade()) {
+      headers.set(HttpHeaderNames.CONNECTION, "Upgrade").set(HttpHeaderNames.UPGRADE, protocol);
+    }
+    return head;
+  }
+
+  boolean wantsUpgrade() {
+    return request.headers().containsValue(HttpHeaderNames.CONNECTION, "upgrade", true);
+  }
+
+  /** For this node's server: with the secret and with who asks. */
+  public HttpRequest toServer(
+      GateSecret secret, String connectionId, Optional<ForwardedRequest> forwarded) {
+    HttpRequest head = ServerSyntax.repaired(GateHeaders.cleaned(request, caller));
+    HttpHeaders headers = head.headers();
+    headers
+        .set(HttpHeaderNames.HOST, HOST)
+        .set(Headers.GATE, secret.headerValue())
+        .set(Headers.CALLER, caller.text())
+        .set(Headers.CONNECTION, connectionId);
+    if (caller.isOperator()) {
+      headers.set(Headers.API_VERSION, ApiVersion.HIGHEST.text());
+    }
+    forwarded.ifPresent(id -> headers.set(Headers.REQUEST, id.text()));
+    return head;
+  }
+
+  /**
+   * For the leader, which knows this node by its certificate and believes it who asked.
+   *
+   * @param forwarded by this the leader knows a write again that it is sent twice
+   */
+  public HttpRequest toLeader(String ownNodeId, int hops, Optional<ForwardedRequest> forwarded) {
+    HttpRequest head = GateHeaders.cleaned(request, caller);
+    HttpHeaders headers = head.headers();
+    headers.set(HttpHeaderNames.HOST, HOST).set(Headers.HOPS, Integer.toString(hops + 1));
+    headers.set(
+        Headers.FORWARDED_FOR,
+        caller instanceof Caller.Local local
+            ? "uid " + Integer.toUnsignedString(local.uid()) + " @ " + ownNodeId
+            : caller.text());
+    headers.set(Headers.API_VERSION, ApiVersion.HIGHEST.text());
+    forwarded.ifPresent(id -> headers.set(Headers.REQUEST, id.text()));
+    return head;
+  }
+}

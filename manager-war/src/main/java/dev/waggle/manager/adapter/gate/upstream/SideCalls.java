@@ -1,0 +1,218 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.core.decision.Undecided;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.concurrent.Future;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Requests that the gate makes for a client, each on a connection of its own. */
+public record SideCalls(Backends backends, Duration startWait, EventLoop loop, Caller caller)
+    implements Upstreams {
+  private static final Duration LEADER_READ = Duration.ofSeconds(2);
+  private static final Duration ANSWER = Duration.ofSeconds(10);
+  private static final Duration ENGINE_WRITE = Duration.ofMinutes(10);
+  private static final int MOST_BYTES = 16 << 20;
+
+  @Override
+  public Optional<String> swarm() {
+    return backends.swarm().get();
+  }
+
+  @Override
+  public boolean isManager() {
+    return backends.leaders().isManager();
+  }
+
+  @Override
+  public boolean isFollower() {
+    return backends.isFollower();
+  }
+
+  @Override
+  public boolean isStarting() {
+    return backends.leaderChanges().isStartingWithin(startWait);
+  }
+
+  @Override
+  public boolean hasEngine() {
+    return backends.engine().socket().isPresent();
+  }
+
+  @Override
+  public CompletableFuture<DockerAnswer> engine(HttpMethod method, String target) {
+    return engine(request(method, target), method.equals(HttpMethod.GET) ? ANSWER : ENGINE_WRITE);
+  }
+
+  @Override
+  public CompletableFuture<DockerAnswer> engine(
+      HttpMethod method, String target, String type, byte[] body) {
+    FullHttpRequest request = request(method, target).replace(Unpooled.wrappedBuffer(body));
+    request.headers().set(HttpHeaderNames.CONTENT_TYPE, type);
+    HttpUtil.setContentLength(request, body.length);
+    return engine(request, ENGINE_WRITE);
+  }
+
+  private CompletableFuture<DockerAnswer> engine(HttpRequest request, Duration limit) {
+    request.setUri(backends.engineVersions().dialect().target(request.uri()));
+    return backends
+        .engine()
+        .socket()
+        .map(socket -> call(new Target.Engine(socket), request, limit))
+        .orElseGet(
+            () -> completedFuture(WithoutEngine.answer(request.method().name(), request.uri())));
+  }
+
+  @Override
+  public Future<BackHandler> dialEngine() {
+    return backends
+        .engine()
+        .socket()
+        .map(socket -> backends.dialer().dial(new Target.Engine(socket), loop))
+        .orElseGet(() -> loop.newFailedFuture(new IOException("this node has none")));
+  }
+
+  @Override
+  public CompletableFuture<DockerAnswer> leader(HttpMethod method, String target) {
+    LeaderView leaders = backends.leaders();
+    Duration limit = method.equals(HttpMethod.GET) ? LEADER_READ : ANSWER;
+    if (leaders.thisNodeLeads()) {
+      return call(backends.server(), request(method, target), limit);
+    }
+    return leaders
+        .leader()
+        .map(at -> call(new Target.Leader(at.addr(), at.nodeId()), request(method, target), limit))
+        .orElseGet(() -> completedFuture(DockerAnswer.error(503, Undecided.NO_LEADER.message())));
+  }
+
+  @Override
+  public CompletableFuture<DockerAnswer> replica(String target) {
+    HttpRequest request = request(HttpMethod.GET, target);
+    request.headers().set(Headers.READ, "stale");
+    return call(backends.server(), request, ANSWER);
+  }
+
+  @Override
+  public CompletableFuture<?> pause(Duration time) {
+    CompletableFuture<Duration> over = new CompletableFuture<>();
+    loop.schedule(() -> over.complete(time), time.toMillis(), TimeUnit.MILLISECONDS);
+    return over;
+  }
+
+  private static FullHttpRequest request(HttpMethod method, String target) {
+    FullHttpRequest request =
+        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, target, Unpooled.EMPTY_BUFFER);
+    request.headers().set(HttpHeaderNames.HOST, "localhost");
+    if (method.equals(HttpMethod.POST)) {
+      HttpUtil.setContentLength(request, 0);
+    }
+    return request;
+  }
+
+  private CompletableFuture<DockerAnswer> call(Target target, HttpRequest request, Duration limit) {
+    Gathered answer = new Gathered(target instanceof Target.Engine ? "the engine" : "the manager");
+    Future<?> timeout =
+        loop.schedule(
+            () -> answer.fail("no answer in " + limit.toSeconds() + " s"),
+            limit.toMillis(),
+            TimeUnit.MILLISECONDS);
+    answer.whole.thenRun(() -> timeout.cancel(false));
+    backends
+        .dialer()
+        .dial(target, loop)
+        .addListener(
+            dialed -> {
+              if (dialed.isSuccess()) {
+                send((BackHandler) dialed.getNow(), request, answer);
+              } else {
+                answer.failed(dialed.cause());
+              }
+            });
+    return answer.whole;
+  }
+
+  private void send(BackHandler to, HttpRequest request, Gathered answer) {
+    answer.whole.thenRun(to::close);
+    if (answer.whole.isDone()) {
+      return;
+    }
+    OutgoingHead head = new OutgoingHead(request, caller);
+    if (to.target() instanceof Target.Server) {
+      String connection = backends.disconnects().open();
+      answer.whole.thenRun(() -> backends.disconnects().answered(connection));
+      to.begin(answer, head.toServer(backends.secret(), connection, Optional.empty()));
+    } else if (to.target() instanceof Target.Leader) {
+      to.begin(answer, head.toLeader(to.ownNodeId(), 0, Optional.empty()));
+    } else {
+      to.begin(answer, head.toEngine());
+    }
+    to.send(
+        request instanceof FullHttpRequest full
+            ? new DefaultLastHttpContent(full.content())
+            : LastHttpContent.EMPTY_LAST_CONTENT);
+    to.flush();
+  }
+
+  private static final class Gathered implements BackHandler.Receiver {
+    final CompletableFuture<DockerAnswer> whole = new CompletableFuture<>();
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private final String who;
+    private int status;
+
+    Gathered(String who) {
+      this.who = who;
+    }
+
+    @Override
+    public @Nullable ChannelFuture answer(HttpObject part) {
+      if (part instanceof HttpResponse head) {
+        status = head.status().code();
+      }
+      if (part instanceof HttpContent content) {
+        body.writeBytes(ByteBufUtil.getBytes(content.content()));
+        content.release();
+      }
+      if (body.size() > MOST_BYTES) {
+        fail("its answer is over " + MOST_BYTES + " bytes");
+      } else if (part instanceof LastHttpContent) {
+        whole.complete(new DockerAnswer(status, body.toString(StandardCharsets.UTF_8)));
+      }
+      return null;
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+      fail(String.valueOf(cause.getMessage()));
+    }
+
+    void fail(String why) {
+      whole.complete(DockerAnswer.error(502, "cannot reach " + who + ": " + why));
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+
+/** The other end of a back connection. */
+public sealed interface Target {
+
+  /** This node's own server, on loopback. */
+  record Server(int port) implements Target {}
+
+  /** The host's container engine. */
+  record Engine(Path socket) implements Target {}
+
+  /** The cluster port of the leader. */
+  record Leader(InetSocketAddress addr, String nodeId) implements Target {}
+
+  /** The engine of another node, for one request. */
+  non-sealed interface RemoteEngine extends Target {
+    /** Connects on the client's event loop; fails with a {@link Refusal}. */
+    Future<BackHandler> dial(Channel client);
+
+    /** Whether the client may get an answer with this status from there. */
+    boolean mayAnswer(HttpRequest request, int status);
+
+    /**
+     * @param reason continues a sentence about the node, such as "is down"
+     */
+    Refusal failure(int status, String reason);
+  }
+}

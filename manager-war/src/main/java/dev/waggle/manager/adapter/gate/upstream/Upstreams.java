@@ -1,0 +1,62 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.util.concurrent.Future;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Whom a handler can query for one request. Every future completes on the request's event loop
+ * within a time limit, with a status of 500 or above if nobody answered.
+ */
+public interface Upstreams {
+  /** The id of this node's swarm; empty outside of one. */
+  Optional<String> swarm();
+
+  boolean isManager();
+
+  /** Whether this node is a manager that forwards to another. */
+  boolean isFollower();
+
+  /** As {@link LeaderChanges#isStartingWithin}. */
+  boolean isStarting();
+
+  boolean hasEngine();
+
+  CompletableFuture<DockerAnswer> engine(HttpMethod method, String target);
+
+  /** The same with a body, for what may take the engine minutes. */
+  CompletableFuture<DockerAnswer> engine(
+      HttpMethod method, String target, String type, byte[] body);
+
+  /** The same with JSON, or an empty body. */
+  default CompletableFuture<DockerAnswer> engine(HttpMethod method, String target, byte[] json) {
+    return engine(method, target, "application/json", json);
+  }
+
+  /** A connection to the engine, for an answer that streams. It has no time limit. */
+  Future<BackHandler> dialEngine();
+
+  /** Asks the leader once, and does not wait for an election. */
+  CompletableFuture<DockerAnswer> leader(HttpMethod method, String target);
+
+  /** Reads what this manager has applied, which may be behind. */
+  CompletableFuture<DockerAnswer> replica(String target);
+
+  CompletableFuture<?> pause(Duration time);
+
+  /**
+   * Reads from the leader, or from this manager if none answers. A leader of the version before
+   * overlay networks answers 403.
+   */
+  default CompletableFuture<DockerAnswer> read(String target) {
+    return leader(HttpMethod.GET, target)
+        .thenCompose(
+            answer ->
+                isManager() && (answer.status() >= 500 || answer.status() == 403)
+                    ? replica(target)
+                    : CompletableFuture.completedFuture(answer));
+  }
+}

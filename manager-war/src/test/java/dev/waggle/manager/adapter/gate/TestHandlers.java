@@ -1,0 +1,88 @@
+package dev.waggle.manager.adapter.gate;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.Routes;
+import dev.waggle.manager.adapter.gate.agents.NodeCalls;
+import dev.waggle.manager.adapter.gate.events.EventJournal;
+import dev.waggle.manager.adapter.gate.events.EventSources;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.HandlerChain;
+import dev.waggle.manager.adapter.gate.handler.HandlerTable;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.EngineDialect;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The real routes and handlers for a local client, without a connection. */
+public final class TestHandlers {
+  private TestHandlers() {}
+
+  /** The status and body of an answer, or who gets which request. */
+  public static String told(Upstreams upstreams, String method, String target, String body) {
+    HandlerTable table =
+        Handlers.of(
+            new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
+            (node, session, beat, answer) -> {},
+            GateLimits.DEFAULTS,
+            new NodeCalls(1),
+            Optional::empty);
+    return told(table, upstreams, method, target, body);
+  }
+
+  /** Single quotes stand for double quotes, in the body and in the result. */
+  public static String told(
+      HandlerTable table, Upstreams upstreams, String method, String target, String body) {
+    NextHop hop =
+        table
+            .match(request(upstreams, method, target))
+            .run(new Client(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+            .join();
+    if (hop instanceof NextHop.Answered own) {
+      return own.answer().status() + " " + own.answer().body().strip().replace('"', '\'');
+    }
+    if (hop instanceof NextHop.ToLeader to) {
+      return "leader " + to.target();
+    }
+    String sent =
+        hop instanceof NextHop.Rewritten to
+            ? to.target() + " " + new String(to.body(), StandardCharsets.UTF_8)
+            : target + " " + body;
+    return ("engine " + sent).strip().replace('"', '\'');
+  }
+
+  public static ApiRequest request(Upstreams upstreams, String method, String target) {
+    Caller caller = new Caller.Local(0, 1);
+    return ApiRequest.of(
+        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(method), target),
+        caller,
+        Routes.of(caller, method, target, Routes.Wish.NOTHING),
+        EngineDialect.UNKNOWN,
+        upstreams);
+  }
+
+  private record Client(byte[] body) implements HandlerChain.Client {
+    @Override
+    public CompletableFuture<byte[]> wholeBody() {
+      return completedFuture(body);
+    }
+
+    @Override
+    public boolean hasLeft() {
+      return false;
+    }
+
+    @Override
+    public void execute(Runnable action) {
+      action.run();
+    }
+  }
+}

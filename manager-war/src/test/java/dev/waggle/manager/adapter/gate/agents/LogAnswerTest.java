@@ -1,0 +1,141 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import static dev.waggle.manager.core.Clusters.clusterWith;
+import static dev.waggle.manager.core.Clusters.id;
+import static dev.waggle.manager.core.Clusters.node;
+import static dev.waggle.manager.core.Clusters.service;
+import static dev.waggle.manager.core.Clusters.serviceId;
+import static dev.waggle.manager.core.Clusters.task;
+import static dev.waggle.manager.core.Clusters.taskId;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogQuestion;
+import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.Answer;
+import dev.waggle.manager.adapter.gate.FakeServer;
+import dev.waggle.manager.adapter.gate.TestCa;
+import dev.waggle.manager.adapter.gate.TestNode;
+import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.manager.adapter.gate.upstream.LeaderView;
+import dev.waggle.manager.core.logs.LogOrder;
+import dev.waggle.manager.core.state.ClusterState;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A follower's gate between a client, the leader and a played agent. */
+@Timeout(120)
+class LogAnswerTest {
+  private static final String LOGS = "/services/web/logs";
+  private static final LogWish WISH = new LogWish(true, true, true, 0, LogWish.ALL);
+  private static final ClusterState STATE =
+      clusterWith(service("web"), node("w"), task("web", 1).named("t").on("w"));
+
+  private final TestCa ca = new TestCa();
+  private TestNode leader;
+  private TestNode follower;
+  private InetSocketAddress leaderDoor;
+  private InetSocketAddress door;
+
+  @BeforeEach
+  void open() throws IOException {
+    leader = manager("leader");
+    leaderDoor = leader.openCluster();
+    follower = manager("follower").openLocal();
+    follower.leaders.other(new LeaderView.Leader(leaderDoor, "leader"));
+    door = follower.openCluster();
+    LogOrder order = new LogOrder(serviceId("web"), Optional.empty(), WISH, false, false, true, 1);
+    leader.server.on(
+        LOGS,
+        asked -> {
+          asked.getResponseHeaders().set(Headers.LOGS, EngineJson.log().toJson(order).strip());
+          FakeServer.answer(asked, 200, "");
+        });
+  }
+
+  private TestNode manager(String name) throws IOException {
+    TestNode node = new TestNode(name, TestNode.PATIENT);
+    node.tls = Optional.of(ca.manager(name));
+    node.gate.callNodesOf(() -> Optional.of(STATE));
+    return node;
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    follower.close();
+    leader.close();
+  }
+
+  @Test
+  void logs_outlast_the_leader_and_the_call_ends_with_the_client() throws IOException {
+    try (Wire agent = standby(door)) {
+      try (Wire client = follower.connect()) {
+        ask(client, agent);
+        leader.gate.closeCluster();
+        assertPassed(agent, client);
+      }
+      assertThat(agent.in.read()).isNegative();
+    }
+  }
+
+  @Test
+  void the_leader_sends_them_itself_through_a_manager_of_an_older_version() throws IOException {
+    try (Wire agent = standby(leaderDoor);
+        Wire older = Wire.tls(leaderDoor, ca.manager("older"))) {
+      ask(older, agent, Headers.HOPS + ": 1");
+      assertPassed(agent, older);
+    }
+  }
+
+  @Test
+  void a_node_has_one_waiting_connection_and_may_say_nothing_on_it() throws IOException {
+    try (Wire first = standby(door);
+        Wire second = standby(door)) {
+      assertThat(first.in.read()).isNegative();
+      second.send("unasked");
+      assertThat(second.in.read()).isNegative();
+    }
+  }
+
+  @Test
+  void only_a_node_of_the_swarm_may_offer_a_call() throws IOException {
+    try (Wire removed = Wire.tls(door, ca.worker(id("gone")));
+        Wire local = follower.connect()) {
+      assertThat(removed.get(Paths.CALL).status()).isEqualTo(403);
+      assertThat(local.get(Paths.CALL).status()).isEqualTo(403);
+    }
+  }
+
+  private Wire standby(InetSocketAddress at) throws IOException {
+    Wire agent = Wire.tls(at, ca.worker(id("w")));
+    assertThat(agent.get(Paths.CALL).status()).isEqualTo(101);
+    return agent;
+  }
+
+  private static void ask(Wire client, Wire agent, String... headers) throws IOException {
+    Answer head = Answer.readHead(client.request("GET", LOGS + "?stdout=1", headers).in);
+    assertThat(head.status()).isEqualTo(200);
+    assertThat(head.header(Headers.LOGS)).isEmpty();
+    assertThat(agent.in.read()).isEqualTo(LogQuestion.PURPOSE);
+    assertThat(agent.in.readNBytes(LogQuestion.BYTES))
+        .isEqualTo(new LogQuestion(taskId("t"), WISH).encoded());
+  }
+
+  private static void assertPassed(Wire agent, Wire client) throws IOException {
+    agent.out.write(
+        new LogPiece(
+                LogPiece.Kind.STDOUT, taskId("t"), 1, 0, "", StandardCharsets.UTF_8.encode("hi\n"))
+            .encoded());
+    agent.out.flush();
+    assertThat(Answer.readChunk(client.in)).asString(StandardCharsets.UTF_8).isEqualTo("hi\n");
+  }
+}

@@ -1,0 +1,86 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class StrangersTest {
+  private static final long LATER = TimeUnit.SECONDS.toNanos(3);
+
+  private final Strangers strangers = new Strangers(3, 2);
+  private final Channel first = new EmbeddedChannel();
+  private final Channel second = new EmbeddedChannel();
+  private final Channel third = new EmbeddedChannel();
+  private final Channel next = new EmbeddedChannel();
+
+  @Test
+  void an_address_has_so_many_places_and_all_have_so_many() {
+    assertThat(strangers.enter(first, "a", 0)).isTrue();
+    assertThat(strangers.enter(second, "a", 0)).isTrue();
+    assertThat(strangers.enter(next, "a", 0)).isFalse();
+    assertThat(strangers.enter(third, "b", 0)).isTrue();
+    assertThat(strangers.enter(next, "b", 0)).isFalse();
+
+    strangers.leave(first);
+    assertThat(strangers.enter(next, "b", 0)).isTrue();
+    assertThat(second.isOpen() && third.isOpen()).isTrue();
+  }
+
+  @Test
+  void who_has_stood_for_long_gives_way_to_one_of_its_address() {
+    strangers.enter(first, "b", 0);
+    strangers.enter(second, "a", 0);
+    strangers.enter(third, "a", LATER);
+
+    assertThat(strangers.enter(next, "a", LATER)).isTrue();
+    assertThat(first.isOpen()).isTrue();
+    assertThat(second.isOpen()).isFalse();
+    assertThat(third.isOpen()).isTrue();
+  }
+
+  @Test
+  void who_has_stood_longest_of_all_gives_way_when_all_places_are_taken() {
+    strangers.enter(first, "a", 0);
+    strangers.enter(second, "b", 0);
+    strangers.enter(third, "c", 0);
+
+    assertThat(strangers.enter(next, "d", LATER)).isTrue();
+    assertThat(first.isOpen()).isFalse();
+    assertThat(strangers.enter(first, "e", LATER)).isTrue();
+    assertThat(second.isOpen()).isFalse();
+  }
+
+  @Test
+  void who_renews_its_places_all_the_time_keeps_no_other_address_out() {
+    Strangers full = new Strangers(6, 3);
+    Channel member = new EmbeddedChannel();
+    full.enter(member, "member", 0);
+    fill(full, "a", 3, LATER);
+    fill(full, "b", 2, LATER);
+
+    assertThat(full.enter(next, "other", LATER)).isTrue();
+    assertThat(full.enter(new EmbeddedChannel(), "b", LATER))
+        .as("nor does it get one of a slow handshake")
+        .isFalse();
+    assertThat(member.isOpen() && next.isOpen()).isTrue();
+  }
+
+  @Test
+  void as_many_as_there_are_places_do_not_end_each_others_handshakes() {
+    strangers.enter(first, "a", 0);
+    strangers.enter(second, "b", 0);
+    strangers.enter(third, "c", 0);
+
+    assertThat(strangers.enter(next, "d", 0)).isFalse();
+    assertThat(first.isOpen() && second.isOpen() && third.isOpen()).isTrue();
+  }
+
+  private static void fill(Strangers strangers, String address, int places, long now) {
+    for (int i = 0; i < places; i++) {
+      strangers.enter(new EmbeddedChannel(), address, now);
+    }
+  }
+}

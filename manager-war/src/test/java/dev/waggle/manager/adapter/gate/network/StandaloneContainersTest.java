@@ -1,0 +1,121 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.ofSwarm;
+import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.standIn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.adapter.gate.TestHandlers;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.OverlayLabels;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StandaloneContainersTest {
+  private final PlayedUpstreams node = new PlayedUpstreams();
+
+  @BeforeEach
+  void networks() {
+    node.inSwarm.add(ofSwarm("ov"));
+  }
+
+  private String create(String body) {
+    return TestHandlers.told(node, "POST", "/containers/create", body);
+  }
+
+  private String run(String network) {
+    return create("{'HostConfig':{'NetworkMode':'" + network + "'}}");
+  }
+
+  private String runAt(String ip) {
+    return create(
+        "{'NetworkingConfig':{'EndpointsConfig':{'ov':{'IPAMConfig':{'IPv4Address':'"
+            + ip
+            + "'}}}}}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, false"})
+  void a_guest_waits_for_the_stand_in_and_asks_its_gateway_for_names(
+      boolean manager, boolean leader) {
+    node.manager = manager;
+    node.leaderAnswers = leader;
+    node.meanwhile = () -> node.onEngine.add(standIn("ov"));
+
+    assertThat(
+            create(
+                "{'HostConfig':{'NetworkMode':'swov','Memory':9007199254740993},"
+                    + "'NetworkingConfig':{'EndpointsConfig':{'swov':{'Aliases':['a']}}}}"))
+        .contains(
+            "'NetworkMode':'ov-x'",
+            "'Dns':['10.0.4.1']",
+            "9007199254740993",
+            "{'ov-x':{'Aliases':['a']}}")
+        .doesNotContain("swov");
+  }
+
+  @Test
+  void name_servers_stay_if_the_user_gave_some_and_in_the_small_form() {
+    node.manager = false;
+    node.onEngine.addAll(List.of(standIn("ov"), standIn("small", OverlayLabels.FORM, "local")));
+
+    assertThat(create("{'HostConfig':{'NetworkMode':'ov','Dns':['192.0.2.1']}}"))
+        .contains("'Dns':['192.0.2.1']");
+    assertThat(run("small")).contains("small-x").doesNotContain("Dns");
+  }
+
+  @Test
+  void other_containers_pass_unchanged_and_no_manager_is_asked() {
+    node.onEngine.add(PlayedUpstreams.own("mine", "abc1"));
+
+    for (String mode : List.of("default", "host", "container:x", "mine")) {
+      assertThat(run(mode))
+          .isEqualTo("engine /containers/create {'HostConfig':{'NetworkMode':'" + mode + "'}}");
+    }
+    assertThat(node.asked).containsExactly("engine GET /networks");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_network_that_is_not_attachable_is_refused(boolean manager) {
+    node.manager = manager;
+    node.inSwarm.add(ofSwarm("shut").withAttachable(false));
+    node.onEngine.add(standIn("shut", OverlayLabels.ATTACHABLE, ""));
+
+    assertThat(run("shut")).startsWith("403").contains("network shut not manually attachable");
+    assertThat(run("db")).as("the beginning of the stand-in's id").contains("network db not found");
+  }
+
+  @Test
+  void waiting_has_an_end_and_the_stand_in_of_a_removed_network_does_not_count() {
+    node.onEngine.add(standIn("ov", OverlayLabels.NETWORK, "before"));
+    assertThat(run("ov")).startsWith("503").contains("has not set it up");
+
+    node.manager = false;
+    assertThat(run("typo")).startsWith("engine");
+  }
+
+  @Test
+  void a_manager_refuses_the_address_of_a_service_or_a_task() {
+    String services = "{\"web\":{\"VIP\":\"10.0.4.2\",\"Tasks\":[{\"EndpointIP\":\"10.0.4.3\"}]}}";
+    node.inSwarm.set(0, ofSwarm("ov").withExtra(new Extra(Map.of("Services", services))));
+    node.onEngine.add(standIn("ov"));
+
+    assertThat(runAt("10.0.4.2")).startsWith("409").contains("service web");
+    assertThat(runAt("10.0.4.3")).startsWith("409");
+    assertThat(runAt("10.0.4.30")).startsWith("engine");
+  }
+
+  @Test
+  void a_node_without_a_slice_says_so() {
+    Map<String, Object> full = standIn("ov");
+    full.put("IPAM", Map.of("Config", List.of(Map.of("IPRange", "10.0.4.1/32"))));
+    node.onEngine.add(full);
+
+    assertThat(run("ov")).contains("no addresses left for this node");
+  }
+}
