@@ -60,8 +60,9 @@ final class HostNeeds {
 
   static Optional<String> lack(boolean privileged, Predicate<String> installed) {
     if (!privileged) {
+      // docker service ps shows only the first 30 characters.
       return Optional.of(
-          "networks and published ports need root or Docker: start the node as root, or beside a"
+          "ports need root or Docker, and so do networks: start the node as root, or beside a"
               + " Docker Engine with --networks local. Without either, use"
               + " --publish mode=host,published=N,target=N");
     }

@@ -47,7 +47,8 @@ final class ProcessRules {
     }
     List<String> refused = refused(task);
     if (!refused.isEmpty()) {
-      throw EngineFailure.fatal("process runtime does not support " + String.join(", ", refused));
+      // Short, because docker service ps shows only the first 30 characters.
+      throw EngineFailure.fatal("process runtime has no " + String.join(", no ", refused));
     }
     task.ports().forEach(port -> requirePort(port, !ProcessNetworks.overlays(task).isEmpty()));
     for (String variable : container(task).env().orElse(List.of())) {

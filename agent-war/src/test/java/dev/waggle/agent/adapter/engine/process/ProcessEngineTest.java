@@ -70,7 +70,7 @@ class ProcessEngineTest extends EngineContractTest {
     AssignedTask task = TestTasks.assigned(1, TaskState.RUNNING, spec);
     assertThatThrownBy(() -> engine().accept(task))
         .isInstanceOf(EngineFailure.class)
-        .hasMessage("process runtime does not support mounts");
+        .hasMessage("process runtime has no mounts");
   }
 
   static PortConfig port(String mode, long published, long target) {
