@@ -5,7 +5,7 @@ SEEDS ?=
 SCRIPTS ?=
 FIRST ?=
 JMH ?=
-MODULES_UNDER_TEST = shared-model,manager-war,agent-war
+MODULES_UNDER_TEST = shared-model,manager-war,agent-war,ear/launcher
 # The version that `make upgrade` starts from, by its commit.
 RELEASED ?= 3bd6566
 RELEASED_DIR = target/released/$(RELEASED)

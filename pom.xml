@@ -14,6 +14,7 @@
     <module>shared-model</module>
     <module>manager-war</module>
     <module>agent-war</module>
+    <module>ear/launcher</module>
     <module>ear</module>
     <module>integration-tests</module>
   </modules>
@@ -140,6 +141,11 @@
         <artifactId>agent-war</artifactId>
         <version>${project.version}</version>
         <classifier>classes</classifier>
+      </dependency>
+      <dependency>
+        <groupId>dev.waggle</groupId>
+        <artifactId>launcher</artifactId>
+        <version>${project.version}</version>
       </dependency>
 
       <dependency>

@@ -26,6 +26,19 @@
       <artifactId>agent-war</artifactId>
       <type>war</type>
     </dependency>
+    <!-- For target/node, not for the EAR. Without the exclusion, skinnyWars would take the launcher's
+         libraries out of the WARs. -->
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>launcher</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -120,9 +133,7 @@
                 </artifactItem>
                 <artifactItem>
                   <groupId>dev.waggle</groupId>
-                  <artifactId>manager-war</artifactId>
-                  <version>${project.version}</version>
-                  <classifier>up</classifier>
+                  <artifactId>launcher</artifactId>
                   <outputDirectory>${node.dir}/lib</outputDirectory>
                   <destFileName>up.jar</destFileName>
                 </artifactItem>

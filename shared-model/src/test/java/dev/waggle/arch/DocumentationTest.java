@@ -69,7 +69,12 @@ class DocumentationTest {
   static void reads_pages_and_sources() throws IOException {
     PAGES.addAll(files(ROOT.resolve("docs"), ".md"));
     PAGES.add(ROOT.resolve("README.md"));
-    try (DirectoryStream<Path> modules = Files.newDirectoryStream(ROOT, "[a-z]*")) {
+    readModulesIn(ROOT);
+    readModulesIn(ROOT.resolve("ear"));
+  }
+
+  private static void readModulesIn(Path directory) throws IOException {
+    try (DirectoryStream<Path> modules = Files.newDirectoryStream(directory, "[a-z]*")) {
       for (Path module : modules) {
         for (Path file : files(module.resolve("src"), ".java")) {
           String text = Files.readString(file);

@@ -3,13 +3,16 @@ package dev.waggle.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.node.Greetings;
-import dev.waggle.manager.app.Identities;
 import dev.waggle.manager.app.manager.MachineProbes;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.spec.Role;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,10 +25,23 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The launcher's announcement against the manager's probe; neither module sees the other. */
 class StartAnnouncerTest {
 
   private static final NodeId NODE = new NodeId("ddddddddddddddddddddddddd");
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final NodeIdentity LEADER =
+      new NodeIdentity(
+          NodeIdentity.FORMAT,
+          new NodeId("aaaaaaaaaaaaaaaaaaaaaaaaa"),
+          new ClusterId("sssssssssssssssssssssssss"),
+          Role.MANAGER,
+          NodeIdentity.Stage.MEMBER,
+          new Epoch(1, "abc"),
+          List.of(),
+          Optional.empty(),
+          new NodeIdentity.Doors("127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty()),
+          NodeIdentity.Place.NONE);
 
   @TempDir private Path data;
 
@@ -45,7 +61,7 @@ class StartAnnouncerTest {
     }
     kept(NODE + " " + address + "\n");
     String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
-    ProbeResult heard = new ProbeResult(NODE, Identities.SELF, true, 1).starting(boot);
+    ProbeResult heard = new ProbeResult(NODE, LEADER.nodeId(), true, 1).starting(boot);
     List<ProbeResult> results = new CopyOnWriteArrayList<>();
 
     StartAnnouncer announcer = StartAnnouncer.open(data);
@@ -55,10 +71,10 @@ class StartAnnouncerTest {
           .atMost(PATIENCE)
           .until(
               () -> {
-                probes.probe(Identities.MANAGER, new ProbeRequest(NODE, address, 1), results::add);
+                probes.probe(LEADER, new ProbeRequest(NODE, address, 1), results::add);
                 return results.contains(heard);
               });
-      assertThat(Greetings.starting(Identities.SELF, address)).as("of another node").isEmpty();
+      assertThat(Greetings.starting(LEADER.nodeId(), address)).as("of another node").isEmpty();
     }
 
     await().atMost(PATIENCE).until(() -> Greetings.starting(NODE, address).isEmpty());

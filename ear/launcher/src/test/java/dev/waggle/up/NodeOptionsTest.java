@@ -24,7 +24,7 @@ class NodeOptionsTest {
 
   @Test
   void the_handbook_has_the_options_that_help_shows() throws IOException {
-    String handbook = Files.readString(Path.of("../docs/operating.md"));
+    String handbook = Files.readString(Path.of("../../docs/operating.md"));
     String firstColumn =
         handbook
             .lines()
@@ -39,7 +39,7 @@ class NodeOptionsTest {
   void each_option_is_read_by_its_name() throws IOException {
     Set<String> read = new TreeSet<>();
     for (String module : List.of("manager-war", "agent-war")) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+      try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
         for (Path file : (Iterable<Path>) files.filter(Files::isRegularFile)::iterator) {
           read.addAll(found(SETTING, Files.readString(file)));
         }
@@ -59,7 +59,7 @@ class NodeOptionsTest {
   }
 
   private static String table() throws IOException {
-    Process help = new ProcessBuilder("../bin/waggle", "help").start();
+    Process help = new ProcessBuilder("../../bin/waggle", "help").start();
     String text = new String(help.getInputStream().readAllBytes(), UTF_8);
     return text.substring(text.indexOf("Options of node"));
   }

@@ -33,11 +33,13 @@ class ScriptBuildTest {
   @BeforeEach
   void project() throws IOException {
     Files.createDirectories(project.resolve("bin"));
-    Files.copy(Path.of("../bin/waggle"), script(), StandardCopyOption.COPY_ATTRIBUTES);
+    Files.copy(Path.of("../../bin/waggle"), script(), StandardCopyOption.COPY_ATTRIBUTES);
     Files.createDirectories(project.resolve("ear/src"));
     Files.createDirectories(project.resolve("module/src/main"));
     Files.createFile(project.resolve("pom.xml"));
     Files.createFile(project.resolve("module/pom.xml"));
+    Files.createDirectories(project.resolve("ear/launcher/src/main"));
+    Files.createFile(project.resolve("ear/launcher/pom.xml"));
     executable("mvnw", BUILD);
     executable("jdk/bin/java", "");
     useJava(17);
@@ -78,6 +80,16 @@ class ScriptBuildTest {
     node();
     node();
     assertThat(builds()).isEqualTo(2);
+  }
+
+  @Test
+  void an_edit_of_the_launcher_is_built() throws Exception {
+    node();
+    Files.writeString(project.resolve("ear/launcher/src/main/Edited.java"), "");
+    node();
+    Files.writeString(project.resolve("ear/launcher/pom.xml"), "edited");
+    node();
+    assertThat(builds()).isEqualTo(3);
   }
 
   @Test

@@ -225,7 +225,7 @@ class ScriptTest {
   }
 
   private Ended waggle(List<String> arguments, String... environment) throws Exception {
-    List<String> command = new ArrayList<>(List.of("../bin/waggle"));
+    List<String> command = new ArrayList<>(List.of("../../bin/waggle"));
     command.addAll(arguments);
     Path home = Files.createDirectories(directory.resolve("home"));
     Path build = home.resolve("manager.war");

@@ -1,0 +1,51 @@
+package dev.waggle.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.waggle.arch.Layering;
+import dev.waggle.arch.Verdict;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** The launcher's dependencies. The manager and the agent are not on its class path. */
+class ArchitectureTest {
+  private static final JavaClasses LAUNCHER = Verdict.production("dev.waggle.up");
+
+  @Test
+  void jackson_is_in_the_codec_only() {
+    Layering.jacksonIsInTheCodecOnly().check(LAUNCHER);
+  }
+
+  @Test
+  void no_static_field_changes() {
+    Layering.noStaticFieldChanges().check(LAUNCHER);
+  }
+
+  /** A node's JVM has only {@code up.jar} and {@code http.jar} beside the server. */
+  @Test
+  void the_main_class_of_a_node_needs_only_the_http_client() {
+    assertThat(neededBy(NodeLauncher.class))
+        .containsExactly("dev.waggle.node.HttpAnswer", "dev.waggle.node.LocalHttp");
+  }
+
+  @Test
+  void a_class_that_needs_the_codec_is_found() {
+    assertThat(neededBy(Up.class)).contains("dev.waggle.json.EngineJson");
+  }
+
+  /** The classes outside the launcher and the JDK that it uses, directly or not. */
+  private static Set<String> neededBy(Class<?> main) {
+    Set<String> needed = new TreeSet<>();
+    for (var dependency : LAUNCHER.get(main).getTransitiveDependenciesFromSelf()) {
+      JavaClass target = dependency.getTargetClass().getBaseComponentType();
+      if (!target.isPrimitive()
+          && !target.getName().matches("(java|org\\.jspecify|dev\\.waggle\\.up)\\..*")) {
+        needed.add(target.getName());
+      }
+    }
+    return needed;
+  }
+}
