@@ -144,6 +144,14 @@
                   <destFileName>shared-model.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>dev.waggle</groupId>
+                  <artifactId>shared-model</artifactId>
+                  <version>${project.version}</version>
+                  <classifier>http</classifier>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>http.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
                   <groupId>com.fasterxml.jackson.core</groupId>
                   <artifactId>jackson-core</artifactId>
                   <outputDirectory>${node.dir}/lib</outputDirectory>

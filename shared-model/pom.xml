@@ -58,11 +58,26 @@
 
   <build>
     <plugins>
-      <!-- The rules about layers, and what tests share, for the other modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
+          <!-- The launcher needs the HTTP client on the server's class path. The rest of this module must
+               stay off it: each WAR has its own copy. -->
+          <execution>
+            <id>http</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>http</classifier>
+              <includes>
+                <include>dev/waggle/node/LocalHttp*.class</include>
+                <include>dev/waggle/node/HttpAnswer*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+          <!-- The rules about layers, and what tests share, for the other modules. -->
           <execution>
             <id>rules</id>
             <goals>

@@ -1,4 +1,7 @@
-/** The parts of the data directory that the two WARs of a node share: one writes, both read. */
+/**
+ * Code that the parts of a node share: the files of the data directory that one WAR writes and both
+ * read, and the HTTP client for a unix socket.
+ */
 @NullMarked
 package dev.waggle.node;
 

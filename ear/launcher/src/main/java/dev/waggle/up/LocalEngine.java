@@ -2,6 +2,8 @@ package dev.waggle.up;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.waggle.up;
 
+import dev.waggle.node.LocalHttp;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
 import java.net.BindException;

@@ -9,6 +9,8 @@ import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.object.JoinTokens;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;

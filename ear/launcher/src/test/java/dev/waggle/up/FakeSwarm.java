@@ -1,6 +1,7 @@
 package dev.waggle.up;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.testing.FakeNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

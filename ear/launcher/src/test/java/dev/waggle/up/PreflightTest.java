@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.testing.FakeNode;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

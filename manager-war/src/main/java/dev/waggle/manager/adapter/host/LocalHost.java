@@ -3,6 +3,8 @@ package dev.waggle.manager.adapter.host;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +24,7 @@ public final class LocalHost implements HostEngine {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Base64 that fits into the socket's buffer. Other credentials are passed over, as in Docker. */
+  /** Base64, so it is safe in a header line. Other credentials are ignored, as in Docker. */
   private static final Pattern CREDENTIALS = Pattern.compile("[\\w+/=-]{1,65536}");
 
   private static final List<String> TRUE_FLAGS =
@@ -80,7 +82,8 @@ public final class LocalHost implements HostEngine {
       return Optional.empty();
     }
     try {
-      return Optional.of(object(new EngineSocket(engine.get(), timeout).get(path, headerLines)));
+      HttpAnswer answer = new LocalHttp(engine.get()).get(path, timeout, headerLines);
+      return answer.status() == 200 ? Optional.of(object(answer.body())) : Optional.empty();
     } catch (IOException | MalformedJsonException e) {
       return Optional.empty();
     }

@@ -1,7 +1,8 @@
-package dev.waggle.up;
+package dev.waggle.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.node.LocalHttp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,7 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /** Answers on a unix socket, one request per connection, until it is closed. */
-final class FakeNode implements AutoCloseable {
+public final class FakeNode implements AutoCloseable {
   private final Path socket;
   private final ServerSocketChannel door;
   private final Thread thread;
@@ -24,7 +25,7 @@ final class FakeNode implements AutoCloseable {
    * @param answer what is sent for a request (head and body), byte for byte; empty: nothing, and
    *     the connection stays open until the client closes it
    */
-  FakeNode(Path socket, Function<String, String> answer) {
+  public FakeNode(Path socket, Function<String, String> answer) {
     this.socket = socket;
     try {
       door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -36,15 +37,15 @@ final class FakeNode implements AutoCloseable {
     thread.start();
   }
 
-  Path socket() {
+  public Path socket() {
     return socket;
   }
 
-  LocalHttp client() {
+  public LocalHttp client() {
     return new LocalHttp(socket);
   }
 
-  static String json(int status, String body) {
+  public static String json(int status, String body) {
     return "HTTP/1.1 "
         + status
         + " X\r\nContent-Type: application/json\r\nContent-Length: "

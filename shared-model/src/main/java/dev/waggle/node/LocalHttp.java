@@ -1,10 +1,11 @@
-package dev.waggle.up;
+package dev.waggle.node;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -14,20 +15,27 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** HTTP over a unix socket, one connection per request, each with a time limit. */
-final class LocalHttp {
+/**
+ * An HTTP client for a unix socket: one connection for each request, each with a timeout.
+ *
+ * <p>The launcher uses it before the server starts, from {@code http.jar}. So this class and {@link
+ * HttpAnswer} may use only the JDK.
+ */
+public final class LocalHttp {
   private static final int MOST_BYTES = 16 << 20;
   private static final Duration PING = Duration.ofSeconds(10);
 
   private final Path socket;
 
-  LocalHttp(Path socket) {
+  public LocalHttp(Path socket) {
     this.socket = socket;
   }
 
   /** Whether an engine, or a node, is there and says so. */
-  boolean answersPing() {
+  public boolean answersPing() {
     try {
       return get("/_ping", PING).isSuccess();
     } catch (IOException e) {
@@ -36,28 +44,30 @@ final class LocalHttp {
   }
 
   /**
+   * @param headers whole lines such as {@code Name: value}; the caller has checked them
    * @throws IOException if nobody listens, or the answer is not complete within the limit
    */
-  HttpAnswer get(String path, Duration limit) throws IOException {
-    return exchange("GET", path, "", limit);
+  public HttpAnswer get(String path, Duration limit, String... headers) throws IOException {
+    return exchange("GET", path, "", limit, headers);
   }
 
   /**
    * @param json the body; may be empty
    * @throws IOException as {@link #get}
    */
-  HttpAnswer post(String path, String json, Duration limit) throws IOException {
+  public HttpAnswer post(String path, String json, Duration limit) throws IOException {
     return exchange("POST", path, json, limit);
   }
 
   /**
    * @throws IOException as {@link #get}
    */
-  HttpAnswer delete(String path, Duration limit) throws IOException {
+  public HttpAnswer delete(String path, Duration limit) throws IOException {
     return exchange("DELETE", path, "", limit);
   }
 
-  private HttpAnswer exchange(String method, String path, String json, Duration limit)
+  private HttpAnswer exchange(
+      String method, String path, String json, Duration limit, String... headers)
       throws IOException {
     long deadline = System.nanoTime() + limit.toNanos();
     byte[] body = json.getBytes(UTF_8);
@@ -66,6 +76,7 @@ final class LocalHttp {
             + " "
             + path
             + " HTTP/1.1\r\nHost: waggle\r\nConnection: close\r\n"
+            + Stream.of(headers).map(line -> line + "\r\n").collect(Collectors.joining())
             + (body.length > 0 ? "Content-Type: application/json\r\n" : "")
             + (method.equals("POST") ? "Content-Length: " + body.length + "\r\n" : "")
             + "\r\n";
@@ -75,7 +86,7 @@ final class LocalHttp {
       channel.configureBlocking(false);
       SelectionKey key = channel.register(selector, SelectionKey.OP_WRITE);
       ByteBuffer request = ByteBuffer.allocate(head.length() + body.length);
-      request.put(head.getBytes(ISO_8859_1)).put(body).flip();
+      request.put(head.getBytes(US_ASCII)).put(body).flip();
       while (request.hasRemaining()) {
         await(selector, deadline);
         channel.write(request);
@@ -97,7 +108,7 @@ final class LocalHttp {
       }
       bytes.write(buffer.array(), 0, read);
       if (bytes.size() > MOST_BYTES) {
-        throw new IOException("an answer of more than " + MOST_BYTES + " bytes");
+        throw new IOException("the answer is larger than " + MOST_BYTES + " bytes");
       }
     }
     return HttpAnswer.parse(bytes.toByteArray());
@@ -109,6 +120,9 @@ final class LocalHttp {
       throw new SocketTimeoutException("no answer in time");
     }
     selector.select(left);
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("interrupted while waiting for the answer");
+    }
     selector.selectedKeys().clear();
   }
 }

@@ -1,9 +1,10 @@
-package dev.waggle.up;
+package dev.waggle.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.testing.FakeNode;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
@@ -53,6 +54,25 @@ class LocalHttpTest {
         .startsWith("POST /swarm/init HTTP/1.1\r\n")
         .contains("Content-Length: 2\r\n", "Content-Type: application/json\r\n")
         .endsWith("\r\n\r\n{}");
+  }
+
+  @Test
+  void an_answer_without_a_length_is_all_that_follows_the_head() throws IOException {
+    try (FakeNode node = new FakeNode(socket(), request -> "HTTP/1.0 200 OK\r\n\r\n" + request)) {
+      assertThat(node.client().get("/x", LIMIT, "X-Registry-Auth: abc").body())
+          .asString(UTF_8)
+          .startsWith("GET /x HTTP/1.1\r\n")
+          .endsWith("\r\nX-Registry-Auth: abc\r\n\r\n");
+    }
+  }
+
+  @Test
+  void a_length_that_is_no_number_is_an_io_error() {
+    String odd = "HTTP/1.1 200 OK\r\nContent-Length: many\r\n\r\nabc";
+    try (FakeNode node = new FakeNode(socket(), request -> odd)) {
+      LocalHttp http = node.client();
+      assertThatThrownBy(() -> http.get("/x", LIMIT)).isInstanceOf(IOException.class);
+    }
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.waggle.up;
+package dev.waggle.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The answer to a request: its status and its body, chunks put together. */
-record HttpAnswer(int status, byte[] body) {
+/** An HTTP response: its status, and its body with the chunks joined. */
+public record HttpAnswer(int status, byte[] body) {
   private static final String END_OF_HEAD = "\r\n\r\n";
 
-  boolean isSuccess() {
+  public boolean isSuccess() {
     return status >= 200 && status < 300;
   }
 
@@ -26,7 +26,10 @@ record HttpAnswer(int status, byte[] body) {
     int length = text.length() - end - END_OF_HEAD.length();
     return isChunked(head)
         ? text.endsWith("\r\n0\r\n\r\n") || text.endsWith(END_OF_HEAD + "0\r\n\r\n")
-        : header(head, "content-length").map(n -> length >= Integer.parseInt(n)).orElse(false);
+        : header(head, "content-length")
+            .filter(n -> n.matches("\\d{1,9}"))
+            .map(n -> length >= Integer.parseInt(n))
+            .orElse(false);
   }
 
   /**
@@ -36,7 +39,7 @@ record HttpAnswer(int status, byte[] body) {
     String text = new String(bytes, ISO_8859_1);
     int end = text.indexOf(END_OF_HEAD);
     if (end < 0 || !text.startsWith("HTTP/1.")) {
-      throw new IOException(text.isEmpty() ? "the connection was closed" : "no HTTP answer");
+      throw new IOException(text.isEmpty() ? "the connection was closed" : "the answer is not HTTP");
     }
     try {
       String head = text.substring(0, end);

@@ -1,0 +1,36 @@
+package dev.waggle.manager.adapter.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.testing.FakeNode;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalHostTest {
+  private static final String FOUND = "{\"Descriptor\":{\"digest\":\"sha256:1\"}}";
+
+  @TempDir Path dir;
+
+  private LocalHost host(Path socket) {
+    return new LocalHost(Optional.of(socket), "here", dir);
+  }
+
+  @Test
+  void the_engine_gets_the_credentials_and_only_status_200_counts() {
+    try (FakeNode engine =
+        new FakeNode(
+            dir.resolve("s"),
+            request -> FakeNode.json(request.contains("Auth: abc\r\n") ? 200 : 401, FOUND))) {
+      assertThat(host(engine.socket()).digest("web", Optional.of("abc"))).contains("sha256:1");
+      assertThat(host(engine.socket()).digest("web", Optional.empty())).isEmpty();
+    }
+  }
+
+  @Test
+  void an_engine_that_does_not_answer_is_left_out() {
+    assertThat(host(dir.resolve("none")).version()).isEmpty();
+    assertThat(host(dir.resolve("none")).info()).containsEntry("Name", "here");
+  }
+}
