@@ -33,16 +33,8 @@ public final class NodeLauncher {
   /** What the server changes, or finds beside its libraries, in a directory of its own. */
   private static final List<String> OWN = List.of("config", "lib");
 
-  /**
-   * What the applications call at their start is compiled by then, on a machine that is not busy.
-   */
-  private static final int COMPILED_SECONDS = 10;
-
-  /**
-   * A third of the time of another thread: with 10 a manager on a machine that others keep busy
-   * took over in 1.5 s instead of 0.9.
-   */
-  private static final int COMPILERS_NICE = 5;
+  /** After so long a leader has heard the announcement. If none has, the next one grants grace. */
+  private static final int ANNOUNCED_SECONDS = 10;
 
   private NodeLauncher() {}
 
@@ -68,9 +60,8 @@ public final class NodeLauncher {
       System.setProperty(LIBRARIES, server.toString());
       System.setProperty(BOOT_JAR, server.resolve("launch-micro.jar").toFile().toURI().toString());
       start(root, Arrays.copyOfRange(arguments, mark + 1, arguments.length));
-      TimeUnit.SECONDS.sleep(COMPILED_SECONDS);
-      announcer.close(); // a leader has heard it by now, or there is none: the next one gives grace
-      CompilerThreads.giveWay(COMPILERS_NICE);
+      TimeUnit.SECONDS.sleep(ANNOUNCED_SECONDS);
+      announcer.close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (CannotStart e) {

@@ -7,7 +7,6 @@ import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.rest.EngineHeaders;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.RequestProposals;
-import dev.waggle.manager.app.warmup.ServiceWarmUp;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.HostEngine;
@@ -59,7 +58,6 @@ public class ManagerWiring {
           started.open();
           return started;
         });
-    ServiceWarmUp.play();
   }
 
   private static void observe(HistoryProjector history, MetricRegistry metrics) {

@@ -34,9 +34,8 @@ import java.util.function.ToLongFunction;
  * nodes. Its driver tells what happened, takes a {@link #turn} after that, and carries out what the
  * turn answers. While another manager leads it is told and takes turns, too, so that it is ready.
  *
- * <p>Confined to one thread, without clock, network, log or thread of its own: production, the
- * simulation and the warm-up all drive this class. {@code nowMillis} is cluster time ({@link
- * ClusterClock}).
+ * <p>Confined to one thread, without clock, network, log or thread of its own: production and the
+ * simulation both drive this class. {@code nowMillis} is cluster time ({@link ClusterClock}).
  */
 public final class Leader {
   private final Dispatcher dispatcher;
