@@ -10,4 +10,6 @@ public sealed interface PayloadSpec permits SecretSpec, ConfigSpec {
   Map<String, String> labelsOrEmpty();
 
   Optional<Payload> data();
+
+  Optional<Driver> templating();
 }

@@ -1,35 +1,27 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.SecretList;
-import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.SecretSpec;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
 
 /** {@code /secrets}. */
 @RestResource
 @Path("/secrets")
-public class SecretsResource {
-  private final Proposals proposals;
-
+public class SecretsResource extends PayloadResource<SecretSpec> {
   @Inject
   public SecretsResource(Proposals proposals) {
-    this.proposals = proposals;
+    super(proposals, "secret", SecretSpec.class);
   }
 
   @GET
@@ -43,31 +35,18 @@ public class SecretsResource {
     return References.secret(proposals.read(), id).orThrow();
   }
 
-  @POST
-  @Path("create")
-  public Response create(@Context ContainerRequestContext request, byte[] body) {
-    SecretSpec spec = RequestBody.decode(body, SecretSpec.class);
-    PayloadRequest.requireTemplating(request, "secret", spec.templating());
-    SecretId id = proposals.submit(SecretCommands.create(spec));
-    return Response.status(201).entity(Map.of("ID", id.value())).build();
+  @Override
+  String store(SecretSpec spec) {
+    return proposals.submit(SecretCommands.create(spec)).value();
   }
 
-  @POST
-  @Path("{id}/update")
-  public Response update(
-      @PathParam("id") String id,
-      @QueryParam("version") @DefaultValue("") String version,
-      byte[] body) {
-    SecretSpec spec = RequestBody.decode(body, SecretSpec.class);
-    long index = VersionParameter.parseShort("secret", version);
-    proposals.submit(SecretCommands.update(id, index, spec));
-    return EmptyAnswer.ok();
+  @Override
+  Command<?> updateCommand(String id, long version, SecretSpec spec) {
+    return SecretCommands.update(id, version, spec);
   }
 
-  @DELETE
-  @Path("{id}")
-  public Response remove(@PathParam("id") String id) {
-    proposals.submit(SecretCommands.remove(id));
-    return Response.noContent().build();
+  @Override
+  Command<?> removeCommand(String id) {
+    return SecretCommands.remove(id);
   }
 }
