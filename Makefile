@@ -57,7 +57,8 @@ networks: ## overlay networks on real hosts under load, faults and unusual setti
 	$(ITS) -Dit.test='Overlay*IT' -Dwaggle.test.jvms=1
 
 upgrade: $(RELEASED_DIR)/built ## a swarm of the released version, which it builds once, is replaced node by node under load; RELEASED=1c6774b starts from that one (needs dockerd and root)
-	$(ITS) -Dit.test=RollingUpgradeIT -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)'
+	$(ITS) -Dit.test=RollingUpgradeIT -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)' \
+	  -Dwaggle.released.commit=$$(git rev-parse '$(RELEASED)^{commit}')
 
 $(RELEASED_DIR)/built:
 	@git cat-file -e '$(RELEASED)^{commit}' 2>/dev/null \

@@ -31,7 +31,7 @@ class RollingUpgradeIT {
        "Command":["busybox","httpd","-f","-p","8080","-h","/etc"]}},
        "Mode":{"Replicated":{"Replicas":2}},"EndpointSpec":{"Ports":[{"TargetPort":8080}]}}""";
 
-  private final boolean fromFirst = Swarms.released().script().toString().contains("/1c6774b/");
+  private final boolean fromFirst = Swarms.releasedCommit().startsWith("1c6774b");
   private final Set<Integer> replaced = new TreeSet<>();
 
   @Test

@@ -75,6 +75,11 @@ public final class Swarms {
     return new WaggleBuild(root.resolve("bin/waggle"), root.resolve("ear/target/node"));
   }
 
+  /** The commit of {@link #released}. */
+  public static String releasedCommit() {
+    return property("waggle.released.commit");
+  }
+
   /** Machines of their own name and network, with an engine each. */
   public static Hosts hosts(String prefix, String network) {
     return new Hosts(TOOL, prefix, network, TEMP.resolve(prefix));
