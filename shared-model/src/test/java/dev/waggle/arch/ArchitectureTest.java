@@ -1,5 +1,6 @@
 package dev.waggle.arch;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -25,6 +26,19 @@ class ArchitectureTest {
   @Test
   void jackson_is_in_the_codec_only() {
     Layering.jacksonIsInTheCodecOnly().check(SHARED);
+  }
+
+  /** It is packed alone, as {@code http.jar}. */
+  @Test
+  void the_http_client_uses_the_jdk_only() {
+    String client = "dev\\.waggle\\.node\\.(LocalHttp|HttpAnswer).*";
+    classes()
+        .that()
+        .haveNameMatching(client)
+        .should()
+        .onlyDependOnClassesThat()
+        .haveNameMatching(client + "|java\\..*|\\[.*")
+        .check(SHARED);
   }
 
   @Test

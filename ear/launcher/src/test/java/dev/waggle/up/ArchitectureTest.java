@@ -6,6 +6,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.waggle.arch.Layering;
 import dev.waggle.arch.Verdict;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -28,7 +31,8 @@ class ArchitectureTest {
   @Test
   void the_main_class_of_a_node_needs_only_the_http_client() {
     assertThat(neededBy(NodeLauncher.class))
-        .containsExactly("dev.waggle.node.HttpAnswer", "dev.waggle.node.LocalHttp");
+        .isNotEmpty()
+        .isSubsetOf("dev.waggle.node.HttpAnswer", "dev.waggle.node.LocalHttp");
   }
 
   @Test
@@ -36,16 +40,20 @@ class ArchitectureTest {
     assertThat(neededBy(Up.class)).contains("dev.waggle.json.EngineJson");
   }
 
-  /** The classes outside the launcher and the JDK that it uses, directly or not. */
+  /** The classes outside the launcher and the JDK that it uses, through any launcher class. */
   private static Set<String> neededBy(Class<?> main) {
     Set<String> needed = new TreeSet<>();
-    for (var dependency : LAUNCHER.get(main).getTransitiveDependenciesFromSelf()) {
-      JavaClass target = dependency.getTargetClass().getBaseComponentType();
-      if (!target.isPrimitive()
-          && !target.getName().matches("(java|org\\.jspecify|dev\\.waggle\\.up)\\..*")) {
-        needed.add(target.getName());
+    Set<JavaClass> seen = new HashSet<>();
+    Deque<JavaClass> open = new ArrayDeque<>(Set.of(LAUNCHER.get(main)));
+    while (!open.isEmpty()) {
+      JavaClass type = open.pop().getBaseComponentType();
+      if (!LAUNCHER.contain(type.getName())) {
+        needed.add(type.getName());
+      } else if (seen.add(type)) {
+        type.getDirectDependenciesFromSelf().forEach(use -> open.add(use.getTargetClass()));
       }
     }
+    needed.removeIf(name -> name.matches("(java|org\\.jspecify)\\..*"));
     return needed;
   }
 }
