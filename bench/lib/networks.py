@@ -158,8 +158,8 @@ class Bench:
 
         idle = work(lambda _: None)
         busy = work(lambda number: self.update("other0", server("other0", first_port + number, 0)))
-        self.add(prefix + "a node's work in an idle second", idle * 1000, "ms")
-        self.add(prefix + "a node's work for one changed service", (busy - idle) * 1000, "ms", "≤ 100 ms")
+        self.add(prefix + "a node's CPU time in an idle second", idle * 1000, "ms")
+        self.add(prefix + "a node's CPU time for one changed service", (busy - idle) * 1000, "ms", "≤ 100 ms")
 
 
 def traffic(namespace, *arguments):
@@ -186,7 +186,7 @@ def run(rounds):
             bench.first_answer("", 8100 + number)
         bench.rolling_updates(rounds)
         prefix = "{:,} services: ".format(OTHERS)
-        say("networks: %d services more" % OTHERS)
+        say("networks: %d more services" % OTHERS)
         bench.fill()
         for number in range(rounds):
             bench.ways(prefix)

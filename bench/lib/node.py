@@ -64,13 +64,13 @@ def memory(swarm, results, processes):
     began = time.monotonic()
     service_id = swarm.create(1, "helloworld", TASKS)
     if until_running(swarm, 1, service_id, TASKS, began) is None:
-        raise CannotRun("%d tasks do not run on one node" % TASKS)
+        raise CannotRun("cannot run %d tasks on one node" % TASKS)
     time.sleep(REST)
     results.add("resident memory with %d tasks" % TASKS, swarm.label, megabytes(), "MB", "< 400 MB")
     before = sum(processor_seconds(pid) for pid in processes())
     time.sleep(IDLE)
     used = sum(processor_seconds(pid) for pid in processes()) - before
-    results.add("… and nothing to do: of one processor", swarm.label, 100 * used / IDLE, "%")
+    results.add("… when idle: share of one CPU", swarm.label, 100 * used / IDLE, "%")
 
 
 def run(rounds, sides):

@@ -49,8 +49,8 @@ def _logs(swarm, results, rounds, clients):
                 used, seen = _of_managers(swarm, processor_seconds), sum(lines)
                 time.sleep(WINDOW)
                 used, seen = _of_managers(swarm, processor_seconds) - used, sum(lines) - seen
-                results.add(title + "lines a second for each", swarm.label, seen / clients / WINDOW, "")
-                results.add(title + "of one processor", swarm.label, 100 * used / WINDOW, "%")
+                results.add(title + "lines per second for each", swarm.label, seen / clients / WINDOW, "")
+                results.add(title + "share of one CPU", swarm.label, 100 * used / WINDOW, "%")
                 results.add(title + "memory", swarm.label, _of_managers(swarm, resident_megabytes), "MB")
         finally:
             enough.set()
@@ -126,7 +126,7 @@ def _lists(swarm, results, rounds):
         for target, count in (("/services", SERVICES), ("/tasks", SERVICES * REPLICAS)):
             first, last, body = _list(api, target)
             if len(json.loads(body)) != count:
-                raise CannotRun("%s does not list %d" % (target, count))
+                raise CannotRun("%s does not list %d objects" % (target, count))
             results.add(f"`GET {target}`, {count:,}: first byte", swarm.label, first, "ms")
             results.add(f"`GET {target}`, {count:,}: last byte", swarm.label, last, "ms")
         for kind in ("service", "node"):

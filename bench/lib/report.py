@@ -37,10 +37,10 @@ def _cell(values, unit):
     if not values:
         return ""
     if not known:
-        return "not in time"
+        return "timed out"
     middle = "**%s**" % _number(statistics.median(known), unit)
     spread = "" if len(known) < 2 else " (%s – %s)" % (_bare(min(known), unit), _bare(max(known), unit))
-    late = "" if len(known) == len(values) else ", %d not in time" % (len(values) - len(known))
+    late = "" if len(known) == len(values) else ", %d timed out" % (len(values) - len(known))
     return middle + spread + late
 
 
@@ -55,5 +55,5 @@ def _number(value, unit):
 def heading():
     today = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%d %H:%M UTC")
     load = "%.1f" % os.getloadavg()[2]
-    return "Measured %s on %s; load of the quarter of an hour before: %s. Medians (lowest – highest)." % (
+    return "Measured %s on %s; 15-minute load average before the run: %s. Medians (lowest – highest)." % (
         today, machine(), load)

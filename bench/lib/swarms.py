@@ -153,7 +153,7 @@ class WaggleSwarm(Swarm):
             if self.processes[host].poll() is not None:
                 with open(os.path.join(self.directory, str(host), "out")) as out:
                     lines = out.read().strip().splitlines() or ["no output"]
-                raise CannotRun("the node on host %d ended: %s" % (host, lines[-1]))
+                raise CannotRun("the node on host %d exited: %s" % (host, lines[-1]))
             return self.api(host).answers()
         eventually("the node on host %d answers" % host, up)
 

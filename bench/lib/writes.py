@@ -21,7 +21,7 @@ def load(clients, seconds, warmup, sockets):
         [sys.executable, "-B", LOAD, str(clients), str(seconds), str(warmup), *sockets],
         text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE, timeout=seconds + warmup + 180)
     if done.returncode != 0:
-        raise CannotRun("the clients ended: " + (done.stderr.strip().splitlines() or ["?"])[-1])
+        raise CannotRun("the clients exited: " + (done.stderr.strip().splitlines() or ["?"])[-1])
     answer = json.loads(done.stdout)
     if answer["refused"]:
         say("  %d writes were refused, the last with: %s" % (answer["refused"], answer["text"]))

@@ -126,7 +126,7 @@ public final class NodeDirectory {
       Thread.onSpinWait();
     }
     throw new UncheckedIOException(
-        new IOException("the certificate in " + directory + " is being replaced without end"));
+        new IOException("the certificate in " + directory + " is being replaced again and again"));
   }
 
   /**
@@ -147,7 +147,7 @@ public final class NodeDirectory {
     } catch (NoSuchFileException e) {
       return "none";
     } catch (IOException e) {
-      throw new UncheckedIOException("looking at " + file, e);
+      throw new UncheckedIOException("cannot inspect " + file, e);
     }
   }
 
@@ -174,13 +174,13 @@ public final class NodeDirectory {
     Path file = directory.resolve(name);
     try {
       if (Files.size(file) > MOST_BYTES) {
-        throw new IOException(file + " is larger than it can be");
+        throw new IOException(file + " is larger than " + MOST_BYTES + " bytes");
       }
       return Optional.of(Files.readAllBytes(file));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      throw new UncheckedIOException("reading " + file, e);
+      throw new UncheckedIOException("cannot read " + file, e);
     }
   }
 }

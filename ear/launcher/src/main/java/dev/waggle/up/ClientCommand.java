@@ -102,8 +102,8 @@ public final class ClientCommand {
   private void tell(String name, Path directory, ClientGrant grant, String address) {
     out.printf(
         """
-        Client %1$s is valid until %2$s. Whoever has its key is root on all nodes.
-        Move the directory %3$s to the client's machine, and type inside it:
+        Client %1$s is valid until %2$s. Anyone with its key has root access to all nodes.
+        Move the directory %3$s to the client's machine, and run inside it:
 
             docker context create waggle-%1$s --docker "host=tcp://%4$s,ca=ca.pem,cert=cert.pem,key=key.pem"
             docker context use waggle-%1$s
@@ -112,7 +112,7 @@ public final class ClientCommand {
 
             export DOCKER_HOST="tcp://%4$s" DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH="$PWD"
 
-        Every manager takes it: %5$s
+        Every manager accepts the certificate: %5$s
         """,
         name, grant.expiresAt(), directory, address, String.join(" ", grant.managers().values()));
   }

@@ -32,7 +32,8 @@ final class ClientFiles implements AutoCloseable {
               directory,
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
     } catch (IOException e) {
-      String why = e instanceof FileAlreadyExistsException ? " exists already" : " cannot be made";
+      String why =
+          e instanceof FileAlreadyExistsException ? " already exists" : " cannot be created";
       throw new SwarmApi.Refused(directory + why + ": name a new directory with --out");
     }
   }

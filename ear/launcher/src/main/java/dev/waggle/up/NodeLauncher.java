@@ -51,8 +51,8 @@ public final class NodeLauncher {
           "starting a node in " + data + " (log: " + data.resolve("log/server.0.log") + ")");
       if (settings.containsKey("archive")) {
         Console.say(
-            "no class archive of this build for this Java: bin/waggle prepare makes one, for a"
-                + " faster start");
+            "no class archive for this build and this Java: run bin/waggle prepare for a faster"
+                + " start");
       }
       Path server = Path.of(settings.getOrDefault("server", "."));
       Path root = rootDirectory(server, temporary.resolve("server"));

@@ -64,7 +64,7 @@ final class NodeWait {
   void until(Look look) throws Refused, InterruptedException {
     String missing = tryFor(still, look);
     if (!missing.isEmpty()) {
-      throw new CannotStart("waited in vain for " + missing);
+      throw new CannotStart("timed out waiting for " + missing);
     }
   }
 

@@ -50,7 +50,7 @@ final class Preflight {
       throw new CannotStart(
           "no Docker Engine answers at "
               + url
-              + ": start it, name another with --engine, or run tasks as processes with --runtime"
+              + ": start it, choose another with --engine, or run tasks as processes with --runtime"
               + " process");
     }
   }
@@ -74,7 +74,7 @@ final class Preflight {
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException e) {
-      throw new CannotStart("--listen: " + host + " is no address and no known name");
+      throw new CannotStart("--listen: " + host + " is neither an address nor a known host name");
     }
   }
 

@@ -108,7 +108,7 @@ final class RunDirectory implements AutoCloseable {
   /** Of two that start at once, one sweeps what the other one is about to use. */
   private static void requireThere(Path own) {
     if (!Files.isDirectory(own)) {
-      throw new CannotStart(own + " is gone: another node was started with this one; try again");
+      throw new CannotStart(own + " is gone: another node started at the same time; try again");
     }
   }
 

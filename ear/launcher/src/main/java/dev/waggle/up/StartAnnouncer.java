@@ -53,7 +53,8 @@ final class StartAnnouncer implements AutoCloseable {
               + probe.group(3)
               + " ("
               + e.getMessage()
-              + "): if it takes longer than the swarm's Grace, this node's tasks are replaced");
+              + "): if the start takes longer than the swarm's Grace setting, the swarm replaces"
+              + " this node's tasks");
       return new StartAnnouncer(Optional.empty());
     }
   }
@@ -100,7 +101,7 @@ final class StartAnnouncer implements AutoCloseable {
         listener.get().close();
       }
     } catch (IOException e) {
-      Console.say("the port that announced this start stays open: " + e.getMessage());
+      Console.say("cannot close the port that announced this start: " + e.getMessage());
     }
   }
 }

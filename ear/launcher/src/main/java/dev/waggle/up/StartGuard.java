@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * a WAR could not be deployed, and then no code of the WAR is there to end it.
  */
 final class StartGuard {
-  private static final Duration DOOR = Duration.ofSeconds(30);
+  private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration STEP = Duration.ofMillis(100);
 
   /** A server without its node has no use for so much of the processors within the limit. */
@@ -31,15 +31,15 @@ final class StartGuard {
    */
   static void watch(Path data) {
     Thread starter = Thread.currentThread();
-    StartGuard guard = new StartGuard(data, DOOR);
-    Thread thread = new Thread(() -> guard.endIfClosed(starter), "start-guard");
+    StartGuard guard = new StartGuard(data, SOCKET_TIMEOUT);
+    Thread thread = new Thread(() -> guard.exitIfClosed(starter), "start-guard");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private void endIfClosed(Thread starter) {
+  private void exitIfClosed(Thread starter) {
     try {
-      if (!opensItsDoor(starter)) {
+      if (!opensItsSocket(starter)) {
         Console.say(
             "the server runs, but the node in it did not start; see "
                 + data.resolve("log/server.0.log"));
@@ -56,7 +56,7 @@ final class StartGuard {
    *
    * @return whether it is there in time
    */
-  boolean opensItsDoor(Thread starter) throws InterruptedException {
+  boolean opensItsSocket(Thread starter) throws InterruptedException {
     starter.join();
     long moved = System.nanoTime();
     Duration worked = processorTime();

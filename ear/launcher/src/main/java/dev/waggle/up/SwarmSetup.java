@@ -91,7 +91,7 @@ final class SwarmSetup {
         locked.add(node);
         progress.accept(
             node.name()
-                + " is locked; in another terminal: docker -H unix://"
+                + " is locked; run in another terminal: docker -H unix://"
                 + node.api().socket()
                 + " swarm unlock");
       }
@@ -122,7 +122,7 @@ final class SwarmSetup {
 
   private void init(UpNode node) throws Refused {
     node.api().init(node.address());
-    progress.accept(node.name() + " made a swarm (docker swarm init)");
+    progress.accept(node.name() + " created a swarm (docker swarm init)");
   }
 
   private void join(UpNode node, UpNode remote, String token) throws Refused {
@@ -151,7 +151,7 @@ final class SwarmSetup {
         node,
         () -> {
           String state = knownState(node);
-          return state.equals("active") ? "" : node.name() + " to be a member: it is " + state;
+          return state.equals("active") ? "" : node.name() + " to become active: it is " + state;
         });
   }
 
@@ -202,7 +202,7 @@ final class SwarmSetup {
     try {
       api.removeService(SERVICE);
       waiting.until(
-          () -> api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to end");
+          () -> api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop");
     } catch (Refused e) {
       throw new CannotStart("service " + SERVICE + ": " + e.getMessage());
     }
@@ -225,7 +225,7 @@ final class SwarmSetup {
         () -> {
           Count now = counting.count();
           last.set(now.text());
-          return now.there() >= now.wanted() ? "" : "the rest: " + now.text();
+          return now.there() >= now.wanted() ? "" : "the rest (" + now.text() + ")";
         });
     progress.accept(last.get());
   }

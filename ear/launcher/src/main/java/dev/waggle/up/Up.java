@@ -84,11 +84,11 @@ public final class Up {
       throw new CannotStart(
           "a swarm of "
               + known
-              + " nodes lives in "
+              + " nodes exists in "
               + home
               + ": start it with --nodes "
               + known
-              + ", or remove the directory to begin anew");
+              + ", or remove the directory to start over");
     }
     UpPlan plan = kept.orElseGet(this::firstPlan).grownTo(wanted, Up::isFree);
     plan.write(file);
@@ -99,8 +99,8 @@ public final class Up {
     boolean docker = engineApi().answers();
     Console.say(
         docker
-            ? "tasks run as containers of the engine at " + engine
-            : "no engine answers at " + engine + ": tasks run as plain processes");
+            ? "tasks run as containers on the Docker Engine at " + engine
+            : "no Docker Engine answers at " + engine + ": tasks run as plain processes");
     return new UpPlan(docker ? "docker" : "process", List.of());
   }
 
@@ -119,7 +119,7 @@ public final class Up {
     options.addAll(Share.options(whole, nodes.size()));
     for (UpNode node : nodes) {
       if (node.api().answers()) {
-        Console.say(node.name() + " runs already");
+        Console.say(node.name() + " is already running");
       } else {
         node.start(script, options, Map.of());
       }
@@ -165,12 +165,12 @@ public final class Up {
       }
     } catch (IOException e) {
       Console.say(
-          "no docker command is on the PATH: curl --unix-socket " + socket + " http://x/services");
+          "docker is not on the PATH; try: curl --unix-socket " + socket + " http://x/services");
     }
     Console.say(
         "Ctrl-C stops the nodes"
             + (containers ? " and their published ports" : "")
-            + ", not the tasks; bin/waggle up goes on where they stopped");
+            + ", not the tasks; the next bin/waggle up resumes this swarm");
   }
 
   private static boolean lacksOwnService(SwarmApi api) {
@@ -200,11 +200,11 @@ public final class Up {
     requireNotStopping();
     Console.say(
         node.name()
-            + " ended with status "
+            + " exited with status "
             + status
             + " (log: "
             + node.console()
-            + "); bin/waggle up in another terminal starts it again");
+            + "); run bin/waggle up in another terminal to restart it");
   }
 
   /**

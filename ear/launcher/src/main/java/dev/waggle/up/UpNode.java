@@ -88,12 +88,12 @@ final class UpNode {
   }
 
   /** The last line on its console: why it ended. */
-  String lastWords() {
+  String lastLine() {
     try {
       List<String> lines = Files.readAllLines(console(), UTF_8);
-      return lines.isEmpty() ? "it said nothing" : lines.get(lines.size() - 1);
+      return lines.isEmpty() ? "it printed nothing" : lines.get(lines.size() - 1);
     } catch (IOException e) {
-      return "its console cannot be read: " + e.getMessage();
+      return "cannot read its log: " + e.getMessage();
     }
   }
 
@@ -107,7 +107,7 @@ final class UpNode {
       return "";
     }
     if (ended().isPresent()) {
-      String why = lastWords().replaceFirst("^waggle: ", "");
+      String why = lastLine().replaceFirst("^waggle: ", "");
       throw new CannotStart(name() + " did not start: " + why + " (log: " + console() + ")");
     }
     return name() + " to answer (log: " + console() + ")";

@@ -42,7 +42,7 @@ record UpPlan(String runtime, List<Long> ports) {
               + e.getMessage()
               + "; remove "
               + file.getParent()
-              + " to begin anew");
+              + " to start over");
     }
   }
 

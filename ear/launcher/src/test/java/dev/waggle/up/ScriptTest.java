@@ -26,19 +26,19 @@ class ScriptTest {
   @ParameterizedTest
   @CsvSource({
     "--listen 127.0.0.1, is not ADDR:PORT",
-    "--listen 127.0.0.1:70000, is no port",
+    "--listen 127.0.0.1:70000, is not a port",
     "--listen 127.0.0.1:65535, no port is left",
-    "--raft-port 0, is no port",
+    "--raft-port 0, is not a port",
     "--engine tcp://127.0.0.1:2375, is not unix:///PATH",
     "--runtime podman, is neither docker nor process",
     "--join SWMTKN-1-a-b, not TOKEN@ADDR:PORT",
-    "--hostname -x, is no name",
-    "--cpus 0, is no number above 0",
-    "--memory 1x, is no size",
-    "--heap 1m, needs 64m at least",
+    "--hostname -x, is not a valid name",
+    "--cpus 0, is not a number above 0",
+    "--memory 1x, is not a size",
+    "--heap 1m, needs at least 64m",
     "--frobnicate 1, unknown option: --frobnicate",
     "--moved=yes, --moved takes no value",
-    "--accept-cut=yes, is no name of a damaged entry",
+    "--accept-cut=yes, is not the name of a damaged entry",
     "--listen, needs a value",
   })
   void a_bad_option_is_one_line_and_status_2(String option, String line) throws Exception {
@@ -81,7 +81,7 @@ class ScriptTest {
 
   @Test
   void a_data_directory_whose_socket_could_not_be_bound_is_refused() throws Exception {
-    assertRefused(directory.resolve("x".repeat(100)), "bytes long, 100 are possible");
+    assertRefused(directory.resolve("x".repeat(100)), "bytes long, and the limit is 100");
   }
 
   @Test
@@ -176,7 +176,7 @@ class ScriptTest {
 
     assertThat(ended.status()).isNotZero();
     assertThat(ended.lines()).hasSize(2);
-    assertThat(ended.lines().get(1)).startsWith("waggle: no class archive was made");
+    assertThat(ended.lines().get(1)).startsWith("waggle: cannot create the class archive");
     try (Stream<Path> left = Files.walk(directory)) {
       assertThat(left.map(file -> file.getFileName().toString()))
           .noneMatch(name -> name.startsWith("waggle-") || name.startsWith("classes-"));

@@ -74,7 +74,7 @@ class RemoteAccessIT {
     type("echo x | docker config create by-anna -").required();
     assertThat(node.door().get("/configs/by-anna").status()).isEqualTo(200);
 
-    assertThat(type("waggle client add anna").errors()).contains("exists already");
+    assertThat(type("waggle client add anna").errors()).contains("already exists");
     assertThat(type("waggle client add anna --out again").errors())
         .contains("has a valid certificate");
     assertThat(dir.resolve("again")).doesNotExist();

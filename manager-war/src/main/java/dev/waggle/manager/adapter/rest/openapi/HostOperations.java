@@ -19,7 +19,7 @@ final class HostOperations {
   private static final String ONE = "/containers/{id}";
   private static final String TAR = "application/x-tar";
   private static final String FILE = "A file or a directory in the container.";
-  private static final String UPGRADED = "The connection carries input and output from here on.";
+  private static final String UPGRADED = "The connection is upgraded and carries input and output.";
   private static final String NO_CLUSTER_VOLUMES = "Waggle has no cluster volumes.";
 
   private HostOperations() {}
@@ -30,18 +30,18 @@ final class HostOperations {
     storage(api);
     api.section(
         "Container",
-        "A manager reaches a task's container on whichever node it runs. Bodies are those of that node's engine.");
+        "A manager reaches a task's container on any node. That node's engine defines the bodies.");
     containers(api);
     files(api);
     terminals(api);
   }
 
   private static void system(OpenApi api) {
-    api.section("System", "The node that is asked.");
+    api.section("System", "The node that receives the request.");
     api.get(
             "/_ping",
             "ping",
-            "Says that the node answers. The headers Api-Version and Swarm tell its newest version and its role.")
+            "Checks that the node responds. The headers Api-Version and Swarm give its newest API version and its role.")
         .sends("text/plain", TEXT, "`OK`.");
     api.on("HEAD", "/_ping", "pingHead", "Sends the headers of a ping.").answersNothing(200);
     api.get("/version", "showVersion", "Shows the versions of Waggle, its API and the engine.")
@@ -88,16 +88,16 @@ final class HostOperations {
     api.get(
             "/info",
             "showInfo",
-            "Shows the engine's facts, and this node's place in the swarm. Swarm.Error says what is wrong and what to do.")
+            "Shows system information and this node's swarm status. Swarm.Error says what is wrong and what to do.")
         .answers(
             200, object(Map.of("Swarm", object(swarm), "ServerVersion", TEXT, "Warnings", TEXTS)));
   }
 
   private static void events(OpenApi api) {
     Map<String, Object> actor = object(Map.of("ID", TEXT, "Attributes", OBJECT));
-    api.get("/events", "followEvents", "Sends the swarm's events, merged with the engine's.")
-        .text("since", "Begin at this time, in seconds since 1970.")
-        .text("until", "End at this time.")
+    api.get("/events", "followEvents", "Streams the swarm's events, merged with the engine's.")
+        .text("since", "Start at this Unix timestamp.")
+        .text("until", "Stop at this Unix timestamp.")
         .filters(
             "config, event, label, network, node, scope, secret, service, type, and the engine's")
         .sends(
@@ -116,24 +116,24 @@ final class HostOperations {
                     NUMBER,
                     "timeNano",
                     NUMBER)),
-            "One event a line. From version 1.52 the type is application/jsonl, or by Accept application/x-ndjson or application/json-seq.");
+            "One event per line. From API version 1.52 the type is application/jsonl; Accept can choose application/x-ndjson or application/json-seq.");
   }
 
   private static void storage(OpenApi api) {
-    api.section("Storage", "This host's own, with the meaning of the client's version.");
-    api.post("/volumes/create", "createVolume", "Makes a volume on this host.")
+    api.section("Storage", "This host's volumes and disk usage. They behave as in the client's API version.");
+    api.post("/volumes/create", "createVolume", "Creates a volume on this host.")
         .takes(JSON, OBJECT)
         .mayAnswer(501, NO_CLUSTER_VOLUMES)
         .answers(201, OBJECT);
-    api.on("PUT", "/volumes/{name}", "updateVolume", "Would change a cluster volume.")
+    api.on("PUT", "/volumes/{name}", "updateVolume", "Updates a cluster volume, which Waggle does not support.")
         .mayAnswer(501, NO_CLUSTER_VOLUMES);
     api.post(
             "/volumes/prune",
             "pruneVolumes",
-            "Removes unused volumes. From version 1.42 named ones stay, unless the filter `all` is set.")
+            "Removes unused volumes. From API version 1.42, named volumes are kept unless the filter `all` is set.")
         .filters("all, label, label!")
         .answers(200, object(Map.of("VolumesDeleted", TEXTS, "SpaceReclaimed", NUMBER)));
-    api.get("/system/df", "showDiskUsage", "Shows what the engine keeps on the disk.")
+    api.get("/system/df", "showDiskUsage", "Shows the engine's disk usage.")
         .text("type", "`container`, `image`, `volume` or `build-cache`; may be repeated.")
         .answers(200, OBJECT);
   }
@@ -142,28 +142,28 @@ final class HostOperations {
     api.post(
             "/containers/create",
             "createContainer",
-            "Makes a container on this host. It may name attachable overlays; for the engine's socket it gets the node's.")
-        .text("name", "What to call it.")
+            "Creates a container on this host. It may use attachable overlay networks. If it mounts the engine's socket, it gets the node's API socket instead.")
+        .text("name", "The container's name.")
         .takes(JSON, OBJECT)
         .answers(201, object(Map.of("Id", TEXT, "Warnings", TEXTS)));
     api.get(ONE + "/json", "inspectContainer", "Shows a container.")
-        .flag("size", "Measure its files, too.")
+        .flag("size", "Include the size of its files.")
         .answers(200, OBJECT);
-    api.get(ONE + "/top", "listProcesses", "Lists its processes.")
+    api.get(ONE + "/top", "listProcesses", "Lists a container's processes.")
         .text("ps_args", "Options for ps.")
         .answers(200, OBJECT);
-    api.get(ONE + "/stats", "followUsage", "Sends what it uses of its machine.")
+    api.get(ONE + "/stats", "followUsage", "Streams a container's resource usage.")
         .flag("stream", "False for one sample only.")
         .flag("one-shot", "Do not wait for a second sample to compare with.")
-        .sends(JSON, OBJECT, "One sample a line.");
-    api.get(ONE + "/logs", "readContainerLogs", "Sends what it has printed.")
-        .text("until", "No lines after this time.")
+        .sends(JSON, OBJECT, "One sample per line.");
+    api.get(ONE + "/logs", "readContainerLogs", "Sends a container's logs.")
+        .text("until", "Only lines until this Unix timestamp.")
         .sendsLogs();
-    api.post(ONE + "/wait", "awaitContainer", "Answers its exit code when it has ended.")
+    api.post(ONE + "/wait", "awaitContainer", "Waits for a container and returns its exit code.")
         .text("condition", "`not-running`, `next-exit` or `removed`.")
         .answers(200, object(Map.of("StatusCode", NUMBER)));
-    api.post(ONE + "/kill", "signalContainer", "Signals its first process.")
-        .text("signal", "A name or a number; SIGKILL if absent.")
+    api.post(ONE + "/kill", "signalContainer", "Sends a signal to a container.")
+        .text("signal", "A name or a number; the default is SIGKILL.")
         .answersNothing(204);
   }
 
@@ -175,45 +175,45 @@ final class HostOperations {
             "Describes a file, in the header X-Docker-Container-Path-Stat.")
         .text("path", FILE)
         .answersNothing(200);
-    api.get(ONE + "/archive", "copyOut", "Copies files out of it.")
+    api.get(ONE + "/archive", "copyOut", "Copies files out of a container.")
         .text("path", FILE)
         .sends(TAR, BYTES, "The files.");
-    api.on("PUT", ONE + "/archive", "copyIn", "Copies files into it.")
+    api.on("PUT", ONE + "/archive", "copyIn", "Copies files into a container.")
         .text("path", "The directory to unpack them in.")
-        .flag("copyUIDGID", "Give them to the container's user.")
+        .flag("copyUIDGID", "Make the container's user their owner.")
         .flag("noOverwriteDirNonDir", "Never replace a directory by a file, or the reverse.")
         .takes(TAR, BYTES)
         .answersNothing(200);
   }
 
   private static void terminals(OpenApi api) {
-    attached(api.post(ONE + "/attach", "attach", "Connects to its first process.")).sendsOutput();
-    attached(api.get(ONE + "/attach/ws", "attachByWebSocket", "Connects to it by a WebSocket."));
-    sized(api.post(ONE + "/resize", "resizeContainer", "Sets the size of its terminal."));
-    api.post(ONE + "/exec", "prepareCommand", "Prepares a command to run in it.")
+    attached(api.post(ONE + "/attach", "attach", "Attaches to a container.")).sendsOutput();
+    attached(api.get(ONE + "/attach/ws", "attachByWebSocket", "Attaches over a WebSocket."));
+    sized(api.post(ONE + "/resize", "resizeContainer", "Resizes a container's TTY."));
+    api.post(ONE + "/exec", "prepareCommand", "Creates an exec instance in a container.")
         .takes(JSON, OBJECT)
         .answers(201, object(Map.of("Id", TEXT)));
-    api.post("/exec/{exec}/start", "startCommand", "Runs a prepared command.")
+    api.post("/exec/{exec}/start", "startCommand", "Starts an exec instance.")
         .takes(JSON, object(Map.of("Detach", FLAG, "Tty", FLAG)))
         .mayAnswer(101, UPGRADED)
         .sendsOutput();
     sized(
-        api.post("/exec/{exec}/resize", "resizeCommand", "Sets the size of a command's terminal."));
+        api.post("/exec/{exec}/resize", "resizeCommand", "Resizes an exec instance's TTY."));
     api.get(
             "/exec/{exec}/json",
             "inspectCommand",
-            "Shows whether a command runs, and its exit code.")
+            "Shows whether an exec instance is running, and its exit code.")
         .answers(200, OBJECT);
   }
 
   private static Operation attached(Operation operation) {
     return operation
-        .flag("stream", "What it prints from now on.")
-        .flag("logs", "What it has printed before.")
+        .flag("stream", "Stream new output.")
+        .flag("logs", "Send earlier output.")
         .flag("stdin", "Standard input.")
         .flag("stdout", "Standard output.")
         .flag("stderr", "Standard error.")
-        .text("detachKeys", "The keys that end the connection.")
+        .text("detachKeys", "The key sequence that detaches.")
         .mayAnswer(101, UPGRADED);
   }
 

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 public final class OpenApi {
   private static final String ABOUT =
       """
-      Docker Swarm mode as Waggle serves it, and what Waggle adds. What is not listed here goes to \
-      the Docker Engine of the node's host. Docker's paths may begin with a version, from /v%s to \
-      /v%s; the schemas have the fields of all versions.
+      Docker's swarm API as Waggle serves it, and Waggle's own routes. The node forwards every other \
+      request to the Docker Engine on its host. Docker's paths may start with a version, from /v%s \
+      to /v%s. The schemas have the fields of all versions.
 
-      Ask a node's unix socket, or a manager's cluster port with a certificate from \
+      Send requests to a node's unix socket, or to a manager's cluster port with a certificate from \
       `waggle client add`. Every manager answers for the swarm. With the header \
-      `X-Waggle-Read: stale` it answers a read from its own copy, without the leader.""";
+      `X-Waggle-Read: stale`, it answers a read from its own copy, without the leader.""";
 
   private final ApiSchemas schemas = new ApiSchemas();
   private final Map<String, Map<String, Object>> paths = new TreeMap<>();
@@ -36,7 +36,7 @@ public final class OpenApi {
     String newest = ApiVersion.HIGHEST.text();
     Map<String, Object> error =
         Operation.response(
-            "The request was refused, or failed. With 503 this node is no manager, or no manager leads.",
+            "The request was refused or failed. Status 503 means that this node is not a manager, or that the swarm has no leader.",
             Operation.JSON,
             Shapes.object(Map.of("message", Shapes.TEXT)));
     return sorted(

@@ -15,10 +15,10 @@ final class Operation {
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
   private static final Map<String, String> VARIABLES =
       Map.of(
-          "id", "The object's id, its name, or a beginning of its id that no other has.",
+          "id", "The object's id, its name, or a unique prefix of its id.",
           "name", "The client's name.",
-          "exec", "The id that was answered when the command was prepared.",
-          "session", "The id that was answered when the session was opened.");
+          "exec", "The id of the exec instance.",
+          "session", "The id of the session.");
 
   private final ApiSchemas schemas;
   private final Map<String, Object> members = new TreeMap<>();
@@ -80,7 +80,7 @@ final class Operation {
   }
 
   Operation filters(String keys) {
-    return text("filters", "A JSON object from keys to lists of values. Keys: " + keys + ".");
+    return text("filters", "A JSON object that maps keys to lists of values. Keys: " + keys + ".");
   }
 
   Operation versioned() {
@@ -89,7 +89,7 @@ final class Operation {
         "version",
         true,
         Shapes.NUMBER,
-        "Version.Index as it was read. If the object has changed since, nothing is done.");
+        "The object's Version.Index as you read it. The update is refused if the object has changed since.");
   }
 
   private Operation parameter(
@@ -144,7 +144,7 @@ final class Operation {
         "200",
         Map.of(
             "description",
-            "With a terminal the bytes as they are. Without one frames, each behind 8 bytes: the stream (1 stdout, 2 stderr), three zeros, and the length, high byte first.",
+            "With a TTY, the raw bytes. Without one, frames with an 8-byte header: the stream (1 stdout, 2 stderr), three zeros, and the length in big-endian order.",
             "content",
             Map.of(
                 "application/vnd.docker.raw-stream",
@@ -155,13 +155,13 @@ final class Operation {
 
   /** The parameters and the answer that all logs share. */
   void sendsLogs() {
-    flag("stdout", "Standard output. One of the two streams must be asked for.")
+    flag("stdout", "Standard output. Request at least one of the two streams.")
         .flag("stderr", "Standard error.")
-        .flag("follow", "Go on with new lines.")
-        .text("since", "No lines before this time, in seconds since 1970.")
-        .text("tail", "Only so many last lines of each container, or `all`.")
-        .flag("timestamps", "Begin each line with its time.")
-        .flag("details", "Begin each line with its attributes, such as node and task.")
+        .flag("follow", "Keep streaming new lines.")
+        .text("since", "Only lines since this Unix timestamp.")
+        .text("tail", "The number of lines from the end of each container's log, or `all`.")
+        .flag("timestamps", "Prefix each line with its timestamp.")
+        .flag("details", "Prefix each line with its attributes, such as node and task.")
         .sendsOutput();
   }
 

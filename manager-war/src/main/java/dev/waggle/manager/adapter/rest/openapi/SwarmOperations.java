@@ -28,7 +28,7 @@ import java.util.Map;
 
 /** Docker's operations on the swarm and its objects. */
 final class SwarmOperations {
-  private static final String LOCAL = " Only on the node's socket.";
+  private static final String LOCAL = " Available only on the node's API socket.";
   private static final String AUTH =
       "Credentials with which nodes pull the image: JSON as base64url.";
 
@@ -39,42 +39,42 @@ final class SwarmOperations {
     nodes(api);
     services(api);
     tasks(api);
-    api.section("Secret", "Files for tasks, whose data no answer shows.");
+    api.section("Secret", "Sensitive files for tasks. No response contains their data.");
     payloads(api, Secret.class, SecretSpec.class, "id, label, name, names");
-    api.section("Config", "Files for tasks that are no secret.");
+    api.section("Config", "Non-sensitive files for tasks.");
     payloads(api, Config.class, ConfigSpec.class, "id, label, name");
     networks(api);
   }
 
   private static void swarm(OpenApi api) {
     api.section("Swarm", "The swarm as a whole, and this node's membership.");
-    api.get("/swarm", "inspectSwarm", "Shows the swarm's settings, root and join tokens.")
+    api.get("/swarm", "inspectSwarm", "Shows the swarm's settings, root CA and join tokens.")
         .answers(Cluster.class);
-    api.post("/swarm/init", "initSwarm", "Founds a swarm, and answers this node's id." + LOCAL)
+    api.post("/swarm/init", "initSwarm", "Creates a swarm and returns this node's id." + LOCAL)
         .takes(SwarmInitRequest.class)
         .answers(String.class);
-    api.post("/swarm/join", "joinSwarm", "Joins in the role that the token gives." + LOCAL)
+    api.post("/swarm/join", "joinSwarm", "Joins a swarm in the role of the token." + LOCAL)
         .takes(SwarmJoinRequest.class)
         .answersNothing(200);
-    api.post("/swarm/leave", "leaveSwarm", "Leaves, and stops this node's tasks." + LOCAL)
-        .flag("force", "Also as a manager, whatever becomes of the majority.")
+    api.post("/swarm/leave", "leaveSwarm", "Leaves the swarm and stops this node's tasks." + LOCAL)
+        .flag("force", "Leave even as a manager, and even if the swarm loses quorum.")
         .answersNothing(200);
     api.post(
             "/swarm/update",
             "updateSwarm",
-            "Replaces the swarm's spec. Another ForceRotate or signing key in CAConfig rotates the CA.")
+            "Replaces the swarm's spec. A new ForceRotate value or signing key in CAConfig rotates the CA.")
         .versioned()
-        .flag("rotateWorkerToken", "Make a new join token for workers.")
-        .flag("rotateManagerToken", "Make a new join token for managers.")
-        .flag("rotateManagerUnlockKey", "Make a new key for locked managers.")
+        .flag("rotateWorkerToken", "Rotate the join token for workers.")
+        .flag("rotateManagerToken", "Rotate the join token for managers.")
+        .flag("rotateManagerUnlockKey", "Rotate the unlock key.")
         .takes(ClusterSpec.class)
         .answersNothing(200);
     api.get(
             "/swarm/unlockkey",
             "showUnlockKey",
-            "Shows the key for locked managers. It is empty without autolock.")
+            "Shows the unlock key. It is empty without autolock.")
         .answers(UnlockKey.class);
-    api.post("/swarm/unlock", "unlockManager", "Lets a locked manager open its data." + LOCAL)
+    api.post("/swarm/unlock", "unlockManager", "Unlocks a locked manager." + LOCAL)
         .takes(UnlockKey.class)
         .answersNothing(200);
   }
@@ -89,56 +89,56 @@ final class SwarmOperations {
         .versioned()
         .takes(NodeSpec.class)
         .answersNothing(200);
-    api.delete("/nodes/{id}", "removeNode", "Forgets a node. A manager must be demoted first.")
-        .flag("force", "Also if it is not down.")
+    api.delete("/nodes/{id}", "removeNode", "Removes a node. Demote a manager first.")
+        .flag("force", "Remove it even if it is not down.")
         .answersNothing(200);
   }
 
   private static void services(OpenApi api) {
-    api.section("Service", "What is to run, how often and where.");
+    api.section("Service", "What to run, with how many replicas, and where.");
     api.get("/services", "listServices", "Lists services.")
         .filters("id, label, mode, name, runtime")
-        .flag("status", "Count each one's running and wanted tasks.")
+        .flag("status", "Include the counts of running and desired tasks.")
         .lists(Service.class);
     api.get("/services/{id}", "inspectService", "Shows one service.")
-        .flag("insertDefaults", "Show the values that hold where the spec names none.")
+        .flag("insertDefaults", "Fill empty fields with their defaults.")
         .answers(Service.class);
     api.post(
             "/services/create",
             "createService",
-            "Stores a new service. Its tasks start after the answer.")
+            "Creates a service. Its tasks start after the response.")
         .header("X-Registry-Auth", AUTH)
         .takes(ServiceSpec.class)
         .answers(201, object(Map.of("ID", TEXT, "Warnings", TEXTS)));
     api.post(
             "/services/{id}/update",
             "updateService",
-            "Replaces a service's spec. Tasks follow at the pace of its UpdateConfig.")
+            "Replaces a service's spec. Its UpdateConfig controls how its tasks are replaced.")
         .versioned()
-        .text("rollback", "`previous` goes back to the spec before, instead of the one sent.")
+        .text("rollback", "`previous` rolls back to the previous spec and ignores the one sent.")
         .text(
             "registryAuthFrom",
-            "Whose credentials stay if none are sent: `spec` or `previous-spec`.")
+            "Which credentials to keep if none are sent: `spec` or `previous-spec`.")
         .header("X-Registry-Auth", AUTH)
         .takes(ServiceSpec.class)
         .answers(200, object(Map.of("Warnings", TEXTS)));
     api.delete(
-            "/services/{id}", "removeService", "Removes a service. Its tasks end after the answer.")
+            "/services/{id}", "removeService", "Removes a service. Its tasks stop afterwards.")
         .answersNothing(200);
     api.get(
             "/services/{id}/logs",
             "readServiceLogs",
-            "Sends what its tasks have printed. A node that does not answer costs a line on stderr.")
+            "Sends the logs of a service's tasks. A line on stderr names each node that does not respond.")
         .sendsLogs();
   }
 
   private static void tasks(OpenApi api) {
     api.section("Task", "Attempts to run a replica, each on one node.");
-    api.get("/tasks", "listTasks", "Lists tasks, also ended ones that are still kept.")
+    api.get("/tasks", "listTasks", "Lists tasks, including stopped ones that are still kept.")
         .filters("desired-state, id, label, name, node, runtime, service")
         .lists(Task.class);
     api.get("/tasks/{id}", "inspectTask", "Shows one task.").answers(Task.class);
-    api.get("/tasks/{id}/logs", "readTaskLogs", "Sends what a task has printed.").sendsLogs();
+    api.get("/tasks/{id}/logs", "readTaskLogs", "Sends a task's logs.").sendsLogs();
   }
 
   private static void payloads(OpenApi api, Class<?> stored, Class<?> spec, String filters) {
@@ -147,14 +147,14 @@ final class SwarmOperations {
     String all = "/" + word + "s";
     api.get(all, "list" + kind + "s", "Lists " + word + "s.").filters(filters).lists(stored);
     api.get(all + "/{id}", "inspect" + kind, "Shows one " + word + ".").answers(stored);
-    api.post(all + "/create", "create" + kind, "Stores a new " + word + ".")
+    api.post(all + "/create", "create" + kind, "Creates a " + word + ".")
         .takes(spec)
         .answers(201, object(Map.of("ID", TEXT)));
-    api.post(all + "/{id}/update", "update" + kind, "Sets its labels. All else must stay as it is.")
+    api.post(all + "/{id}/update", "update" + kind, "Updates the labels. Nothing else may change.")
         .versioned()
         .takes(spec)
         .answersNothing(200);
-    api.delete(all + "/{id}", "remove" + kind, "Removes one that no service uses.")
+    api.delete(all + "/{id}", "remove" + kind, "Removes an unused " + word + ".")
         .answersNothing(204);
   }
 
@@ -164,24 +164,24 @@ final class SwarmOperations {
         .filters("dangling, driver, id, label, name, scope, type")
         .lists(NetworkInspect.class);
     api.get("/networks/{id}", "inspectNetwork", "Shows one network.")
-        .flag("verbose", "With its services and their tasks on all nodes.")
-        .text("scope", "Look only among these: `swarm` or `local`.")
+        .flag("verbose", "Include its services and their tasks on all nodes.")
+        .text("scope", "Search only this scope: `swarm` or `local`.")
         .answers(NetworkInspect.class);
-    api.post("/networks/create", "createNetwork", "Makes a network. An overlay is the swarm's.")
+    api.post("/networks/create", "createNetwork", "Creates a network. An overlay belongs to the swarm.")
         .takes(NetworkCreateRequest.class)
         .answers(201, object(Map.of("Id", TEXT, "Warning", TEXT)));
-    api.delete("/networks/{id}", "removeNetwork", "Removes a network that nothing uses.")
+    api.delete("/networks/{id}", "removeNetwork", "Removes an unused network.")
         .answersNothing(204);
-    api.post("/networks/prune", "pruneNetworks", "Removes all networks that nothing uses.")
+    api.post("/networks/prune", "pruneNetworks", "Removes all unused networks.")
         .filters("label, label!, until")
         .answers(200, object(Map.of("NetworksDeleted", TEXTS)));
     api.post(
             "/networks/{id}/connect",
             "connectContainer",
-            "Puts a container of this host on a network. An overlay must be attachable.")
+            "Connects a container on this host to a network. An overlay must be attachable.")
         .takes(JSON, object(Map.of("Container", TEXT, "EndpointConfig", OBJECT)))
         .answersNothing(200);
-    api.post("/networks/{id}/disconnect", "disconnectContainer", "Takes a container off a network.")
+    api.post("/networks/{id}/disconnect", "disconnectContainer", "Disconnects a container.")
         .takes(JSON, object(Map.of("Container", TEXT, "Force", FLAG)))
         .answersNothing(200);
   }

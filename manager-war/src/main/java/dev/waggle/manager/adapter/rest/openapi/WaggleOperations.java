@@ -38,7 +38,7 @@ final class WaggleOperations {
     operating(api);
     clients(api);
     api.section(
-        "Internal", "What nodes ask of managers, with a node's certificate. Not for clients.");
+        "Internal", "Requests from nodes to managers, with a node certificate. Not for clients.");
     membership(api);
     sessions(api);
   }
@@ -47,44 +47,44 @@ final class WaggleOperations {
     rows(api.get(
             Paths.HISTORY,
             "readHistory",
-            "Tells what changed and who asked for it, as this manager has written it down."))
-        .text("since", "No rows before this time: RFC 3339, or seconds since 1970.")
-        .text("until", "No rows after this time.")
+            "Lists what changed and who requested it, as this manager has recorded it."))
+        .text("since", "Only rows since this time: RFC 3339 or a Unix timestamp.")
+        .text("until", "Only rows until this time.")
         .text("swarm", "The id of a swarm that this node is or was in.")
-        .text("cursor", "Next of the page before.")
+        .text("cursor", "The value of Next from the previous page.")
         .number(
             "limit",
-            "Rows of a page: %d if absent, %d at most."
+            "Rows per page: %d by default, %d at most."
                 .formatted(HistoryQuery.DEFAULT_LIMIT, HistoryQuery.LARGEST_LIMIT))
         .answers(HistoryPage.class);
-    rows(api.get(Paths.V1 + "/events", "followHistory", "Sends the history's rows as they come."))
-        .number("since", "Begin after this index of the log.")
-        .text("cursor", "Begin after the row with this Cursor, from any manager.")
-        .mayAnswer(410, "Those rows are not kept any more.")
+    rows(api.get(Paths.V1 + "/events", "followHistory", "Streams new rows of the history."))
+        .number("since", "Start after this index of the Raft log.")
+        .text("cursor", "Start after the row with this Cursor. It works on any manager.")
+        .mayAnswer(410, "Those rows have been deleted.")
         .sends(
             "application/x-ndjson",
             Map.of("allOf", List.of(api.schema(HistoryRow.class), object(Map.of("Cursor", TEXT)))),
-            "One row a line.");
+            "One row per line.");
   }
 
   private static Operation rows(Operation operation) {
     return operation
-        .text("type", "Of this kind of object, such as `task`.")
-        .text("id", "Of the object with this whole id.")
-        .text("name", "Of objects with this name.")
-        .text("service", "Of the service with this whole id, and its tasks.")
-        .text("node", "Of the node with this whole id, and its tasks.");
+        .text("type", "Only this kind of object, such as `task`.")
+        .text("id", "Only the object with this full id.")
+        .text("name", "Only objects with this name.")
+        .text("service", "Only the service with this full id, and its tasks.")
+        .text("node", "Only the node with this full id, and its tasks.");
   }
 
   private static void operating(OpenApi api) {
-    api.get(Paths.EXPLAIN, "explainTask", "Says for each node why a task could run there or not.")
+    api.get(Paths.EXPLAIN, "explainTask", "Explains for each node why a task can or cannot run there.")
         .answers(PlacementReport.class);
     api.get(Paths.SETTINGS, "showSettings", "Shows the settings that Docker does not have.")
         .answers(Cluster.Settings.class);
     api.post(
             Paths.SETTINGS,
             "changeSettings",
-            "Changes the settings that are named. Grace is how long a silent node is waited for while its machine answers.")
+            "Changes the settings in the body. Grace is how long the leader waits for a silent node whose machine is still reachable.")
         .takes(SettingsChange.class)
         .answers(Cluster.Settings.class);
     api.get(Paths.OPENAPI, "describeApi", "Sends this document.").answers(200, OBJECT);
@@ -104,42 +104,42 @@ final class WaggleOperations {
   }
 
   private static void clients(OpenApi api) {
-    api.get(Paths.CLIENTS, "listClients", "Lists who has got a certificate for the API.")
+    api.get(Paths.CLIENTS, "listClients", "Lists the client certificates.")
         .lists(ClientSummary.class);
     api.post(
             Paths.CLIENTS,
             "addClient",
-            "Certifies a client's key. PublicKey is ECDSA P-256 in X.509 form, as base64. Hosts are further names of the managers. No client may ask this.")
+            "Issues a client certificate. PublicKey is an ECDSA P-256 key in X.509 format, as base64. Hosts are additional names of the managers. A client certificate does not permit this request.")
         .takes(ClientRequest.class)
         .answers(ClientGrant.class);
     api.delete(
             Paths.CLIENTS + "/{name}",
             "revokeClient",
-            "Takes a client's certificate back. Its connections end on all managers.")
+            "Revokes a client certificate. All managers close its connections.")
         .answersNothing(204);
   }
 
   private static void membership(OpenApi api) {
-    api.get(Paths.ROOT, "showRoot", "Shows the root certificate. Anybody may ask.")
+    api.get(Paths.ROOT, "showRoot", "Shows the root certificate. It needs no authentication.")
         .answers(RootAnswer.class);
-    api.post(Paths.JOIN, "admitNode", "Admits a machine. It shows a token, and no certificate.")
+    api.post(Paths.JOIN, "admitNode", "Admits a new node. It needs a join token, not a certificate.")
         .takes(JoinRequest.class)
         .answers(JoinGrant.class);
-    api.post(Paths.RENEW, "renewNode", "Gives a node its next certificate.")
+    api.post(Paths.RENEW, "renewNode", "Renews a node's certificate.")
         .takes(RenewRequest.class)
         .answers(RenewGrant.class);
-    api.post(Paths.TAKE_SEAT, "takeSeat", "Lets a manager vote that has caught up.")
+    api.post(Paths.TAKE_SEAT, "takeSeat", "Makes a manager a voter once it has caught up.")
         .answersNothing(200);
-    api.post(Paths.LEAVE_SEAT, "leaveSeat", "Takes the asking manager out of the voters.")
+    api.post(Paths.LEAVE_SEAT, "leaveSeat", "Removes the calling manager from the voters.")
         .answersNothing(200);
-    api.post(Paths.SEAT_AGAIN, "seatAgain", "Admits a manager anew that has lost its log.")
+    api.post(Paths.SEAT_AGAIN, "seatAgain", "Readmits a manager that has lost its log.")
         .answers(RaftSeat.class);
-    api.post(Paths.SEAT_ADDRESS, "moveSeat", "Notes a manager's new address.")
+    api.post(Paths.SEAT_ADDRESS, "moveSeat", "Records a manager's new address.")
         .takes(MovedDoors.class)
         .answersNothing(200);
-    api.get(Paths.EPOCH, "showEpoch", "Tells which life of the swarm this manager is in.")
+    api.get(Paths.EPOCH, "showEpoch", "Shows this manager's epoch, which --force-new-cluster changes.")
         .answers(ManagerLife.class);
-    api.get(Paths.PROBE, "probeMachine", "Tells whether a machine answers this manager.")
+    api.get(Paths.PROBE, "probeMachine", "Checks whether this manager can reach a machine.")
         .text("address", "Host and port.")
         .answers(ProbeAnswer.class);
   }
@@ -151,15 +151,15 @@ final class WaggleOperations {
         .takes(JSON, OBJECT)
         .mayAnswer(421, "Another manager leads.")
         .answers(200, OBJECT);
-    api.post(session + Paths.HEARTBEAT, "sendHeartbeat", "Notes that the agent lives.")
+    api.post(session + Paths.HEARTBEAT, "sendHeartbeat", "Records an agent's heartbeat.")
         .takes(JSON, OBJECT)
         .answersNothing(204);
-    api.post(session + Paths.STATUSES, "reportTasks", "Notes how its tasks are doing.")
+    api.post(session + Paths.STATUSES, "reportTasks", "Records the status of an agent's tasks.")
         .takes(JSON, OBJECT)
         .answersNothing(204);
-    api.get(session + Paths.ASSIGNMENTS, "followAssignments", "Sends what the node is to run.")
-        .sends("text/event-stream", TEXT, "All of it first, then changes.");
-    api.get(Paths.CALL, "offerCall", "Keeps the connection, to ask for logs or a container on it.")
-        .mayAnswer(101, "The manager speaks first from here on.");
+    api.get(session + Paths.ASSIGNMENTS, "followAssignments", "Streams a node's assignments.")
+        .sends("text/event-stream", TEXT, "The full set first, then changes.");
+    api.get(Paths.CALL, "offerCall", "Offers a connection for log and container requests.")
+        .mayAnswer(101, "The connection is upgraded. The manager sends the requests on it.");
   }
 }
