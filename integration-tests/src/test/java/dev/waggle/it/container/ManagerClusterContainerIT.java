@@ -149,6 +149,45 @@ class ManagerClusterContainerIT {
 
   @Test
   @Order(1)
+  void monitoring_finds_a_check_of_each_manager() throws IOException {
+    for (MicroNode node : trio.nodes()) {
+      assertThat(node.door().get("/health/ready").json().path("checks"))
+          .filteredOn(check -> check.path("name").asText().equals("waggle-manager"))
+          .extracting(check -> check.path("status").asText())
+          .containsExactly("UP");
+    }
+  }
+
+  @Test
+  @Order(1)
+  void monitoring_finds_the_leader_and_its_nodes() {
+    Awaitility.await()
+        .untilAsserted(
+            () ->
+                assertThat(trio.leader().door().get("/metrics").body())
+                    .containsPattern("waggle_manager_leader\\{.*} 1")
+                    .containsPattern("waggle_manager_term\\{.*} [1-9]")
+                    .containsPattern("waggle_nodes\\{.*state=\"ready\".*} 3")
+                    .containsPattern("waggle_tasks\\{.*state=\"running\".*} \\d"));
+  }
+
+  @Test
+  @Order(1)
+  void monitoring_finds_the_whole_api_at_the_standard_path() throws Exception {
+    MicroNode node = trio.leader();
+    assertThat(node.door().get("/openapi").body())
+        .contains("\"/waggle/v1/history\"")
+        .isEqualTo(node.door().get("/waggle/v1/openapi").body());
+    URI pastTheGate = URI.create("http://127.0.0.1:" + node.serverPort() + "/openapi");
+    assertThat(
+            HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(pastTheGate).build(), BodyHandlers.ofString())
+                .body())
+        .isEqualTo(PAGE_NOT_FOUND);
+  }
+
+  @Test
+  @Order(1)
   void what_was_asked_of_one_manager_is_in_the_history_of_each() throws IOException {
     MicroNode asked =
         trio.nodes().stream().filter(node -> node != trio.leader()).findFirst().orElseThrow();

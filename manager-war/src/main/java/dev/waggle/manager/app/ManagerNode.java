@@ -10,6 +10,8 @@ import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.history.HistorySettings;
 import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.observe.ManagerCondition;
+import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
@@ -152,6 +154,15 @@ final class ManagerNode implements AutoCloseable {
 
   CurrentManager current() {
     return membership.current();
+  }
+
+  ManagerCondition condition() {
+    CurrentManager manager = current();
+    return new ManagerCondition(
+        lifecycle().local(),
+        manager.group().map(RaftGroup::status),
+        manager.known(),
+        manager.shown());
   }
 
   HistoryProjector history() {

@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.agentlink.Prober;
 import dev.waggle.manager.adapter.gate.GateFilter;
 import dev.waggle.manager.adapter.history.HistoryProjector;
+import dev.waggle.manager.adapter.observe.ManagerMonitor;
 import dev.waggle.manager.adapter.rest.EngineHeaders;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.RequestProposals;
@@ -30,6 +31,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.Readiness;
 import org.eclipse.microprofile.metrics.MetricRegistry;
 
 /**
@@ -49,6 +52,7 @@ public class ManagerWiring {
     }
     node = Optional.of(started);
     observe(started.history(), metrics);
+    new ManagerMonitor(started::condition).register(metrics);
     opening = Optional.of(ServerStart.then(() -> open(started)));
   }
 
@@ -75,6 +79,14 @@ public class ManagerWiring {
 
   private ManagerNode node() {
     return node.orElseThrow(() -> new IllegalStateException("the node has not started"));
+  }
+
+  /** The server requests this bean before the node has started. */
+  @Produces
+  @Singleton
+  @Readiness
+  HealthCheck readiness() {
+    return new ManagerMonitor(() -> node().condition());
   }
 
   @Produces

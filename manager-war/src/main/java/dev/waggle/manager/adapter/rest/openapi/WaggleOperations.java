@@ -94,11 +94,8 @@ final class WaggleOperations {
             "Runs the node's checks (MicroProfile Health). /health/live, /health/ready and /health/started run those of one kind.")
         .mayAnswer(503, "A check has failed.")
         .answers(200, object(Map.of("status", TEXT, "checks", listOrNull(OBJECT))));
-    api.get(
-            "/openapi",
-            "outlineResources",
-            "Sends the server's own outline of its resources. It is incomplete: use this document.")
-        .sends("text/plain", TEXT, "YAML.");
+    api.get("/openapi", "outlineResources", "Sends this document, at MicroProfile's path.")
+        .answers(200, OBJECT);
     api.get("/metrics", "readMetrics", "Sends the node's gauges and counters.")
         .sends("text/plain", TEXT, "Lines for Prometheus.");
   }
