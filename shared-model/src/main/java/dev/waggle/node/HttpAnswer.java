@@ -39,7 +39,8 @@ public record HttpAnswer(int status, byte[] body) {
     String text = new String(bytes, ISO_8859_1);
     int end = text.indexOf(END_OF_HEAD);
     if (end < 0 || !text.startsWith("HTTP/1.")) {
-      throw new IOException(text.isEmpty() ? "the connection was closed" : "the answer is not HTTP");
+      throw new IOException(
+          text.isEmpty() ? "the connection was closed" : "the answer is not HTTP");
     }
     try {
       String head = text.substring(0, end);

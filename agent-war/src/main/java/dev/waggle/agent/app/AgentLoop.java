@@ -350,7 +350,10 @@ final class AgentLoop
     try {
       member.ifPresent(m -> ports.store().putRemoval(m.identity().nodeId()));
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "cannot save that this node was removed, so docker info will not show it: {0}", e.getMessage());
+      LOG.log(
+          Level.WARNING,
+          "cannot save that this node was removed, so docker info will not show it: {0}",
+          e.getMessage());
     }
   }
 

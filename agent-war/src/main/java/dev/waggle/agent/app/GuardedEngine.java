@@ -126,11 +126,7 @@ public class GuardedEngine implements Engine {
     Duration most = rule.graceOrDefault().plus(afterGrace);
     return limit.within(
         most,
-        "the engine has not "
-            + done
-            + " the container for "
-            + most.toSeconds()
-            + " s: retrying",
+        "the engine has not " + done + " the container for " + most.toSeconds() + " s: retrying",
         call);
   }
 

@@ -62,9 +62,7 @@ public class GuardedManagers implements ManagerClient {
     managers().assignments(session, sink);
   }
 
-  /**
-   * No {@code @Timeout}: Payara scans its libraries on each such call. The request has its own.
-   */
+  /** No {@code @Timeout}: Payara scans its libraries on each such call. The request has its own. */
   @Override
   @Retry(
       maxRetries = 1,

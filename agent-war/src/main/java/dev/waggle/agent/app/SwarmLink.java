@@ -128,7 +128,10 @@ final class SwarmLink implements AutoCloseable {
     try {
       return store.managers();
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "cannot read the saved list of managers; using the list from the join: {0}", e.getMessage());
+      LOG.log(
+          Level.WARNING,
+          "cannot read the saved list of managers; using the list from the join: {0}",
+          e.getMessage());
       return List.of();
     }
   }
@@ -353,7 +356,10 @@ final class SwarmLink implements AutoCloseable {
       said.probeAddress().ifPresent(address -> store.putProbe(said.nodeId(), address));
       probe = said.probeAddress();
     } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "cannot save the probe address, so the managers will not see this node restarting: {0}", e.getMessage());
+      LOG.log(
+          Level.WARNING,
+          "cannot save the probe address, so the managers will not see this node restarting: {0}",
+          e.getMessage());
     }
   }
 

@@ -153,7 +153,8 @@ class EngineRunnerTest {
       start(runner, 1, outcomes::add);
       assertThat(outcome())
           .isEqualTo(
-              StepOutcome.temporary("internal error on this node: java.lang.NoClassDefFoundError: lost"));
+              StepOutcome.temporary(
+                  "internal error on this node: java.lang.NoClassDefFoundError: lost"));
       outcomes.clear();
     }
     engine.beforeStart = () -> {};

@@ -63,7 +63,8 @@ public final class ClassArchive {
     setup.removeService();
     stop();
     if (!Files.exists(archive)) {
-      throw new CannotStart("the node did not write " + archive + "; see " + nodes.get(0).console());
+      throw new CannotStart(
+          "the node did not write " + archive + "; see " + nodes.get(0).console());
     }
   }
 

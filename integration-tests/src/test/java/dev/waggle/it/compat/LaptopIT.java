@@ -28,7 +28,7 @@ class LaptopIT {
       awaitOutput(STOCK, "in stock");
       awaitOutput("curl -s localhost:8081", "office");
       awaitOutput("docker node inspect self", "port 81/tcp of service shop_office needs root");
-      awaitOutput("docker node inspect self", "small form");
+      awaitOutput("docker node inspect self", "local mode");
       networksAreApart();
       anUpdateLosesNoRequest();
       theOtherNodeTakesThePortOver();

@@ -46,7 +46,8 @@ final class HistoryConfig {
     }
     long number = text.get().matches("\\d{1,9}") ? Long.parseLong(text.get()) : 0;
     if (number < 1 || number > most) {
-      throw new IllegalArgumentException(key + " must be between 1 and " + most + ", not " + text.get());
+      throw new IllegalArgumentException(
+          key + " must be between 1 and " + most + ", not " + text.get());
     }
     return number;
   }

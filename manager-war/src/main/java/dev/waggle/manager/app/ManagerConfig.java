@@ -41,7 +41,8 @@ public record ManagerConfig(
   public static ManagerConfig from(Config config, String hostname) {
     String runtime = text(config, "waggle.runtime").orElse("docker");
     if (!runtime.equals("docker") && !runtime.equals("process")) {
-      throw new IllegalArgumentException("waggle.runtime must be docker or process, not " + runtime);
+      throw new IllegalArgumentException(
+          "waggle.runtime must be docker or process, not " + runtime);
     }
     boolean process = runtime.equals("process");
     ManagerConfig read =

@@ -1,10 +1,10 @@
 package dev.waggle.manager.app;
 
-import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.GateConfig;
-import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.events.EventSources;
+import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.history.HistoryFollowing;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.history.HistorySettings;
@@ -136,7 +136,9 @@ final class ManagerNode implements AutoCloseable {
       gate.openForContainers(new SharedSocket(home.directory(), engine));
     } catch (GateException | IllegalStateException e) {
       LOG.log(
-          Level.WARNING, "cannot open the API socket for containers; they see the Docker Engine but not the swarm: " + e.getMessage());
+          Level.WARNING,
+          "cannot open the API socket for containers; they see the Docker Engine but not the swarm: "
+              + e.getMessage());
     }
   }
 

@@ -315,7 +315,8 @@ class MembershipKillIT {
               .containsExactly("web");
           LoopbackNode back = restarted(lost);
           awaitState(back, State.ERROR);
-          assertThat(back.local().error()).contains("recreated with --force-new-cluster without this manager");
+          assertThat(back.local().error())
+              .contains("recreated with --force-new-cluster without this manager");
           assertThat(after.current().thisNodeLeads()).isTrue();
           back.lifecycle().leave(true);
           assertThat(back.local().state()).isEqualTo(State.INACTIVE);

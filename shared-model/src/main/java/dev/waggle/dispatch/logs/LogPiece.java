@@ -107,7 +107,8 @@ public record LogPiece(
             from.slice(from.position(), text));
     from.position(from.position() + text);
     if (piece.rest < 0 || piece.rest > LINE_BYTES || (piece.rest > 0 && text < TEXT_BYTES)) {
-      throw new IllegalArgumentException("a log frame has an invalid remaining length: " + piece.rest);
+      throw new IllegalArgumentException(
+          "a log frame has an invalid remaining length: " + piece.rest);
     }
     return Optional.of(piece);
   }

@@ -4,6 +4,6 @@ package dev.waggle.dispatch.network;
 public enum NetworkForm {
   /** Bridges, VXLAN and nftables: networks span machines. */
   MESH,
-  /** The small form: ordinary networks of one engine that all nodes share, and no privilege. */
+  /** Local mode: ordinary networks of one engine that all nodes share, and no privilege. */
   LOCAL
 }

@@ -32,7 +32,8 @@ public final class Ipv4 {
    * @throws IllegalArgumentException if the text is no address
    */
   public static long number(String text) {
-    return parse(text).orElseThrow(() -> new IllegalArgumentException("invalid IPv4 address: " + text));
+    return parse(text)
+        .orElseThrow(() -> new IllegalArgumentException("invalid IPv4 address: " + text));
   }
 
   public static String text(long number) {

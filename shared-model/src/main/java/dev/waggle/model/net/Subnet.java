@@ -34,7 +34,8 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
    * @throws IllegalArgumentException if the text is not in CIDR form
    */
   public static Subnet of(String cidr) {
-    return parse(cidr).orElseThrow(() -> new IllegalArgumentException("invalid IPv4 subnet: " + cidr));
+    return parse(cidr)
+        .orElseThrow(() -> new IllegalArgumentException("invalid IPv4 subnet: " + cidr));
   }
 
   /** How many addresses it has, the first and the last included. */

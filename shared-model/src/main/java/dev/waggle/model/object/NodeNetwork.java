@@ -28,7 +28,7 @@ public record NodeNetwork(Reported reported, int number, Map<String, String> sha
    *
    * @param carries whether tasks on overlay networks can run there now
    * @param lack why they cannot, and what to type
-   * @param local whether it has the small form
+   * @param local whether it is in local mode
    * @param address of its data path
    * @param mtu of that link, in bytes
    * @param used subnets that its host has for other ends

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 
 /**
  * The runtime of tasks on this host. Calls block. Each may be repeated, also after a crash, and
- * then does what is left to do. Only containers with the given node's label are touched.
- * Shared between threads, but for one task only one call is under way at any time; an interrupt
- * ends a call early with a temporary failure. All throw {@link EngineFailure}.
+ * then does what is left to do. Only containers with the given node's label are touched. Shared
+ * between threads, but for one task only one call is under way at any time; an interrupt ends a
+ * call early with a temporary failure. All throw {@link EngineFailure}.
  */
 public interface Engine {
   /** What the engine is and has. */

@@ -133,8 +133,7 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
     try {
       Item item = items.poll(silence.toMillis(), TimeUnit.MILLISECONDS);
       if (item == null) {
-        throw new ManagerFailure.Unreachable(
-            "no message for " + silence.toSeconds() + " s", null);
+        throw new ManagerFailure.Unreachable("no message for " + silence.toSeconds() + " s", null);
       }
       return item;
     } catch (InterruptedException e) {

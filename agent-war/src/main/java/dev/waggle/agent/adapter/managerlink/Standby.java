@@ -152,7 +152,11 @@ public final class Standby {
           pause = FIRST_PAUSE_MILLIS;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
           close(plain);
-          LOG.log(Level.DEBUG, "no connection for logs and exec to {0}: {1}", manager.addr(), e.toString());
+          LOG.log(
+              Level.DEBUG,
+              "no connection for logs and exec to {0}: {1}",
+              manager.addr(),
+              e.toString());
           pause =
               Math.min(
                   2 * pause,
@@ -177,7 +181,8 @@ public final class Standby {
       call.setSoTimeout(0);
       Callee callee = callees.get((byte) call.getInputStream().read());
       if (callee == null || !waiting.remove(plain)) {
-        throw new IOException("the manager disconnected, or sent a request unknown to this version");
+        throw new IOException(
+            "the manager disconnected, or sent a request unknown to this version");
       }
       Threads.daemon(
               "waggle-agent-call",

@@ -82,8 +82,7 @@ public final class MeshPlane implements DataPlane {
         absent.add(id);
         unready.put(id, delivery.fault().orElse(UNDER_WAY));
       }
-      Optional.ofNullable(delivery.kept().unready().get(id))
-          .ifPresent(why -> unready.put(id, why));
+      Optional.ofNullable(delivery.kept().unready().get(id)).ifPresent(why -> unready.put(id, why));
     }
     List<MemberRow> told = site.guests();
     // The engine knows this node's guests before the leader does, and without one.

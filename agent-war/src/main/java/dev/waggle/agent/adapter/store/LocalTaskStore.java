@@ -132,7 +132,10 @@ public final class LocalTaskStore {
       try {
         putFence(highest);
       } catch (UncheckedIOException e) {
-        LOG.log(Level.WARNING, "cannot save both copies of the last known leader term: {0}", e.getCause());
+        LOG.log(
+            Level.WARNING,
+            "cannot save both copies of the last known leader term: {0}",
+            e.getCause());
       }
     }
     return highest;

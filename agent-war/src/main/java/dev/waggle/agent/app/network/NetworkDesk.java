@@ -226,7 +226,7 @@ public final class NetworkDesk {
     Set<String> stopping = new HashSet<>(wish.stopping());
     stopping.add(task.value());
     want(wish.withStopping(stopping));
-    // In effect, too: the small form takes a task's names away only when it is drained.
+    // In effect, too: local mode takes a task's names away only when it is drained.
     until(
         () ->
             !inSession

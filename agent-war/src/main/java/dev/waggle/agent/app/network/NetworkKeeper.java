@@ -41,7 +41,9 @@ public final class NetworkKeeper implements AutoCloseable {
   /** The file may be a second behind the kernel: a leader gets so long to send something better. */
   private static final Duration FOR_A_LEADER = Duration.ofSeconds(3);
 
-  /** In a large swarm inspecting the host takes long. The pause after it is so many times longer. */
+  /**
+   * In a large swarm inspecting the host takes long. The pause after it is so many times longer.
+   */
   private static final int REST = 20;
 
   private final NetworkDesk desk;

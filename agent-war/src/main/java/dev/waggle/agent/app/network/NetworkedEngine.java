@@ -38,9 +38,7 @@ public final class NetworkedEngine implements Engine {
   private final Engine engine;
   private final NetworkDesk desk;
 
-  /**
-   * For the last connections to be accepted. In the small form clients hold a task's own address.
-   */
+  /** For the last connections to be accepted. In local mode clients hold a task's own address. */
   private final Duration quiet;
 
   public NetworkedEngine(Engine engine, NetworkDesk desk, NetworkForm form) {

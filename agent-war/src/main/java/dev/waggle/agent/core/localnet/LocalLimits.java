@@ -55,7 +55,8 @@ public final class LocalLimits {
   public static String closed(Forwarding.Entrance entrance, String service, String why) {
     String port = "port " + entrance + " of service " + service;
     if (why.contains("in use")) {
-      return port + " is used by another program on this host: stop that program, or publish another port";
+      return port
+          + " is used by another program on this host: stop that program, or publish another port";
     }
     return entrance.port() < 1024
         ? port + " needs root: publish " + (8000 + entrance.port()) + " instead, or use mode=host"

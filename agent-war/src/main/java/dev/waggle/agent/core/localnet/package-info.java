@@ -1,5 +1,5 @@
 /**
- * Decides the small form of networks, in which all nodes share one engine and need no privilege.
+ * Decides the local mode of networks, in which all nodes share one engine and need no privilege.
  */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.localnet;

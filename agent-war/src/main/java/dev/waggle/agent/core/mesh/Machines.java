@@ -45,7 +45,9 @@ public final class Machines {
             .map(self -> byAddress.getOrDefault(self.address(), self))
             .findFirst()
             .orElseThrow(
-                () -> new NetworkFailure("the managers have not added this node to the overlay networks yet"));
+                () ->
+                    new NetworkFailure(
+                        "the managers have not added this node to the overlay networks yet"));
     Predicate<NodeRow> isHere = Machine.has(site);
     for (NodeRow node : nodes) {
       ofNode.put(

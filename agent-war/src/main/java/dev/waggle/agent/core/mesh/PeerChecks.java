@@ -199,6 +199,13 @@ public final class PeerChecks {
 
   private static Optional<String> closed(NodeRow other, String over, int port, String hint) {
     return Optional.of(
-        "cannot reach " + other.hostname() + " over " + over + ": is " + port + "/udp open?" + hint);
+        "cannot reach "
+            + other.hostname()
+            + " over "
+            + over
+            + ": is "
+            + port
+            + "/udp open?"
+            + hint);
   }
 }

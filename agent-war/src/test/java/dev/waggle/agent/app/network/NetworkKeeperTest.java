@@ -252,7 +252,7 @@ class NetworkKeeperTest {
     return any.withAssigned(any.assigned().withTask(any.assigned().task().withId(WEB)));
   }
 
-  /** Of the small form, so that no other machine is asked. */
+  /** Of local mode, so that no other machine is asked. */
   private final class Obedient implements DataPlane {
     @Override
     public NetworkForm form() {

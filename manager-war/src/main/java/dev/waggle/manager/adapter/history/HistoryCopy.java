@@ -17,7 +17,8 @@ import java.util.Optional;
 record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line) {
   static final int BATCH_ROWS = 1_000;
 
-  private static final String WHY = "are missing: no manager that has them has copied them to this database";
+  private static final String WHY =
+      "are missing: no manager that has them has copied them to this database";
   private static final String DELETE_GAP =
       "delete from history where swarm_id = ? and epoch = ? and epoch_nonce = ? and entry_index = ?";
 

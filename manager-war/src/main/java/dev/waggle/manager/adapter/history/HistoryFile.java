@@ -124,7 +124,9 @@ final class HistoryFile {
       Files.move(path(), aside);
       forgetOlder();
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot move the damaged history file " + path() + ": " + HistoryTrouble.line(e));
+      LOG.log(
+          Level.WARNING,
+          "cannot move the damaged history file " + path() + ": " + HistoryTrouble.line(e));
       return false;
     }
     LOG.log(

@@ -178,7 +178,10 @@ final class FileSet {
     } catch (IOException e) {
       LOG.log(
           Level.WARNING,
-          "cannot update the files that mirror " + MembershipFile.NAME + ": " + HomeCheck.reason(e));
+          "cannot update the files that mirror "
+              + MembershipFile.NAME
+              + ": "
+              + HomeCheck.reason(e));
     }
   }
 

@@ -99,7 +99,9 @@ final class HomeCheck {
     String text = Files.readString(file, ISO_8859_1).strip();
     if (!text.matches(OURS + "[0-9]{1,6}")) {
       throw new HomeRefused(
-          "data directory " + home + " does not belong to a Waggle node (its file \"format\" has unexpected content):"
+          "data directory "
+              + home
+              + " does not belong to a Waggle node (its file \"format\" has unexpected content):"
               + " choose another one");
     }
     int format = Integer.parseInt(text.substring(OURS.length()));

@@ -61,7 +61,8 @@ public final class NetworkRules {
         Subnet.parse(pool)
             .orElseThrow(
                 () ->
-                    refused("invalid address pool " + pool + ": overlay networks support only IPv4"));
+                    refused(
+                        "invalid address pool " + pool + ": overlay networks support only IPv4"));
     if (ReservedSubnets.overlapping(subnet)
         .filter(reserved -> reserved.length() <= subnet.length())
         .isPresent()) {

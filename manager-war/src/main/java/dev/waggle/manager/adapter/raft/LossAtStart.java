@@ -32,7 +32,7 @@ final class LossAtStart {
     } else if (only || alone) {
       throw new RaftStartException(
           ("entry %d of the Raft log is damaged, and it may have been acknowledged: restore a"
-              + " backup, or start once with --accept-cut=%s to continue without it")
+                  + " backup, or start once with --accept-cut=%s to continue without it")
               .formatted(lost.index(), lost.name()));
     } else {
       LOG.log(

@@ -144,7 +144,10 @@ final class RaftChannel implements AutoCloseable {
           try {
             s.send(to, message);
           } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "cannot send a message to " + to, e); // as if lost on the way
+            LOG.log(
+                System.Logger.Level.DEBUG,
+                "cannot send a message to " + to,
+                e); // as if lost on the way
           }
         });
   }

@@ -133,7 +133,8 @@ public final class RaftGroup implements AutoCloseable {
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt(); // the process ends: the next one goes on
       }
-      throw new RaftStartException("--force-new-cluster failed to start the cluster (" + e + "): try again", e);
+      throw new RaftStartException(
+          "--force-new-cluster failed to start the cluster (" + e + "): try again", e);
     }
   }
 

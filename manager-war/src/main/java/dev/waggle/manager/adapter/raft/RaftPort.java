@@ -127,7 +127,10 @@ final class RaftPort extends TcpServer {
       factory.newThread(work, name).start();
       return true;
     } catch (OutOfMemoryError e) {
-      LOG.log(System.Logger.Level.WARNING, "cannot start a thread for a connection between managers", e);
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "cannot start a thread for a connection between managers",
+          e);
       Util.close(socket);
       return false;
     }

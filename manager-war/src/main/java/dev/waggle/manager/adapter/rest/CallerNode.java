@@ -39,7 +39,9 @@ final class CallerNode {
   static NodeId manager(SecurityContext caller) {
     if (!caller.isUserInRole("manager")) {
       throw new RejectedException(
-          new ByEngine(EngineKind.FORBIDDEN, "only managers may call this endpoint: present a manager certificate"));
+          new ByEngine(
+              EngineKind.FORBIDDEN,
+              "only managers may call this endpoint: present a manager certificate"));
     }
     return of(caller);
   }

@@ -39,7 +39,8 @@ final class BoundedBody implements BodySubscriber<byte[]> {
         if (source != null) {
           source.cancel();
         }
-        done.completeExceptionally(new IOException("the response is larger than " + limit + " bytes"));
+        done.completeExceptionally(
+            new IOException("the response is larger than " + limit + " bytes"));
         return;
       }
       byte[] copy = new byte[part.remaining()];

@@ -138,7 +138,8 @@ public final class CertificateAuthority {
       return Pem.certificate(
           signed(nodeCertificate(identity, requested, now, now.plus(lifetime)), key));
     } catch (IOException e) {
-      throw new GeneralSecurityException("cannot encode the certificate of " + identity.nodeId(), e);
+      throw new GeneralSecurityException(
+          "cannot encode the certificate of " + identity.nodeId(), e);
     }
   }
 

@@ -25,7 +25,8 @@ final class ChainCheck {
   static void requireTrusted(RootCertificate root, List<X509Certificate> chain, Instant when)
       throws CertificateException {
     if (chain.isEmpty() || chain.size() > LONGEST) {
-      throw new CertificateException("invalid certificate chain of " + chain.size() + " certificates");
+      throw new CertificateException(
+          "invalid certificate chain of " + chain.size() + " certificates");
     }
     try {
       PKIXParameters parameters = new PKIXParameters(root.anchors());

@@ -76,7 +76,8 @@ public record DoorTls(NodeCertificate own, List<ClientRules.Root> roots, List<St
       next.replaceExtension(Extension.subjectAlternativeName, false, names(was));
       return own.shownAs(CertificateAuthority.signed(next, Pem.privateKey(root.key())));
     } catch (IOException | IllegalArgumentException e) {
-      throw new GeneralSecurityException("cannot encode the host names of this node's certificate", e);
+      throw new GeneralSecurityException(
+          "cannot encode the host names of this node's certificate", e);
     }
   }
 

@@ -125,7 +125,7 @@ public final class JoinClient {
     return now.isBefore(from) || now.isAfter(until)
         ? Optional.of(
             ("its certificate is valid from %s until %s, but this machine's clock is outside"
-                + " that period:")
+                        + " that period:")
                     .formatted(from, until)
                 + " check the clocks of both machines")
         : Optional.empty();

@@ -210,7 +210,8 @@ final class AddressWatch {
       here.moved(self.nodeId(), doors);
       return true;
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "cannot report the new address to the managers yet: " + e.getMessage());
+      LOG.log(
+          Level.WARNING, "cannot report the new address to the managers yet: " + e.getMessage());
       return false;
     }
   }

@@ -100,7 +100,10 @@ final class EpochWatch implements AutoCloseable {
         runtime.status().otherSwarm(Optional.empty());
       }
     } catch (RuntimeException | Error e) {
-      LOG.log(Level.WARNING, "cannot check whether the swarm was recreated, retrying: {0}", e.toString());
+      LOG.log(
+          Level.WARNING,
+          "cannot check whether the swarm was recreated, retrying: {0}",
+          e.toString());
     }
   }
 

@@ -223,7 +223,12 @@ final class LeaderAdmission implements Admission {
               why -> {
                 throw new RejectedException(
                     Rejection.badParameter(
-                        "manager " + manager + " is not reachable at " + doors.addr() + ": " + why));
+                        "manager "
+                            + manager
+                            + " is not reachable at "
+                            + doors.addr()
+                            + ": "
+                            + why));
               });
     }
     runtime
@@ -268,7 +273,10 @@ final class LeaderAdmission implements Admission {
   private static Cluster cluster(ClusterState state) {
     return state
         .cluster()
-        .orElseThrow(() -> new RejectedException(Rejection.unavailable("the swarm is still being initialized")));
+        .orElseThrow(
+            () ->
+                new RejectedException(
+                    Rejection.unavailable("the swarm is still being initialized")));
   }
 
   private static JoinTokens tokens(Cluster cluster) {

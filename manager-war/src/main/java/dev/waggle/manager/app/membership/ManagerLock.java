@@ -76,7 +76,9 @@ final class ManagerLock implements AutoCloseable {
       warning = Optional.empty();
       LOG.log(
           Level.INFO,
-          "this manager is locked; unlock it with: docker -H unix://" + home.socket() + " swarm unlock");
+          "this manager is locked; unlock it with: docker -H unix://"
+              + home.socket()
+              + " swarm unlock");
     } catch (IOException e) {
       warn(
           "This locked manager cannot listen on "
@@ -171,7 +173,8 @@ final class ManagerLock implements AutoCloseable {
               LOG.log(
                   Level.ERROR,
                   "cannot re-encrypt the Raft log; save the unlock key before you restart"
-                      + " this manager: " + failure.getMessage());
+                      + " this manager: "
+                      + failure.getMessage());
               return null;
             });
   }

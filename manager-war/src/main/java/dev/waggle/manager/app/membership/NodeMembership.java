@@ -2,9 +2,9 @@ package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
-import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.JoinClient;

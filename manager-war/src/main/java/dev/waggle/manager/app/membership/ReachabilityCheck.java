@@ -64,7 +64,11 @@ final class ReachabilityCheck implements AutoCloseable {
     try {
       greeter.open(raft);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "cannot listen on {0} for the reachability check: {1}", raft, e.getMessage());
+      LOG.log(
+          Level.DEBUG,
+          "cannot listen on {0} for the reachability check: {1}",
+          raft,
+          e.getMessage());
     }
     return greeter;
   }
@@ -116,7 +120,9 @@ final class ReachabilityCheck implements AutoCloseable {
       socket.connect(Addressing.socketAddress(at), PATIENCE_MILLIS);
       socket.setSoTimeout(PATIENCE_MILLIS);
       String heard = new String(socket.getInputStream().readNBytes(greeting.length()), US_ASCII);
-      return heard.equals(greeting) ? Optional.empty() : Optional.of("a different process answers at that address");
+      return heard.equals(greeting)
+          ? Optional.empty()
+          : Optional.of("a different process answers at that address");
     } catch (IOException | IllegalArgumentException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }

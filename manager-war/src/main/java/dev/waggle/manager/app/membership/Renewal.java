@@ -251,16 +251,25 @@ final class Renewal implements AutoCloseable {
       if (outcome instanceof JoinOutcome.Granted<RenewGrant> granted) {
         RenewGrant grant = granted.grant();
         if (isOfAnotherSwarm(self, grant)) {
-          LOG.log(Level.DEBUG, "ignoring the certificate from {0}: that manager is in another swarm", manager.addr());
+          LOG.log(
+              Level.DEBUG,
+              "ignoring the certificate from {0}: that manager is in another swarm",
+              manager.addr());
           continue;
         }
         if (RoleChange.of(self, grant) instanceof RoleChange.Foreign foreign) {
-          LOG.log(Level.WARNING, "ignoring the certificate from {0}: {1}", manager.addr(), foreign.why());
+          LOG.log(
+              Level.WARNING,
+              "ignoring the certificate from {0}: {1}",
+              manager.addr(),
+              foreign.why());
           continue;
         }
         NodeCredentials next = new NodeCredentials(grant.certificate(), key.pem(), grant.root());
         if (RoleChange.of(self, grant) instanceof RoleChange.Keeps && isAheadOfLog(self, next)) {
-          LOG.log(Level.INFO, "this manager keeps its current certificate until its Raft log has the new root CA");
+          LOG.log(
+              Level.INFO,
+              "this manager keeps its current certificate until its Raft log has the new root CA");
           timing.failed(nanoTime.getAsLong());
           return;
         }

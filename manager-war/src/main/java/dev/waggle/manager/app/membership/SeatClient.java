@@ -73,7 +73,8 @@ final class SeatClient implements LogRecovery.Leader {
     try {
       return EngineJson.api().fromJson(body, RaftSeat.class);
     } catch (MalformedJsonException e) {
-      throw new IllegalStateException("the leader's response is not a valid Raft membership: " + e.getMessage(), e);
+      throw new IllegalStateException(
+          "the leader's response is not a valid Raft membership: " + e.getMessage(), e);
     }
   }
 

@@ -102,7 +102,10 @@ final class SwarmLeave {
         seats.leave(self);
       }
     } catch (RuntimeException e) {
-      LOG.log(Level.INFO, "left the swarm, but could not remove this manager from the Raft members: " + e.getMessage());
+      LOG.log(
+          Level.INFO,
+          "left the swarm, but could not remove this manager from the Raft members: "
+              + e.getMessage());
     }
   }
 

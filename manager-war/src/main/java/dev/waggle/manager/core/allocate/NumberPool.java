@@ -21,7 +21,8 @@ final class NumberPool {
   private final Quarantine quarantine;
   private final Queue<Quarantined> passed =
       new PriorityQueue<>(
-          Comparator.comparingLong(Quarantined::sinceMillis).thenComparingLong(Quarantined::number));
+          Comparator.comparingLong(Quarantined::sinceMillis)
+              .thenComparingLong(Quarantined::number));
   private Optional<NumberPool> reserve = Optional.empty();
   private OptionalLong next = OptionalLong.empty();
 

@@ -47,7 +47,7 @@ public final class ClientRules {
     return why.map(
         end ->
             ("the certificate of client %s %s: create a new one on a manager with \"waggle"
-                + " client add\"")
+                    + " client add\"")
                 .formatted(name, end));
   }
 

@@ -92,7 +92,8 @@ public final class ClusterCommands {
           ? Verdict.accepted(founded.id())
           : Verdict.refused(
               new Rejection.ByStore(
-                  StoreCode.ALREADY_EXISTS, "the Raft log already holds cluster " + present.get().id()));
+                  StoreCode.ALREADY_EXISTS,
+                  "the Raft log already holds cluster " + present.get().id()));
     }
     draft.put(NewObjects.cluster(founded, context));
     draft.put(

@@ -34,7 +34,7 @@ public final class Leaderless {
         (id, cut) ->
             sentences.add(
                 ("The last entry in the Raft log of %s is damaged, and it may have been"
-                    + " acknowledged: %s%s")
+                        + " acknowledged: %s%s")
                     .formatted(
                         name(state, id),
                         missing.isEmpty() ? "" : "if the missing managers are lost for good, ",

@@ -46,8 +46,7 @@ public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalan
 
   private Optional<Rejection> faults() {
     if (grace.isEmpty() && rebalance.isEmpty()) {
-      return Optional.of(
-          Rejection.badParameter("nothing to change: set Grace, in nanoseconds"));
+      return Optional.of(Rejection.badParameter("nothing to change: set Grace, in nanoseconds"));
     }
     if (grace.filter(g -> g.compareTo(SHORTEST) < 0 || g.compareTo(LONGEST) > 0).isPresent()) {
       return Optional.of(

@@ -135,7 +135,10 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     if (hello.format() != AgentMessage.FORMAT) {
       return Optional.of(
           Rejection.failedPrecondition(
-              "this manager uses agent protocol version " + AgentMessage.FORMAT + ", not " + hello.format()));
+              "this manager uses agent protocol version "
+                  + AgentMessage.FORMAT
+                  + ", not "
+                  + hello.format()));
     }
     if (sessions.isHeldByAnother(hello.nodeId(), hello.processId())) {
       sessions.claimed(hello.nodeId(), context.clusterMillis());

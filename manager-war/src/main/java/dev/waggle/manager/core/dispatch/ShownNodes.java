@@ -26,7 +26,8 @@ record ShownNodes(
 
   private static final ShownStatus LOCKED =
       new ShownStatus(
-          NodeState.UNKNOWN, "locked, its tasks keep running: run \"docker swarm unlock\" on that node");
+          NodeState.UNKNOWN,
+          "locked, its tasks keep running: run \"docker swarm unlock\" on that node");
 
   SortedMap<NodeId, ShownStatus> of(ClusterState state) {
     SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();

@@ -18,8 +18,8 @@ record NetworkRemarks(
     Optional<NodeNetwork> stored,
     Table<NetworkId, Overlay> everywhere,
     boolean hasTasks) {
-  private static final String SMALL_FORM =
-      "networks have the small form: they reach this machine only";
+  private static final String LOCAL_MODE =
+      "networks are in local mode: they reach this machine only";
 
   List<String> texts() {
     List<String> remarks = new ArrayList<>(report.troubles());
@@ -34,7 +34,7 @@ record NetworkRemarks(
               part -> everywhere.forEach(overlay -> fault(part, overlay).ifPresent(remarks::add)));
     }
     if (report.kept().local()) {
-      remarks.add(SMALL_FORM);
+      remarks.add(LOCAL_MODE);
     }
     return remarks;
   }
@@ -47,7 +47,7 @@ record NetworkRemarks(
             "network "
                 + overlay.network().name()
                 + ": no "
-                + (overlay.network().spec().isIngress() ? "address" : "slice")
+                + (overlay.network().spec().isIngress() ? "address" : "address range")
                 + " is left for this node: create it with a larger --subnet");
   }
 }

@@ -69,7 +69,9 @@ final class NetworkSpecs {
             && pools.stream().noneMatch(pool -> pool.subnet().orElse("").contains(":")),
         "overlay networks do not support IPv6 in this version of Waggle: leave out --ipv6"
             + " and IPv6 subnets");
-    require(pools.size() <= 1, "an overlay network can have only one subnet: specify one that is large enough");
+    require(
+        pools.size() <= 1,
+        "an overlay network can have only one subnet: specify one that is large enough");
     pools.forEach(pool -> checkPool(pool, spec.isAttachable()));
   }
 

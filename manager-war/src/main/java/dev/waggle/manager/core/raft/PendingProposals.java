@@ -98,6 +98,7 @@ final class PendingProposals {
         .done()
         .failed(
             new OutcomeUnknownException(
-                "it is unknown whether entry %d of term %d will commit".formatted(index, entry.term())));
+                "it is unknown whether entry %d of term %d will commit"
+                    .formatted(index, entry.term())));
   }
 }

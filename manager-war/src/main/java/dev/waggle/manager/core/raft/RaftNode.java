@@ -253,7 +253,8 @@ public final class RaftNode {
     if (refusal.isPresent() || !add) {
       return refusal.isPresent() || configuration().size() > 1
           ? refusal
-          : Optional.of("the last manager cannot be removed: use \"docker swarm leave --force\" instead");
+          : Optional.of(
+              "the last manager cannot be removed: use \"docker swarm leave --force\" instead");
     }
     if (!elections.others().contains(raftId)) {
       return Optional.of(raftId + " is not connected: start it and try again");

@@ -54,7 +54,10 @@ public final class PlatformFilter implements PlacementFilter {
         demand.placement().platformsOrEmpty().stream()
             .map(PlatformFilter::text)
             .collect(Collectors.joining(", "));
-    return "the task needs " + wanted + ", the node is " + text(view.node().description().platform());
+    return "the task needs "
+        + wanted
+        + ", the node is "
+        + text(view.node().description().platform());
   }
 
   private static String text(Platform platform) {

@@ -28,7 +28,8 @@ final class SchedulingRound {
   private static final int FEW = 64;
   private static final String ASSIGNED = "scheduler assigned task to node";
   private static final String CONFIRMED = "scheduler confirmed task can run on preassigned node";
-  private static final String UNKNOWN_SPEC = "no suitable node (the task's spec is no longer stored)";
+  private static final String UNKNOWN_SPEC =
+      "no suitable node (the task's spec is no longer stored)";
 
   private final Draft draft;
   private final DecisionContext context;

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.Overlay;
 import java.util.stream.Collectors;
 
 /**
- * An encrypted network needs the node's tunnel, but in the small form, where nothing leaves the
+ * An encrypted network needs the node's tunnel, but in local mode, where nothing leaves the
  * machine.
  */
 final class TunnelFilter implements PlacementFilter {

@@ -219,7 +219,8 @@ class JoinClientTest {
           }
         });
     JoinOutcome<JoinGrant> outcome = client.join(address(), request(tokens.worker()), key);
-    assertThat(((Unanswered<?>) outcome).why()).contains("the response is larger than 1048576 bytes");
+    assertThat(((Unanswered<?>) outcome).why())
+        .contains("the response is larger than 1048576 bytes");
   }
 
   @Test

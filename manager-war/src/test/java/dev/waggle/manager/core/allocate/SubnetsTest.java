@@ -211,7 +211,7 @@ class SubnetsTest {
     swarm.create(on("web", 12, "ov"));
     swarm.with("n2", "n3");
     assertThat(row("ov").slices().values()).containsExactly("10.5.0.24/29", "10.5.0.16/29");
-    assertThat(swarm.remark("n3")).startsWith("network ov: no slice is left");
+    assertThat(swarm.remark("n3")).startsWith("network ov: no address range is left");
 
     swarm.done(NodeCommands.remove("n2", true));
     assertThat(row("ov").slices()).containsEntry(Clusters.id("n3"), "10.5.0.16/29");

@@ -437,10 +437,12 @@ class DispatcherTest {
     TaskStatus running = TaskStatus.of(World.WALL, TaskState.RUNNING, "started");
     Statuses report = new Statuses(true, List.of(new TaskStatusUpdate(task.id(), running)));
     world.run(world.dispatcher.report(node("w1"), session, report));
-    world.put(world.stored(task).withStatus(running.withErr("did not report in time that it stopped")));
+    world.put(
+        world.stored(task).withStatus(running.withErr("did not report in time that it stopped")));
 
     assertThat(world.run(world.dispatcher.report(node("w1"), session, report)).orThrow()).isZero();
-    assertThat(world.stored(task).status().err()).contains("did not report in time that it stopped");
+    assertThat(world.stored(task).status().err())
+        .contains("did not report in time that it stopped");
 
     TaskStatus ended = TaskStatus.of(World.WALL.plusMillis(1), TaskState.SHUTDOWN, "shutdown");
     Statuses end = new Statuses(false, List.of(new TaskStatusUpdate(task.id(), ended)));

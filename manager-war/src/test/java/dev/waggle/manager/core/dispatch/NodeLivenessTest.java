@@ -85,7 +85,8 @@ class NodeLivenessTest {
 
     world.passWithProbes(1_000, true, "m1");
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.DOWN);
-    assertThat(world.stored("w1").status().message().orElse("")).contains("the machine is reachable");
+    assertThat(world.stored("w1").status().message().orElse(""))
+        .contains("the machine is reachable");
   }
 
   private void farewell(String name, SessionId session, Farewell why) {
@@ -228,7 +229,8 @@ class NodeLivenessTest {
     ShownStatus shown = world.dispatcher.shown(world.state).get(node("w1"));
     assertThat(shown).isNotNull();
     assertThat(shown.state()).isEqualTo(NodeState.READY);
-    assertThat(shown.message()).contains("never answered a TCP probe", "rescheduled 15 s after", "TCP reset");
+    assertThat(shown.message())
+        .contains("never answered a TCP probe", "rescheduled 15 s after", "TCP reset");
 
     world.answers("w1", "m1");
     assertThat(world.dispatcher.shown(world.state)).isEmpty();

@@ -294,6 +294,6 @@ class TableFeedsTest {
             report("n1")
                 .withForm(Optional.of(NetworkForm.LOCAL))
                 .withTroubles(List.of("port 80 is used")));
-    assertThat(swarm.remark("n1")).startsWith("port 80 is used; networks have the small form");
+    assertThat(swarm.remark("n1")).startsWith("port 80 is used; networks are in local mode");
   }
 }

@@ -117,8 +117,10 @@ class NetworkCommandsTest {
             .toList();
     IpamOptions ipam = new IpamOptions(Optional.empty(), Optional.of(two), Extra.NONE);
 
-    assertThat(refusal(overlay("a").withIpamOptions(Optional.of(ipam)))).contains("can have only one subnet");
-    assertThat(refusal(overlay("a").withIpv6Enabled(Optional.of(true)))).contains("do not support IPv6");
+    assertThat(refusal(overlay("a").withIpamOptions(Optional.of(ipam))))
+        .contains("can have only one subnet");
+    assertThat(refusal(overlay("a").withIpv6Enabled(Optional.of(true))))
+        .contains("do not support IPv6");
     assertThat(refusal(attachable(overlay("a", "10.9.0.0/28")))).contains("needs a /27");
     assertThat(refusal(ofDriver("weave"))).isEqualTo("plugin \"weave\" not found");
     assertThat(refusal(withOptions("a", Map.of("k", "v".repeat(5_000)))))

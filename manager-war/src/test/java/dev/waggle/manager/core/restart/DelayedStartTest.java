@@ -177,7 +177,9 @@ class DelayedStartTest {
     ClusterState after = decide(state, LIMIT).state();
     assertThat(List.of(find(after, "older"), find(after, "old")))
         .allSatisfy(
-            old -> assertThat(old.status().err().orElse("")).contains("report in time that it stopped"));
+            old ->
+                assertThat(old.status().err().orElse(""))
+                    .contains("report in time that it stopped"));
   }
 
   @Test

@@ -111,7 +111,8 @@ class PlacementReportTest {
     ClusterState state = clusterWith(service("web"), node("n1"), waiting());
     PlacementReport report = PlacementReport.of(state, find(state, "t"), node -> false);
     assertThat(report.nodes().get(0).refusal().orElseThrow().detail())
-        .startsWith("status ready, availability active, but the node has no session with the leader");
+        .startsWith(
+            "status ready, availability active, but the node has no session with the leader");
   }
 
   @Test

@@ -26,8 +26,7 @@ final class ProcessLaunch {
    */
   private static final String NOBODY = "65534";
 
-  private static final String PATH =
-      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** Run as the task's user: sets the variables that {@code launch.sh} holds open, and goes on. */
   private static final List<String> WITH_VARIABLES =

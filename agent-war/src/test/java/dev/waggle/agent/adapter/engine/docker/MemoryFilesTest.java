@@ -148,7 +148,8 @@ class MemoryFilesTest {
   void a_directory_that_is_a_link_is_not_followed() throws IOException {
     String name = ROOT ? "waggle" : "waggle-" + System.getProperty("user.name");
     Files.createSymbolicLink(memory.resolve(name), disk);
-    assertThatThrownBy(() -> files.reserve(TASK, 1)).hasMessageContaining("belongs to another user");
+    assertThatThrownBy(() -> files.reserve(TASK, 1))
+        .hasMessageContaining("belongs to another user");
     assertThat(disk).isEmptyDirectory();
   }
 

@@ -282,7 +282,8 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     }
     if (index > commit) {
       commit = index;
-      attempt("write the commit index", () -> files.note(LogLoader.COMMIT, LogLoader.commit(index)));
+      attempt(
+          "write the commit index", () -> files.note(LogLoader.COMMIT, LogLoader.commit(index)));
     }
   }
 

@@ -99,7 +99,8 @@ public final class DirectoryFiles implements LogFiles {
         Files.deleteIfExists(file);
       }
     } catch (IOException | DirectoryIteratorException e) {
-      LOG.log(System.Logger.Level.WARNING, "cannot delete incomplete snapshots in {0}: {1}", dir, e);
+      LOG.log(
+          System.Logger.Level.WARNING, "cannot delete incomplete snapshots in {0}: {1}", dir, e);
     }
   }
 

@@ -78,7 +78,9 @@ record EntriesFile(
         format
             .onlyLoss(file, at, index)
             .orElseThrow(
-                () -> FileFrame.damaged(NAME, "entry " + index + " and later entries may be damaged")));
+                () ->
+                    FileFrame.damaged(
+                        NAME, "entry " + index + " and later entries may be damaged")));
   }
 
   static ByteBuffer encode(

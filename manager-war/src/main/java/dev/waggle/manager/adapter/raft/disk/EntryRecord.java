@@ -72,7 +72,7 @@ record EntryRecord(RecordHead head, byte[] context, byte[] sealed, int size) {
     } catch (GeneralSecurityException e) {
       throw new DamagedLogException(
           ("entry %d of the Raft log is intact, but no key of this node decrypts it (%s): the"
-              + " log or raft.key belongs to another node")
+                  + " log or raft.key belongs to another node")
               .formatted(head.index(), e.getMessage()),
           e);
     }

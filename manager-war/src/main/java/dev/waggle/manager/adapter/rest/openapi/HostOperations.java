@@ -120,12 +120,18 @@ final class HostOperations {
   }
 
   private static void storage(OpenApi api) {
-    api.section("Storage", "This host's volumes and disk usage. They behave as in the client's API version.");
+    api.section(
+        "Storage",
+        "This host's volumes and disk usage. They behave as in the client's API version.");
     api.post("/volumes/create", "createVolume", "Creates a volume on this host.")
         .takes(JSON, OBJECT)
         .mayAnswer(501, NO_CLUSTER_VOLUMES)
         .answers(201, OBJECT);
-    api.on("PUT", "/volumes/{name}", "updateVolume", "Updates a cluster volume, which Waggle does not support.")
+    api.on(
+            "PUT",
+            "/volumes/{name}",
+            "updateVolume",
+            "Updates a cluster volume, which Waggle does not support.")
         .mayAnswer(501, NO_CLUSTER_VOLUMES);
     api.post(
             "/volumes/prune",
@@ -197,8 +203,7 @@ final class HostOperations {
         .takes(JSON, object(Map.of("Detach", FLAG, "Tty", FLAG)))
         .mayAnswer(101, UPGRADED)
         .sendsOutput();
-    sized(
-        api.post("/exec/{exec}/resize", "resizeCommand", "Resizes an exec instance's TTY."));
+    sized(api.post("/exec/{exec}/resize", "resizeCommand", "Resizes an exec instance's TTY."));
     api.get(
             "/exec/{exec}/json",
             "inspectCommand",

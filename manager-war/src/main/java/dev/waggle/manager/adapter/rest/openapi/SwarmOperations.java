@@ -122,8 +122,7 @@ final class SwarmOperations {
         .header("X-Registry-Auth", AUTH)
         .takes(ServiceSpec.class)
         .answers(200, object(Map.of("Warnings", TEXTS)));
-    api.delete(
-            "/services/{id}", "removeService", "Removes a service. Its tasks stop afterwards.")
+    api.delete("/services/{id}", "removeService", "Removes a service. Its tasks stop afterwards.")
         .answersNothing(200);
     api.get(
             "/services/{id}/logs",
@@ -167,11 +166,13 @@ final class SwarmOperations {
         .flag("verbose", "Include its services and their tasks on all nodes.")
         .text("scope", "Search only this scope: `swarm` or `local`.")
         .answers(NetworkInspect.class);
-    api.post("/networks/create", "createNetwork", "Creates a network. An overlay belongs to the swarm.")
+    api.post(
+            "/networks/create",
+            "createNetwork",
+            "Creates a network. An overlay belongs to the swarm.")
         .takes(NetworkCreateRequest.class)
         .answers(201, object(Map.of("Id", TEXT, "Warning", TEXT)));
-    api.delete("/networks/{id}", "removeNetwork", "Removes an unused network.")
-        .answersNothing(204);
+    api.delete("/networks/{id}", "removeNetwork", "Removes an unused network.").answersNothing(204);
     api.post("/networks/prune", "pruneNetworks", "Removes all unused networks.")
         .filters("label, label!, until")
         .answers(200, object(Map.of("NetworksDeleted", TEXTS)));

@@ -77,7 +77,10 @@ final class WaggleOperations {
   }
 
   private static void operating(OpenApi api) {
-    api.get(Paths.EXPLAIN, "explainTask", "Explains for each node why a task can or cannot run there.")
+    api.get(
+            Paths.EXPLAIN,
+            "explainTask",
+            "Explains for each node why a task can or cannot run there.")
         .answers(PlacementReport.class);
     api.get(Paths.SETTINGS, "showSettings", "Shows the settings that Docker does not have.")
         .answers(Cluster.Settings.class);
@@ -119,7 +122,8 @@ final class WaggleOperations {
   private static void membership(OpenApi api) {
     api.get(Paths.ROOT, "showRoot", "Shows the root certificate. It needs no authentication.")
         .answers(RootAnswer.class);
-    api.post(Paths.JOIN, "admitNode", "Admits a new node. It needs a join token, not a certificate.")
+    api.post(
+            Paths.JOIN, "admitNode", "Admits a new node. It needs a join token, not a certificate.")
         .takes(JoinRequest.class)
         .answers(JoinGrant.class);
     api.post(Paths.RENEW, "renewNode", "Renews a node's certificate.")
@@ -134,7 +138,10 @@ final class WaggleOperations {
     api.post(Paths.SEAT_ADDRESS, "moveSeat", "Records a manager's new address.")
         .takes(MovedDoors.class)
         .answersNothing(200);
-    api.get(Paths.EPOCH, "showEpoch", "Shows this manager's epoch, which --force-new-cluster changes.")
+    api.get(
+            Paths.EPOCH,
+            "showEpoch",
+            "Shows this manager's epoch, which --force-new-cluster changes.")
         .answers(ManagerLife.class);
     api.get(Paths.PROBE, "probeMachine", "Checks whether this manager can reach a machine.")
         .text("address", "Host and port.")
