@@ -42,6 +42,7 @@
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
+    <lit-html.version>3.3.3</lit-html.version>
     <jspecify.version>1.0.0</jspecify.version>
     <record-builder.version>52</record-builder.version>
 

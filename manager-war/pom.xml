@@ -123,6 +123,56 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
+      <!-- The console's one library: only the files that ui/lit.js leads to, and the licence. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lit-html</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.mvnpm</groupId>
+                  <artifactId>lit-html</artifactId>
+                  <version>${lit-html.version}</version>
+                  <includes>
+                    **/${lit-html.version}/LICENSE,
+                    **/${lit-html.version}/lit-html.js,
+                    **/${lit-html.version}/directive.js,
+                    **/${lit-html.version}/directive-helpers.js,
+                    **/${lit-html.version}/directives/keyed.js,
+                    **/${lit-html.version}/directives/live.js,
+                    **/${lit-html.version}/directives/repeat.js
+                  </includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>^.*/lit-html/[^/]+/</pattern>
+                      <replacement>ui/lib/</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/webapp</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-war-plugin</artifactId>
+        <configuration>
+          <webResources combine.children="append">
+            <resource>
+              <directory>${project.build.directory}/webapp</directory>
+            </resource>
+          </webResources>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 

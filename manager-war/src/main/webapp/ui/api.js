@@ -1,0 +1,70 @@
+// Every request of the page. A session has two halves: the browser sends the cookie, we the key.
+const KEY = "waggle.key";
+
+/** @typedef {{signal?: AbortSignal, headers?: Record<string, string>}} Options */
+
+/** What the manager answered instead of doing it. Status 0 means that it did not answer. */
+export class Refusal extends Error {
+  /** @param {number} status @param {string} message */
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** Fires "over" when a manager does not know the session. */
+export const sessionEvents = new EventTarget();
+
+export const storedKey = () => localStorage.getItem(KEY);
+
+/** @param {string | null} key */
+export function storeKey(key) {
+  if (key) localStorage.setItem(KEY, key);
+  else localStorage.removeItem(KEY);
+}
+
+/** @param {string} path @param {Record<string, string | number | boolean | undefined>} [query] */
+export function url(path, query = {}) {
+  const search = new URLSearchParams();
+  for (const [name, value] of Object.entries(query)) {
+    if (value !== undefined && value !== "") search.set(name, String(value));
+  }
+  return String(search) ? `${path}?${search}` : path;
+}
+
+/** @param {unknown} error anything that was thrown */
+export function asRefusal(error) {
+  if (error instanceof Refusal) return error;
+  return new Refusal(0, "The manager does not answer. Check that it runs, and try again.");
+}
+
+/** A successful response, not yet read. @param {string} method @param {string} path @param {unknown} [body] @param {Options} [options] */
+export async function open(method, path, body, { signal, headers } = {}) {
+  const key = storedKey();
+  const response = await fetch(path, {
+    method,
+    signal,
+    body: body === undefined ? null : JSON.stringify(body),
+    headers: {
+      ...(key && { "X-Waggle-Key": key }),
+      ...(body !== undefined && { "Content-Type": "application/json" }),
+      ...headers,
+    },
+  }).catch((error) => Promise.reject(asRefusal(error)));
+  if (response.ok) return response;
+  // A refused link says nothing about the session, nor does an answer to an earlier key.
+  const signsIn = method === "POST" && path.endsWith("/console/session");
+  if (response.status === 401 && !signsIn && key === storedKey()) {
+    sessionEvents.dispatchEvent(new Event("over"));
+  }
+  const answer = await response.json().catch(() => null);
+  const message = answer?.message ?? `The manager answered with status ${response.status}.`;
+  throw new Refusal(response.status, message.replace(/^rpc error: code = \w+ desc = /, ""));
+}
+
+/** @param {string} method @param {string} path @param {unknown} [body] @param {Options} [options] @returns {Promise<any>} */
+export async function request(method, path, body, options) {
+  const response = await open(method, path, body, options);
+  const answer = await response.text().catch((error) => Promise.reject(asRefusal(error)));
+  return answer ? JSON.parse(answer) : undefined;
+}

@@ -1,0 +1,167 @@
+// One field that finds pages and objects, and takes orders. The manager ranks the objects.
+import { asRefusal, request, url } from "../api.js";
+import { html, live, nothing } from "../lit.js";
+import { icon } from "../parts/icons.js";
+import { text } from "../parts/text.js";
+import { toast } from "../parts/toast.js";
+import { redraw } from "../redraw.js";
+import { PAGES } from "../registry.js";
+import { go, route } from "../router.js";
+import { may } from "../session.js";
+import { whyOff } from "../swarm.js";
+import { parseOrder } from "./orders.js";
+
+const MOST = 8;
+
+/** @typedef {{icon: import("../parts/icons.js").IconName, label: string, hint: string, run: () => unknown}} Option */
+
+let typed = "";
+let chosen = 0;
+/** @type {Option[] | undefined} */
+let options;
+let nothingFound = "";
+/** Ends when `options` are those of `typed`. */
+let finding = Promise.resolve();
+
+/** @param {string} name @param {import("../router.js").Query} query @returns {Promise<any[]>} */
+async function rows(name, query) {
+  const { at } = route().query;
+  return (await request("GET", url(`/waggle/v1/${at ? "past" : "view"}/${name}`, { ...query, at })))
+    .Rows;
+}
+
+/** @param {string} path */
+const iconOf = (path) => PAGES.find((page) => page.path === path)?.icon ?? "search";
+
+/** @param {string} input @returns {Promise<Option[]>} */
+async function find(input) {
+  const { order, name, amount } = parseOrder(input);
+  if (order) {
+    const path = `${order.kind}s`;
+    const off = may(order.role)
+      ? (order.needsLeader ?? whyOff())
+      : `This needs the role ${order.role}.`;
+    // The list also matches images and addresses, but an order is only ever for a name.
+    const rank = (/** @type {{Name: string}} */ { Name }) =>
+      Name.toLowerCase().indexOf(name.toLowerCase()) * 1000 + Name.length;
+    const named = (await rows(path, { q: name })).filter((row) =>
+      row.Name.toLowerCase().includes(name.toLowerCase()),
+    );
+    return named
+      .sort((a, b) => rank(a) - rank(b))
+      .map((row) => ({
+        icon: iconOf(path),
+        label: `${order.label} ${row.Name}${amount ? ` to ${amount}` : ""}`,
+        hint: off ? "not possible now" : order.kind,
+        run: () => (off ? toast(off, "off") : order.run(row, amount)),
+      }));
+  }
+  const pages = PAGES.filter(
+    ({ title, role }) => may(role) && title.toLowerCase().startsWith(name.toLowerCase()),
+  );
+  const objects = await rows("search", { q: name });
+  return [
+    ...objects.map(({ Kind, Name, Text }) => ({
+      icon: iconOf(`${Kind}s`),
+      label: Name,
+      hint: Text || Kind,
+      run: () => (Kind === "service" ? go(["services", Name]) : go([`${Kind}s`], { q: Name })),
+    })),
+    ...pages.map((page) => ({
+      icon: page.icon,
+      label: page.title,
+      hint: "page",
+      run: () => go([page.path]),
+    })),
+  ];
+}
+
+/** @param {string} input */
+function type(input) {
+  typed = input;
+  chosen = 0;
+  const show = (/** @type {Option[] | undefined} */ found, instead = "Nothing found.") => {
+    if (typed !== input) return;
+    options = found?.slice(0, MOST);
+    nothingFound = instead;
+    redraw();
+  };
+  if (input.trim()) finding = find(input).then(show, (error) => show([], asRefusal(error).message));
+  else show(undefined);
+}
+
+/** @param {Option} [option] */
+function take(option) {
+  if (!option) return;
+  type("");
+  option.run();
+}
+
+/** @param {KeyboardEvent} event */
+async function pressed(event) {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step && options?.length) {
+    event.preventDefault();
+    chosen = (chosen + step + options.length) % options.length;
+    redraw();
+  } else if (event.key === "Escape") {
+    type("");
+  } else if (event.key === "Enter") {
+    // A quick typist presses Enter before the answer is here.
+    event.preventDefault();
+    await finding;
+    take(options?.[chosen]);
+  }
+}
+
+export function search() {
+  const open = !!options?.length;
+  const option = (/** @type {Option} */ found, /** @type {number} */ index) =>
+    html`<li
+      id="option-${index}"
+      role="option"
+      aria-selected=${index === chosen}
+      @click=${() => take(found)}
+    >
+      ${icon(found.icon)}<span class="clip">${text(found.label)}</span
+      ><span class="small muted clip">${text(found.hint)}</span>
+    </li>`;
+  return html`<div class="search" role="search">
+    <div class="filter">
+      ${icon("search")}
+      <input
+        id="search"
+        role="combobox"
+        aria-label="Search"
+        placeholder="Search, or type an order"
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+        aria-autocomplete="list"
+        aria-expanded=${open}
+        aria-controls=${open ? "options" : nothing}
+        aria-activedescendant=${open ? `option-${chosen}` : nothing}
+        .value=${live(typed)}
+        @input=${(/** @type {{target: HTMLInputElement}} */ { target }) => type(target.value)}
+        @keydown=${pressed}
+      />
+      <kbd aria-hidden="true">/</kbd>
+    </div>
+    ${
+      options
+        ? html`<div
+            class="results"
+            @mousedown=${(/** @type {Event} */ event) => event.preventDefault()}
+          >
+            ${
+              open
+                ? html`<ul id="options" role="listbox" aria-label="Results">
+                    ${options.map(option)}
+                  </ul>`
+                : html`<p class="muted" role="status">${text(nothingFound)}</p>`
+            }
+          </div>`
+        : nothing
+    }
+  </div>`;
+}

@@ -1,0 +1,62 @@
+// The box for a link. It lies over the page, which stays as it was, with all that was typed.
+import { storedKey } from "../api.js";
+import { html, nothing } from "../lit.js";
+import { command } from "../parts/command.js";
+import { button } from "../parts/controls.js";
+import { field, valuesOf } from "../parts/form.js";
+import { redraw } from "../redraw.js";
+import { openLink, resume, session, signIn } from "../session.js";
+
+/** Whether the person opened the box before the session expired. */
+let early = false;
+
+export function askForLink() {
+  early = true;
+  redraw();
+}
+
+function dismiss() {
+  early = false;
+  redraw();
+}
+
+/** @param {Event & {target: HTMLFormElement}} event */
+async function submit(event) {
+  event.preventDefault();
+  await openLink(valuesOf(event.target).Link ?? "");
+  if (!signIn.refusal) dismiss();
+}
+
+export function signInBox() {
+  if (!signIn.needed && !early) return nothing;
+  const over = session() && signIn.needed && !signIn.refusal;
+  const refusal = signIn.refusal ? { field: "Link", message: signIn.refusal } : undefined;
+  return html`<dialog
+    id="sign-in"
+    class=${session() ? "" : "alone"}
+    aria-labelledby="sign-in-title"
+    @close=${dismiss}
+  >
+    <form class="dialog-body" novalidate @submit=${submit}>
+      <img src="logo.svg" alt="" width="36" height="36" />
+      <div>
+        <h1 id="sign-in-title">${over ? "Your session is over" : "Sign in to Waggle"}</h1>
+        <p class="muted">
+          Run this on a manager. Then open the link that it prints, or paste it here.
+        </p>
+      </div>
+      ${command("bin/waggle console")}
+      <div aria-live="polite">
+        ${field({ name: "Link", label: "Link", value: signIn.unused, mono: true }, refusal)}
+      </div>
+      <button class="button primary">Sign in</button>
+      ${storedKey() && (early || signIn.refusal) ? button("Keep this session", keepSession) : nothing}
+    </form>
+  </dialog>`;
+}
+
+/** If the session is over after all, the box comes back. */
+function keepSession() {
+  dismiss();
+  resume();
+}

@@ -1,0 +1,162 @@
+// What a drawing asks for is kept up to date; what the next drawing does not ask for is closed.
+// A browser has six connections to a server for all its tabs, so a tab has one stream and polls
+// the rest, and a hidden tab has none.
+import { asRefusal, request, sessionEvents, url } from "./api.js";
+import { redraw } from "./redraw.js";
+import { place, route } from "./router.js";
+import { signIn } from "./session.js";
+import { follow } from "./stream.js";
+
+const RETRY_MS = 1000;
+const HIDDEN_MS = 10_000;
+
+/**
+ * The newest answer, or why there is none. While `earlier` is set, `data` is still the answer to
+ * the previous filter or page, so that a list does not blink.
+ * @template [T=any]
+ * @typedef {{data?: T, error?: import("./api.js").Refusal, earlier?: boolean}} Source
+ */
+/** @typedef {import("./router.js").Query} Query */
+
+/** `lostAt` is when the manager stopped answering; `frame` is what it last said of the swarm. */
+export const connection = {
+  paused: false,
+  lostAt: "",
+  /** @type {import("./types.js").Frame | undefined} */
+  frame: undefined,
+};
+
+class Feed {
+  /** @type {any} */ data;
+  /** @type {any} What came during a pause. */ held;
+  /** @type {Source["error"]} */ error;
+  earlier = false;
+  running = new AbortController();
+  wake = () => {};
+
+  /** @param {string} address @param {string} family @param {number | "stream"} every */
+  constructor(address, family, every) {
+    this.address = address;
+    this.family = family;
+    this.every = every;
+  }
+
+  async run() {
+    this.running.abort();
+    const { signal } = (this.running = new AbortController());
+    while (!signal.aborted && !signIn.needed) {
+      let wait = Number(this.every);
+      try {
+        if (this.every === "stream")
+          await follow(this.address, signal, (answer) => this.take(answer));
+        const headers = connection.frame?.Leaderless && { "X-Waggle-Read": "stale" };
+        this.take(await request("GET", this.address, undefined, { signal, headers }));
+      } catch (error) {
+        if (signal.aborted) return;
+        this.fail(asRefusal(error));
+        wait = RETRY_MS;
+      }
+      await new Promise((resolve) => {
+        this.wake = () => resolve(0);
+        if (wait) setTimeout(resolve, wait);
+      });
+    }
+  }
+
+  /** @param {any} answer */
+  take(answer) {
+    if (this.every === "stream") {
+      Object.assign(connection, { lostAt: "", frame: answer.Frame });
+      for (const feed of feeds.values()) if (feed.every) feed.wake();
+    }
+    if (connection.paused && this.data && !this.earlier) this.held = answer;
+    else Object.assign(this, { data: answer, held: undefined, error: undefined, earlier: false });
+    redraw();
+  }
+
+  /** What is on the page stays there, unless the manager says that it is wrong. @param {import("./api.js").Refusal} refusal */
+  fail(refusal) {
+    if (refusal.status === 401) return;
+    const passing = refusal.status === 0 || refusal.status >= 500;
+    if (passing && this.every === "stream") connection.lostAt ||= new Date().toISOString();
+    if (!passing || !this.data || this.earlier)
+      Object.assign(this, { data: undefined, error: refusal });
+    redraw();
+  }
+}
+
+/** @type {Map<string, Feed>} */
+let feeds = new Map();
+/** @type {Map<string, Feed>} */
+let asked = new Map();
+
+const streaming = () => [...asked.values()].find((feed) => feed.every === "stream" && !feed.error);
+
+/** @param {string} path @param {Query} query @param {number | "stream"} every @returns {Source} */
+function ask(path, query, every) {
+  const address = url(path, query);
+  const key = `${every} ${address}`;
+  let feed = asked.get(key) ?? feeds.get(key);
+  if (!feed) {
+    const family = `${place()} ${path} ${every} ${asked.size}`;
+    const before = [...feeds.values()].find((other) => other.family === family)?.data;
+    feed = Object.assign(new Feed(address, family, every), { data: before, earlier: !!before });
+    feed.run();
+  }
+  asked.set(key, feed);
+  return feed;
+}
+
+/** A view of the managers, now or at the time in the address. @param {string} name @param {Query} [query] */
+export function view(name, query = {}) {
+  const { at } = route().query;
+  if (at) return ask(`/waggle/v1/past/${name}`, { ...query, at }, 0);
+  const first = ![...asked.values()].some((feed) => feed.every === "stream");
+  return ask(`/waggle/v1/view/${name}`, query, first ? "stream" : 2000);
+}
+
+/** Any other GET, polled; with `everyMs` 0 it is read once. @param {string} path @param {Query} [query] */
+export function read(path, query = {}, { everyMs = 2000 } = {}) {
+  return ask(path, query, everyMs);
+}
+
+/** Ends the page's part of a drawing. Each view tells of the swarm; a page without one needs this. */
+export function followSwarm() {
+  if (!streaming()) ask("/waggle/v1/view/frame", {}, "stream");
+}
+
+/** The swarm as the page's own answer has it, which in the past or in a pause is not the newest. */
+export function shownFrame() {
+  const own = [...asked.values()].find((feed) => feed.data?.Frame)?.data.Frame;
+  return /** @type {typeof connection.frame} */ (own ?? connection.frame);
+}
+
+/** Ends a drawing. */
+export function closeUnasked() {
+  for (const [key, feed] of feeds) if (!asked.has(key)) feed.running.abort();
+  feeds = asked;
+  asked = new Map();
+}
+
+/** Polls now, for after a change. */
+export function refresh() {
+  for (const feed of feeds.values()) feed.wake();
+}
+
+/** @param {boolean} paused */
+export function pause(paused) {
+  connection.paused = paused;
+  for (const feed of feeds.values()) if (!paused && feed.held) feed.take(feed.held);
+  redraw();
+}
+
+const restart = () => feeds.forEach((feed) => feed.run());
+sessionEvents.addEventListener("begun", restart);
+
+let hiding = 0;
+document.addEventListener("visibilitychange", () => {
+  clearTimeout(hiding);
+  if (document.hidden)
+    hiding = setTimeout(() => feeds.forEach((feed) => feed.running.abort()), HIDDEN_MS);
+  else for (const feed of feeds.values()) if (feed.running.signal.aborted) feed.run();
+});

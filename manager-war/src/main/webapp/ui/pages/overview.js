@@ -1,0 +1,120 @@
+// Is the swarm well, what is wrong now and why, and where does what run.
+import { html, nothing, repeat } from "../lit.js";
+import { view } from "../live.js";
+import { choice } from "../parts/controls.js";
+import { icon } from "../parts/icons.js";
+import { load } from "../parts/load.js";
+import { mark, toneClass } from "../parts/mark.js";
+import { emptyState, loaded } from "../parts/states.js";
+import { pager } from "../parts/table.js";
+import { count, number, text, visible } from "../parts/text.js";
+import { since } from "../parts/time.js";
+import { href, listQuery, route, setQuery } from "../router.js";
+
+/** @typedef {import("../types.js").Health} Health */
+/** @typedef {{ID: string, Kind: string, Name: string, Health: Health, Text: string, Since?: string}} Problem */
+/** @typedef {{Name: string, Count: number, Health: Health, Chosen?: boolean}} Chip */
+
+/** @param {import("../types.js").Frame} frame */
+function headline({ Health, Headline }) {
+  const [, first = Headline, rest] = /^(.*?\.) (.*)$/.exec(Headline) ?? [];
+  return html`<div class="headline ${toneClass(Health)}">
+    ${mark(Health)}
+    <p id="headline"><strong>${text(first)}</strong> <span class="muted">${text(rest)}</span></p>
+  </div>`;
+}
+
+/** @param {Problem} problem */
+function problem({ Kind, Name, Health, Text, Since }) {
+  const to =
+    Kind === "service"
+      ? href(["services", Name])
+      : Kind === "swarm"
+        ? href(["nodes"])
+        : href([`${Kind}s`], { q: Name });
+  return html`<li>
+    <a href=${to}>
+      <strong>${mark(Health, text(Name))}</strong>
+      <span>${text(Text)}</span>
+      <span class="muted small">${Since ? since(Since) : nothing}</span>
+      ${icon("chevron-right")}
+    </a>
+  </li>`;
+}
+
+/** @param {{Frame: import("../types.js").Frame, Problems: Problem[], MoreProblems: number}} overview */
+function problems({ Frame, Problems, MoreProblems }) {
+  if (Problems.length) {
+    return html`<section class="section">
+      <h2>Needs attention</h2>
+      <ul id="problems" class="list">
+        ${repeat(Problems, ({ ID }) => ID, problem)}
+      </ul>
+      ${MoreProblems ? html`<p class="more"><a href=${href(["services"], { state: "trouble" })}>${number(MoreProblems)} more</a></p>` : nothing}
+    </section>`;
+  }
+  if (Frame.Counts.Services) return nothing;
+  return html`<div class="section list">
+    ${emptyState({ icon: "boxes", title: "No services yet", text: "Create the first one, and it appears here.", command: "docker service create --name web --publish 8080:80 nginx" })}
+  </div>`;
+}
+
+/** @param {Chip} chip */
+function chip({ Name, Count, Health, Chosen = false }) {
+  const plain = Health === "ok" || Health === "idle";
+  return html`<button
+    type="button"
+    class="chip"
+    aria-pressed=${Chosen}
+    title=${visible(Name)}
+    @click=${() => setQuery({ service: Chosen ? undefined : Name, page: route().query.page })}
+  >
+    ${plain ? nothing : mark(Health)}<span class="clip">${text(Name)}</span
+    >${Count > 1 ? html`<span class="count">×${number(Count)}</span>` : nothing}
+  </button>`;
+}
+
+/** @param {import("../types.js").NodeLoad & {Chips: Chip[], MoreChips: number}} node */
+function box({ Name, Health, Role, State, Cpu, Memory, Tasks, Chips, MoreChips }) {
+  return html`<li class="node card">
+    <div class="node-head">
+      <h3>
+        ${mark(Health, html`<a class="name" href=${href(["nodes"], { q: Name })}>${text(Name)}</a>`)}
+      </h3>
+      <span class="tag">${Role}</span>
+      ${State === "Ready" ? nothing : html`<span class="tag ${toneClass(Health)}">${State}</span>`}
+      <span class="muted small">${count(Tasks, "task")}</span>
+    </div>
+    <dl class="facts small">
+      <dt>CPU</dt>
+      <dd>${load("CPU", Cpu)}</dd>
+      <dt>Memory</dt>
+      <dd>${load("Memory", Memory)}</dd>
+    </dl>
+    <div class="chips">
+      ${Chips.length ? repeat(Chips, (service) => service.Name, chip) : html`<span class="muted small">No tasks</span>`}
+      ${MoreChips ? html`<a class="chip" href=${href(["services"], { node: Name })}>${number(MoreChips)} more</a>` : nothing}
+    </div>
+  </li>`;
+}
+
+/** @param {import("../router.js").Route} now */
+export function overviewPage(now) {
+  const source = view("overview", listQuery(now, "service"));
+  const content = (/** @type {any} */ overview) =>
+    html`${headline(overview.Frame)} ${problems(overview)}
+      <section id="map" class="section">
+        <div class="toolbar">
+          <h2>Where it runs</h2>
+          ${pager(source)}
+          ${choice("Highlight a service", "service", [["", "All services"], ...overview.Services.map((/** @type {string} */ name) => [name, name])])}
+          ${now.query.service ? html`<a class="button" href=${href(["services", now.query.service])}>Open service</a>` : nothing}
+        </div>
+        <ul class="nodes">
+          ${repeat(overview.Rows, (/** @type {any} */ node) => node.ID, box)}
+        </ul>
+        <p class="more muted small">The bars show what tasks have reserved, not what they use.</p>
+      </section>`;
+  return html`<h1 class="sr-only">Overview</h1>
+    ${loaded(source, content)}`;
+}

@@ -1,0 +1,79 @@
+// What can be done to a service, each as a plan. Only the field that changes is sent.
+import { Invalid } from "../parts/form.js";
+import { planDialog } from "../parts/plan.js";
+import { go } from "../router.js";
+
+/** @typedef {import("../types.js").Service} Service */
+
+/** @param {Service} service @param {object} Body */
+const adjust = ({ ID }, Body) => [
+  { Method: "POST", Path: `/waggle/v1/services/${ID}/update`, Body },
+];
+
+/** @param {Service} service @param {string} [replicas] */
+export function scale(service, replicas) {
+  planDialog({
+    title: `Scale ${service.Name}`,
+    confirm: "Scale",
+    fields: [
+      {
+        name: "Replicas",
+        label: "Replicas",
+        type: "number",
+        min: 0,
+        required: true,
+        value: replicas ?? service.Replicas,
+      },
+    ],
+    fieldOf: (message) => (/replica/i.test(message) ? "Replicas" : undefined),
+    requests: ({ Replicas }) => {
+      if (!Number.isSafeInteger(Number(Replicas)))
+        throw new Invalid("Replicas", "Replicas must be a whole number.");
+      return adjust(service, { Replicas: Number(Replicas) });
+    },
+  });
+}
+
+/** @param {Service} service */
+export function update(service) {
+  const hint = "Another tag or digest of the same repository.";
+  planDialog({
+    title: `Update ${service.Name}`,
+    confirm: "Update",
+    fields: [
+      { name: "Image", label: "Image", value: service.Image, mono: true, required: true, hint },
+    ],
+    fieldOf: (message) => (/image|reference/i.test(message) ? "Image" : undefined),
+    requests: ({ Image = "" }) => adjust(service, { Image: Image.trim() }),
+  });
+}
+
+/** @param {Service} service */
+export function restart(service) {
+  planDialog({
+    title: `Restart ${service.Name}`,
+    confirm: "Restart",
+    requests: () => adjust(service, { Force: true }),
+  });
+}
+
+/** @param {Service} service */
+export function rollBack(service) {
+  planDialog({
+    title: `Roll back ${service.Name}`,
+    confirm: "Roll back",
+    requests: () => adjust(service, { Rollback: true }),
+  });
+}
+
+/** @param {Service} service */
+export function remove(service) {
+  planDialog({
+    title: `Remove ${service.Name}`,
+    confirm: "Remove",
+    danger: true,
+    intro: "A service that was removed cannot be rolled back.",
+    requests: () => [{ Method: "DELETE", Path: `/services/${service.ID}` }],
+    done: () => go(["services"]),
+  });
+}

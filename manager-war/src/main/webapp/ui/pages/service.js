@@ -1,0 +1,73 @@
+// One service: how it is, what can be done to it, and its tabs.
+import { html, keyed, nothing } from "../lit.js";
+import { view } from "../live.js";
+import { action, pageHead } from "../parts/controls.js";
+import { icon } from "../parts/icons.js";
+import { mark } from "../parts/mark.js";
+import { refused, skeleton } from "../parts/states.js";
+import { text, titled } from "../parts/text.js";
+import { SERVICE_TABS } from "../registry.js";
+import { href, listQuery } from "../router.js";
+import { may } from "../session.js";
+import { remove, restart, rollBack, scale, update } from "./service-changes.js";
+import { tasksTab } from "./tasks.js";
+
+/** @typedef {import("../types.js").Service} Service */
+
+/** The buttons keep their places: one that does not apply is off, not absent. @param {Service} service */
+function actions(service) {
+  const role = "operator";
+  const fixed =
+    service.Replicas === undefined ? `A ${service.Mode} service has no number of replicas.` : "";
+  const first = service.RollBackTo ? "" : "This service has no previous definition.";
+  return html`<div class="row">
+    ${action("Scale", () => scale(service), { role, icon: "scaling", off: fixed })}
+    ${action("Restart", () => restart(service), { role, icon: "rotate-cw" })}
+    ${action("Roll back", () => rollBack(service), { role, icon: "undo-2", off: first })}
+    ${action("Remove", () => remove(service), { role: "administrator", icon: "trash-2" })}
+    ${action("Update", () => update(service), { role, icon: "upload", primary: true })}
+  </div>`;
+}
+
+/** One line of fixed height, so that nothing below moves. @param {Service} service @param {string} summary */
+function status({ Health, Update, Why }, summary) {
+  return html`<p id="status" class="status">
+    ${keyed(
+      `${summary} ${Update?.Text}`,
+      html`${mark(Health, html`<strong>${text(summary)}</strong>`)}
+      ${Update ? html`<span class="load busy"><meter aria-label="Update" max=${Update.Total} value=${Update.Done}></meter><span>${text(Update.Text)}</span></span>` : nothing}
+      ${Why ? html`<span class="muted clip">${titled(Why)}</span>` : nothing}`,
+    )}
+  </p>`;
+}
+
+/** @param {import("../router.js").Route} route */
+export function servicePage(route) {
+  const tabs = SERVICE_TABS.filter(({ role }) => may(role));
+  const tab = tabs.find(({ path }) => path === route.tab);
+  const source = view(
+    `services/${encodeURIComponent(route.id)}`,
+    tab ? { limit: "1" } : listQuery(route, "state"),
+  );
+  /** @type {Service | undefined} */
+  const service = source.data?.Service;
+  const crumb = html`<a class="crumb" href=${href(["services"])}>Services</a
+    >${icon("chevron-right")}`;
+  const head = html`<div class="service-head">
+    <nav aria-label="Breadcrumb">${crumb}</nav>
+    ${pageHead(text(service?.Name ?? route.id), service ? actions(service) : nothing)}
+  </div>`;
+  const link = (/** @type {{path: string, title: string}} */ { path, title }) =>
+    html`<a
+      href=${href(["services", route.id, path])}
+      aria-current=${path === (tab?.path ?? "") ? "page" : nothing}
+      >${title}</a
+    >`;
+  if (source.error && !service) return html`${head}${refused(source.error)}`;
+  return html`${head}
+    ${service ? status(service, source.data.Detail.Summary) : html`<p class="status"></p>`}
+    <nav class="tabs" aria-label="Service">
+      ${[{ path: "", title: "Tasks" }, ...tabs].map(link)}
+    </nav>
+    ${!service ? skeleton() : tab ? tab.draw(route, service) : tasksTab(source)}`;
+}

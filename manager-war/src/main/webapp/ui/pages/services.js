@@ -1,0 +1,110 @@
+// All services, each with what keeps it from running as wanted.
+import { html, nothing } from "../lit.js";
+import { view } from "../live.js";
+import { action, choice, filterBox, pageHead } from "../parts/controls.js";
+import { mark } from "../parts/mark.js";
+import { pager, table } from "../parts/table.js";
+import { titled, visible } from "../parts/text.js";
+import { ago } from "../parts/time.js";
+import { SERVICE_ACTIONS } from "../registry.js";
+import { href, listQuery } from "../router.js";
+import { restart, rollBack, scale } from "./service-changes.js";
+import { servicePage } from "./service.js";
+
+/** @typedef {import("../types.js").Service} Service */
+
+/** @param {Service} service */
+function actions(service) {
+  const { Name } = service;
+  const look = /** @type {const} */ ({ role: "operator", quiet: true, of: Name });
+  return html`${service.Replicas === undefined ? nothing : action("Scale", () => scale(service), look)}
+    <span class="on-phone">
+      ${action("Restart", () => restart(service), look)}
+      ${service.RollBackTo ? action("Roll back", () => rollBack(service), look) : nothing}
+    </span>
+    <a
+      class="button quiet"
+      href=${href(["services", Name, "logs"])}
+      aria-label="Logs of ${visible(Name)}"
+      >Logs</a
+    >`;
+}
+
+/** @param {Service} service */
+function status({ Why, Update, Ports }) {
+  const news = Why ?? Update?.Text;
+  if (news) return titled(news);
+  return Ports.length ? html`<span class="muted">${titled(Ports.join(", "))}</span>` : nothing;
+}
+
+/** @type {import("../parts/table.js").Column<Service>[]} */
+const COLUMNS = [
+  {
+    title: "Name",
+    sort: "name",
+    size: "l",
+    cell: ({ Name, Health }) =>
+      mark(Health, html`<a href=${href(["services", Name])}>${titled(Name)}</a>`),
+  },
+  {
+    title: "Running",
+    sort: "running",
+    size: "s",
+    cell: ({ Count }) => html`<span class="count">${titled(Count)}</span>`,
+  },
+  { title: "Status", sort: "state", cell: status },
+  {
+    title: "Image",
+    sort: "image",
+    size: "m",
+    wide: true,
+    cell: ({ Image }) => html`<span class="mono muted">${titled(Image)}</span>`,
+  },
+  {
+    title: "Changed",
+    sort: "changed",
+    size: "s",
+    wide: true,
+    cell: ({ Changed }) => html`<span class="muted">${ago(Changed)}</span>`,
+  },
+  { title: "Actions", actions: true, size: "s", cell: actions },
+];
+
+const STATES = [
+  ["", "Any state"],
+  ["trouble", "Not as wanted"],
+  ["ok", "Healthy"],
+  ["idle", "Idle"],
+];
+
+/** @param {import("../router.js").Route} route */
+export function servicesPage(route) {
+  if (route.id) return servicePage(route);
+  const source = view("services", listQuery(route, "state", "stack", "node"));
+  const stacks = (source.data?.Stacks ?? []).map((/** @type {string} */ name) => [name, name]);
+  const { q, state, stack, node } = route.query;
+  const allWell = state === "trouble" && !q && !stack && !node;
+  return html`${pageHead(
+      "Services",
+      SERVICE_ACTIONS.map((draw) => draw()),
+    )}
+    <div class="toolbar">
+      ${filterBox("Filter services")} ${choice("State", "state", STATES)}
+      ${stacks.length || stack ? choice("Stack", "stack", [["", "Any stack"], ...stacks]) : nothing}
+      ${node ? choice("Node", "node", [["", "Any node"]]) : nothing} ${pager(source)}
+    </div>
+    ${table({
+      label: "Services",
+      source,
+      columns: COLUMNS,
+      empty: {
+        icon: "boxes",
+        title: "No services yet",
+        text: "Create the first one, and it appears here.",
+        command: "docker service create --name web --publish 8080:80 nginx",
+      },
+      noMatch: allWell
+        ? { icon: "circle-check", title: "All is well", text: "Every service runs as wanted." }
+        : undefined,
+    })}`;
+}

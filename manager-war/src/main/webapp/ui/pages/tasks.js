@@ -1,0 +1,200 @@
+// A service's tasks, one row for each slot. Beside them: why some wait, and what the service is.
+import { html, nothing } from "../lit.js";
+import { view } from "../live.js";
+import { button, choice, filterBox, notice } from "../parts/controls.js";
+import { icon } from "../parts/icons.js";
+import { mark } from "../parts/mark.js";
+import { loaded } from "../parts/states.js";
+import { pager, table } from "../parts/table.js";
+import { capital, number, text, titled, visible } from "../parts/text.js";
+import { ago, since } from "../parts/time.js";
+import { redraw } from "../redraw.js";
+import { href } from "../router.js";
+import { whatIfAnother } from "./node-changes.js";
+
+/** @typedef {import("../types.js").Task} Task */
+/** @typedef {import("../types.js").Ref} Ref */
+
+/** The one task whose slot is unfolded. */
+let unfolded = "";
+
+/** @param {Task} task */
+function toggle({ ID, Name }) {
+  const open = unfolded === ID;
+  const press = () => {
+    unfolded = open ? "" : ID;
+    redraw();
+  };
+  return html`<button
+    type="button"
+    class="button quiet"
+    aria-label="Details of ${visible(Name)}"
+    aria-expanded=${open}
+    @click=${press}
+  >
+    ${icon(open ? "chevron-down" : "chevron-right")}
+  </button>`;
+}
+
+/** The whole reason, and every try of the slot that the managers still have. @param {Task} task */
+function tries(task) {
+  if (task.ID !== unfolded) return undefined;
+  const slot = task.Slot ? { slot: String(task.Slot) } : { node: task.Node };
+  const line = (/** @type {Task} */ { ID, Health, State, Node, Since, Why }) =>
+    html`<li>
+      ${mark(Health, capital(State))}<span class="muted">${ago(Since)}</span
+      ><span
+        >${text([Node, Why].filter(Boolean).join(": "))}
+        <code class="muted">${ID.slice(0, 12)}</code></span
+      >
+    </li>`;
+  return html`<div class="stack">
+    ${task.Chain ? html`<p>${text(task.Chain)}</p>` : nothing}
+    ${loaded(
+      view("tasks", { service: task.Service, state: "all", limit: "20", ...slot }),
+      ({ Rows }) =>
+        html`<ul class="tries">
+          ${Rows.map(line)}
+        </ul>`,
+    )}
+  </div>`;
+}
+
+/** @param {string} image the service's: a task names its own only where that differs @returns {import("../parts/table.js").Column<Task>[]} */
+const columns = (image) => [
+  {
+    title: "Slot",
+    sort: "slot",
+    size: "xs",
+    cell: ({ Slot }) => html`<span class="count">${Slot || "–"}</span>`,
+  },
+  {
+    title: "State",
+    sort: "state",
+    size: "s",
+    cell: ({ Health, State }) => mark(Health, capital(State)),
+  },
+  {
+    title: "Node",
+    sort: "node",
+    size: "s",
+    cell: ({ Node }) =>
+      Node
+        ? html`<a href=${href(["nodes"], { q: Node })}>${titled(Node)}</a>`
+        : html`<span class="muted">–</span>`,
+  },
+  {
+    title: "Since",
+    sort: "since",
+    size: "xs",
+    cell: ({ Since }) => html`<span class="muted">${since(Since)}</span>`,
+  },
+  {
+    title: "Why",
+    cell: ({ Why, Chain, Image }) => {
+      const why = Why ?? Chain ?? (Image === image ? "" : `Still ${Image}`);
+      return why ? html`<span class="muted">${titled(why)}</span>` : nothing;
+    },
+  },
+  { title: "Details", actions: true, size: "xs", cell: toggle },
+];
+
+/** @param {import("../types.js").Service} service @param {{Help: string[], Refusals: {Node: Ref, Text: string}[], MoreRefusals: number}} detail */
+function diagnosis({ Why, Health }, { Help, Refusals, MoreRefusals }) {
+  if (!Why || (Health !== "bad" && Health !== "warn")) return nothing;
+  const like = Refusals.find(({ Node }) =>
+    Help.some((help) => help.includes(`like ${Node.Name}`)),
+  )?.Node;
+  return html`<section id="why" class="stack" aria-label="Why">
+    ${notice(Health, text(Why))}
+    ${
+      Refusals.length
+        ? html`<h2>What each node says</h2>
+            <dl class="facts">
+              ${Refusals.map(
+                ({ Node, Text }) =>
+                  html`<dt>${text(Node.Name)}</dt>
+                    <dd>${text(Text)}</dd>`,
+              )}
+            </dl>
+            ${MoreRefusals ? html`<p class="muted small">and ${number(MoreRefusals)} more</p>` : nothing}`
+        : nothing
+    }
+    ${
+      Help.length
+        ? html`<h2>What would help</h2>
+            <ul>
+              ${Help.map((help) => html`<li>${text(help)}</li>`)}
+            </ul>`
+        : nothing
+    }
+    ${like ? html`<p>${button("What if a node joins?", () => whatIfAnother(like))}</p>` : nothing}
+  </section>`;
+}
+
+/** @param {import("../types.js").Service} service @param {any} detail */
+function facts(service, detail) {
+  const links = (/** @type {string} */ page, /** @type {{Name: string}[]} */ refs) =>
+    refs.length
+      ? html`<span class="chips"
+          >${refs.map(({ Name }) => html`<a class="chip" href=${href([page], { q: Name })}><span class="clip">${titled(Name)}</span></a>`)}</span
+        >`
+      : "";
+  const names = (/** @type {string[]} */ all) =>
+    all.length ? html`<span class="mono">${text(all.join(", "))}</span>` : "";
+  const all = [
+    [
+      "Image",
+      html`<span class="mono" title=${visible(detail.Image)}>${text(service.Image)}</span>`,
+    ],
+    ["Mode", capital(service.Mode)],
+    ["Stack", links("stacks", service.Stack ? [{ Name: service.Stack }] : [])],
+    ["Ports", service.Ports.join(", ")],
+    ...detail.Facts.map((/** @type {{Name: string, Text: string}} */ fact) => [
+      fact.Name,
+      text(fact.Text),
+    ]),
+    ["Networks", links("networks", detail.Networks)],
+    ["Secrets", links("secrets", detail.Secrets)],
+    ["Configs", links("configs", detail.Configs)],
+    ["Environment", names(detail.Environment)],
+    ["Labels", names(detail.Labels)],
+    [
+      "Changed",
+      html`${ago(service.Changed)}${service.ChangedBy ? html` by ${text(service.ChangedBy)}` : nothing}`,
+    ],
+    ["Rolls back to", service.RollBackTo ? text(service.RollBackTo) : ""],
+  ];
+  return html`<section class="stack" aria-label="About">
+    <h2>About</h2>
+    <dl class="facts">
+      ${all
+        .filter(([, value]) => value)
+        .map(
+          ([name, value]) =>
+            html`<dt>${name}</dt>
+              <dd>${value}</dd>`,
+        )}
+    </dl>
+  </section>`;
+}
+
+const STATES = [
+  ["", "Current tasks"],
+  ["trouble", "Not as wanted"],
+  ["all", "With ended tasks"],
+];
+
+/** @param {import("../live.js").Source} source */
+export function tasksTab(source) {
+  const { Service, Detail } = source.data;
+  return html`<div class="split">
+    <div>
+      <div class="toolbar">
+        ${filterBox("Filter tasks")} ${choice("State", "state", STATES)} ${pager(source)}
+      </div>
+      ${table({ label: "Tasks", source, columns: columns(Service.Image), detail: tries, empty: { icon: "boxes", title: "No tasks", text: "This service wants none at the moment." } })}
+    </div>
+    <div class="beside">${facts(Service, Detail)} ${diagnosis(Service, Detail)}</div>
+  </div>`;
+}

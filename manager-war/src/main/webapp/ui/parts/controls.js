@@ -1,0 +1,95 @@
+// Buttons, filters and notices, the same on every page.
+import { html, nothing } from "../lit.js";
+import { route, setQuery } from "../router.js";
+import { may } from "../session.js";
+import { whyOff } from "../swarm.js";
+import { icon } from "./icons.js";
+import { visible } from "./text.js";
+import { toast } from "./toast.js";
+
+/**
+ * `of` names the object, for those who hear a button without its row; `name` is the whole such
+ * name. With `iconOnly` the label is only heard. `off` says why the button does nothing now.
+ * @typedef {{role?: import("../session.js").Role, icon?: import("./icons.js").IconName,
+ *   primary?: boolean, danger?: boolean, quiet?: boolean, iconOnly?: boolean, of?: string,
+ *   name?: string, off?: string}} Look
+ */
+
+/** A button that is off keeps the focus and says why. @param {string} label @param {() => unknown} press @param {Look} [look] */
+export function button(label, press, look = {}) {
+  if (!may(look.role) && look.role) return nothing;
+  const kinds = /** @type {const} */ (["primary", "danger", "quiet"]).filter((kind) => look[kind]);
+  const name = look.name ?? (look.of ? `${label} ${look.of}` : look.iconOnly && label);
+  return html`<button
+    type="button"
+    class="button ${kinds.join(" ")}"
+    aria-label=${name ? visible(name) : nothing}
+    aria-disabled=${look.off ? "true" : nothing}
+    title=${look.off || (look.iconOnly ? label : nothing)}
+    @click=${() => (look.off ? toast(look.off, "off") : press())}
+  >
+    ${look.icon ? icon(look.icon) : nothing}${look.iconOnly ? nothing : visible(label)}
+  </button>`;
+}
+
+/** A button that needs a leader, and the present. @param {string} label @param {() => unknown} press @param {Look} [look] */
+export const action = (label, press, look = {}) =>
+  button(label, press, { ...look, off: whyOff() || look.off });
+
+/** @param {unknown} title @param {unknown} [actions] */
+export const pageHead = (title, actions) =>
+  html`<div class="page-head">
+    <h1>${title}</h1>
+    ${actions}
+  </div>`;
+
+let typing = 0;
+
+/** A text that narrows a list, kept in the address. @param {string} label */
+export function filterBox(label, key = "q") {
+  const { page } = route();
+  const typed = (/** @type {{target: HTMLInputElement}} */ { target }) => {
+    clearTimeout(typing);
+    typing = setTimeout(
+      () => route().page === page && setQuery({ [key]: target.value }, true),
+      120,
+    );
+  };
+  return html`<div class="filter">
+    ${icon("search")}
+    <input
+      type="search"
+      name=${key}
+      aria-label=${label}
+      placeholder=${label}
+      autocomplete="off"
+      spellcheck="false"
+      .value=${route().query[key] ?? ""}
+      @input=${typed}
+    />
+  </div>`;
+}
+
+/** One of a few values, kept in the address. @param {string} label @param {string} key @param {string[][]} options each a value and its text */
+export function choice(label, key, options) {
+  const chosen = route().query[key] ?? "";
+  const all =
+    !chosen || options.some(([value]) => value === chosen)
+      ? options
+      : [...options, [chosen, chosen]];
+  const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) =>
+    setQuery({ [key]: target.value });
+  return html`<select name=${key} aria-label=${label} @change=${choose}>
+    ${all.map(([value, name]) => html`<option value=${value ?? ""} .selected=${value === chosen}>${visible(name)}</option>`)}
+  </select>`;
+}
+
+/** @type {Record<string, import("./icons.js").IconName>} */
+const NOTICE_ICONS = { ok: "circle-check", warn: "triangle-alert", bad: "circle-x", past: "clock" };
+
+/** @param {"ok" | "busy" | "warn" | "bad" | "off" | "past"} tone @param {unknown} content */
+export const notice = (tone, content) =>
+  html`<div class="notice ${tone}">
+    ${icon(NOTICE_ICONS[tone] ?? "info")}
+    <div>${content}</div>
+  </div>`;

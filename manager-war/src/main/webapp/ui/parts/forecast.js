@@ -1,0 +1,124 @@
+// A plan as the managers made it: what happens in a few sentences, then fields, nodes and services.
+import { html, nothing } from "../lit.js";
+import { command, quoted } from "./command.js";
+import { notice } from "./controls.js";
+import { icon } from "./icons.js";
+import { capital, number, text } from "./text.js";
+import { clockTime } from "./time.js";
+
+/** @typedef {import("../types.js").Plan} Plan */
+
+const to = html`${icon("arrow-right")}<span class="sr-only"> to </span>`;
+
+/** @param {number} total @param {unknown[]} shown */
+const more = (total, shown) =>
+  total > shown.length
+    ? html`<p class="muted small">and ${number(total - shown.length)} more</p>`
+    : nothing;
+
+/** @param {Plan} plan */
+function changes({ Changes, ChangesTotal }) {
+  if (!Changes.length) return nothing;
+  const several = new Set(Changes.map(({ Type, Name }) => `${Type} ${Name}`)).size > 1;
+  const line = (/** @type {Plan["Changes"][0]} */ { Type, Name, Action, Field, From, To }) => {
+    if (!Field)
+      return html`<dt>${capital(Action)} ${Type}</dt>
+        <dd>${text(Name)}</dd>`;
+    const values =
+      From === undefined && To === undefined
+        ? "changes"
+        : html`<span class="muted">${text(From ?? "not set")}</span> ${to}
+            <strong>${text(To ?? "not set")}</strong>`;
+    return html`<dt>${text(several ? `${Name}: ${Field}` : Field)}</dt>
+      <dd>${values}</dd>`;
+  };
+  return html`<div>
+    <dl class="facts">${Changes.map(line)}</dl>
+    ${more(ChangesTotal, Changes)}
+  </div>`;
+}
+
+/** @param {string} title @param {import("../types.js").Shift[]} rows @param {number} total */
+function shifts(title, rows, total) {
+  if (!rows.length) return nothing;
+  const signed = (/** @type {string} */ sign, /** @type {number} */ value) =>
+    value ? sign + number(value) : html`<span class="muted">–</span>`;
+  return html`<div>
+    <table class="shifts" aria-label=${title}>
+      <thead>
+        <tr>
+          <th scope="col">${title}</th>
+          <th scope="col" class="number">Start</th>
+          <th scope="col" class="number">Stop</th>
+          <th scope="col" class="number">Running</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${rows.map(
+          (row) =>
+            html`<tr>
+              <td>
+                ${text(row.Name)}
+                ${row.Fate && row.Fate !== "stays" ? html`<span class="tag">${row.Fate}</span>` : nothing}
+              </td>
+              <td class="number">${signed("+", row.Start)}</td>
+              <td class="number">${signed("−", row.Stop)}</td>
+              <td class="number">
+                <span class="muted">${number(row.Before)}</span> ${to} ${number(row.After)}
+              </td>
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+    ${more(total, rows)}
+  </div>`;
+}
+
+/** @param {Plan} plan @param {boolean} current whether it is the plan of what is typed now */
+export function forecast(plan, current) {
+  const { Managers } = plan;
+  const warnings = [...plan.Waiting.map(({ Text }) => Text), ...plan.Warnings];
+  return html`<section
+    id=${current ? "plan" : nothing}
+    class="plan"
+    aria-label="Plan"
+    aria-busy=${!current}
+  >
+    <div class="stack">
+      <p class="plan-head small muted">
+        <span>What would happen</span
+        ><span>${current ? `as of ${clockTime(plan.At)}` : "planning…"}</span>
+      </p>
+      <p>
+        <strong>${text(plan.Summary[0])}</strong> ${text(
+          plan.Summary.slice(1)
+            .filter((sentence) => sentence !== Managers?.Text)
+            .join(" "),
+        )}
+      </p>
+      ${Managers ? notice(Managers.Quorum ? "off" : "bad", text(Managers.Text)) : nothing}
+      ${
+        warnings.length
+          ? notice(
+              "warn",
+              warnings.map((warning) => html`<p>${text(warning)}</p>`),
+            )
+          : nothing
+      }
+    </div>
+    ${changes(plan)}
+    ${shifts(plan.NodesExact ? "Node" : "Node (estimate)", plan.Nodes, plan.NodesTotal)}
+    ${plan.Services.length > 1 ? shifts("Service", plan.Services, plan.ServicesTotal) : nothing}
+  </section>`;
+}
+
+/** A request as a command for the API socket. @param {string} path @param {unknown} body @param {boolean} [secret] */
+export function asCommand(path, body, secret) {
+  const json = JSON.stringify(body, (name, value) =>
+    secret && name === "Data" ? "BASE64" : value,
+  );
+  return html`<details>
+    <summary>Show as a command</summary>
+    ${command(`curl --unix-socket "\${DOCKER_HOST#unix://}" \\\n  ${quoted(`http://waggle${path}`)} \\\n  -H 'Content-Type: application/json' \\\n  -d ${quoted(json)}`)}
+  </details>`;
+}

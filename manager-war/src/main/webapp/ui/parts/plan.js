@@ -1,0 +1,192 @@
+// Every change is a plan first. The plan follows the typing, and the button sends exactly the
+// requests whose plan is on the screen, for the versions that the plan was made on.
+import { request } from "../api.js";
+import { html, nothing } from "../lit.js";
+import { refresh } from "../live.js";
+import { redraw, redrawAndFocus } from "../redraw.js";
+import { whyOff } from "../swarm.js";
+import { notice } from "./controls.js";
+import { closeDialog, confirmOrCancel, isOpen, openDialog } from "./dialog.js";
+import { asCommand, forecast } from "./forecast.js";
+import { errorSummary, field, refusalOf, requireFilled, valuesOf } from "./form.js";
+import { skeleton } from "./states.js";
+import { text } from "./text.js";
+import { toast } from "./toast.js";
+
+const TYPING_MS = 350;
+
+/**
+ * @typedef {{Method: string, Path: string, Body?: object}} Change
+ * @typedef {import("./form.js").Values} Values
+ * @typedef {{title: string, confirm: string, danger?: boolean, wide?: boolean, intro?: unknown,
+ *   fields?: import("./form.js").Field[], requests: (values: Values) => Change[] | Promise<Change[]>,
+ *   fieldOf?: (message: string) => string | undefined, done?: (answer: any) => void,
+ *   secret?: boolean}} Proposal
+ */
+
+/** The one request that carries out a plan. Operators have only the routes that take a `Version`. @param {Change[]} Requests @param {import("../types.js").Plan} plan */
+function carriedOut(Requests, { Versions }) {
+  const [only] = Requests;
+  const type = Requests.length === 1 && /^\/waggle\/v1\/(\w+)s\//.exec(only?.Path ?? "")?.[1];
+  if (!only || !type)
+    return { path: "/waggle/v1/apply", plain: { Requests }, body: { Requests, Versions } };
+  const Version = Versions.find(({ Type }) => Type === type)?.Version;
+  return { path: only.Path, plain: only.Body, body: { ...only.Body, Version } };
+}
+
+class PlanDialog {
+  /** @type {{plan: import("../types.js").Plan, requests: Change[]} | undefined} */ made;
+  /** @type {import("./form.js").Refused | undefined} */ refusal;
+  /** Whether `made` is for what is typed now. */ current = false;
+  /** Whether the person asked, and did not only type: then a refusal also stands on top. */ insisted = false;
+  changedMeanwhile = false;
+  sending = false;
+  planning = new AbortController();
+  timer = 0;
+  bare = true;
+
+  /** @param {Proposal} proposal */
+  constructor(proposal) {
+    this.proposal = proposal;
+    this.title = proposal.title;
+    this.wide = proposal.wide;
+    this.fields = proposal.fields ?? [];
+    /** @type {Values} */
+    this.values = Object.fromEntries(
+      this.fields.map(({ name, value, options }) => [
+        name,
+        String(value ?? options?.[0]?.[0] ?? ""),
+      ]),
+    );
+  }
+
+  /** @param {boolean} insisted */
+  async plan(insisted) {
+    this.outdate();
+    const { signal } = (this.planning = new AbortController());
+    try {
+      if (!insisted && this.fields.some(({ name, required }) => required && !this.values[name])) {
+        return void Object.assign(this, { made: undefined, refusal: undefined });
+      }
+      requireFilled(this.fields, this.values);
+      const requests = await this.proposal.requests(this.values);
+      const plan = await request("POST", "/waggle/v1/plan", { Requests: requests }, { signal });
+      if (signal.aborted) return;
+      Object.assign(this, { made: { plan, requests }, current: true, refusal: undefined });
+      if (insisted) redrawAndFocus(this.changedMeanwhile ? "#changed-meanwhile" : "#confirm");
+    } catch (error) {
+      if (!signal.aborted) this.refuse(error, insisted);
+    } finally {
+      if (!signal.aborted) this.planning.abort();
+      redraw();
+    }
+  }
+
+  outdate() {
+    clearTimeout(this.timer);
+    this.planning.abort();
+    this.current = false;
+    redraw();
+  }
+
+  /** @param {any} error @param {boolean} insisted */
+  refuse(error, insisted) {
+    const refusal = refusalOf(error, this.fields, this.proposal.fieldOf);
+    Object.assign(this, { refusal, insisted, changedMeanwhile: false });
+    // A refusal of the change itself leaves its plan, so that one can try again.
+    if (!this.current) this.made = undefined;
+    if (insisted) redrawAndFocus("#error-summary");
+    // A plan changes nothing, so it may be asked for again until a leader or a session is back.
+    const passing = [0, 401, 503].includes(error.status);
+    if (passing && !this.current)
+      this.timer = setTimeout(() => isOpen(this) && this.plan(false), 2000);
+  }
+
+  /** @param {Event} event */
+  typed(event) {
+    this.values = valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget));
+    this.changedMeanwhile = false;
+    this.outdate();
+    this.timer = setTimeout(() => isOpen(this) && this.plan(false), TYPING_MS);
+  }
+
+  async confirm() {
+    if (this.sending || whyOff()) return;
+    if (!this.made || !this.current) return this.plan(true);
+    const { plan, requests } = this.made;
+    if (plan.Empty) return;
+    const { path, body } = carriedOut(requests, plan);
+    this.sending = true;
+    redraw();
+    try {
+      const answer = await request("POST", path, body);
+      if (isOpen(this)) closeDialog();
+      refresh();
+      toast(`${this.title}: accepted`);
+      this.proposal.done?.(answer);
+    } catch (/** @type {any} */ error) {
+      this.changedMeanwhile = error.status === 409 || error.message.includes("out of sequence");
+      if (error.status === 0)
+        error.message =
+          "The manager did not answer. The change may have been made: check before you repeat it.";
+      if (!isOpen(this)) toast(`${this.title}: ${error.message}`, "bad");
+      else if (this.changedMeanwhile) await this.plan(true);
+      else this.refuse(error, true);
+    } finally {
+      this.sending = false;
+      redraw();
+    }
+  }
+
+  /** Enter in a field shows the plan and goes to the button; it never confirms. @param {KeyboardEvent} event */
+  entered(event) {
+    if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
+    event.preventDefault();
+    if (this.current) redrawAndFocus("#confirm");
+    else this.plan(true);
+  }
+
+  draw() {
+    const { proposal, made, refusal, current } = this;
+    const plan = made?.plan;
+    const sent = made && carriedOut(made.requests, made.plan);
+    const off = whyOff();
+    const label =
+      plan?.Action && plan.Action !== "Apply" && !plan.Empty ? plan.Action : proposal.confirm;
+    const changed = html`<strong>Changed meanwhile.</strong> Somebody changed
+      ${text(
+        plan?.Versions.map(({ Name }) => Name)
+          .slice(0, 3)
+          .join(" or ") || "this",
+      )}
+      after your plan was made. Nothing was overwritten. This is the new plan.`;
+    return html`<form
+      novalidate
+      @input=${this.typed.bind(this)}
+      @keydown=${this.entered.bind(this)}
+      @submit=${(/** @type {Event} */ event) => event.preventDefault()}
+    >
+      <div class="dialog-body">
+        ${errorSummary(this.insisted || !refusal?.field ? refusal : undefined)}
+        ${off ? notice("warn", off) : nothing}
+        ${this.changedMeanwhile && current ? html`<div id="changed-meanwhile" tabindex="-1" role="alert">${notice("warn", changed)}</div>` : nothing}
+        ${proposal.intro ? html`<div class="muted">${proposal.intro}</div>` : nothing}
+        ${this.fields.map((spec) => field(spec, refusal))}
+        ${plan ? forecast(plan, current) : this.planning.signal.aborted || refusal ? nothing : skeleton(3)}
+        ${sent && !plan?.Empty ? asCommand(sent.path, sent.plain, proposal.secret) : nothing}
+      </div>
+      ${confirmOrCancel(label, {
+        off: !!off || this.sending || !current || plan?.Empty,
+        danger: proposal.danger || plan?.Destructive,
+        press: () => this.confirm(),
+      })}
+    </form>`;
+  }
+}
+
+/** @param {Proposal} proposal */
+export function planDialog(proposal) {
+  const dialog = new PlanDialog(proposal);
+  openDialog(dialog);
+  dialog.plan(false);
+}

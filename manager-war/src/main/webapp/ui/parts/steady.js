@@ -1,0 +1,19 @@
+// While the pointer or the focus is in a list, its rows keep their places.
+
+/**
+ * The rows to show when those that were `shown` must stay where they are: each with its newest
+ * values, or marked as gone. `news` says what is held back, and is "" if nothing is.
+ * @template R
+ * @param {R[]} shown @param {R[]} newest @param {(row: R) => string} key
+ */
+export function steady(shown, newest, key) {
+  const byKey = new Map(newest.map((row) => [key(row), row]));
+  const rows = shown.map((row) => byKey.get(key(row)) ?? row);
+  const gone = new Set(shown.map(key).filter((name) => !byKey.has(name)));
+  const added = newest.length - (shown.length - gone.size);
+  const counts = [added && `${added} new`, gone.size && `${gone.size} gone`]
+    .filter(Boolean)
+    .join(", ");
+  const moved = rows.some((row, index) => row !== newest[index]);
+  return { rows, gone, news: counts || (moved ? "New order" : "") };
+}

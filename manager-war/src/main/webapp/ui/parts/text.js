@@ -1,0 +1,36 @@
+// Users' text stays text: lit-html puts it into text nodes, and these make it harmless to read.
+import { html } from "../lit.js";
+
+/** Control characters, and those that turn the writing direction or break a line. */
+const UNSEEN = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+const NUMBERS = new Intl.NumberFormat("en");
+
+/** The text with a sign for each character that would not be seen. @param {unknown} value */
+export function visible(value) {
+  return String(value ?? "").replace(UNSEEN, (character) => {
+    const code = character.charCodeAt(0);
+    if (code < 0x20) return String.fromCharCode(0x2400 + code);
+    return code === 0x7f ? "␡" : `‹U+${code.toString(16).toUpperCase().padStart(4, "0")}›`;
+  });
+}
+
+/** A name or message, kept apart from the writing direction around it. @param {unknown} value */
+export const text = (value) => html`<bdi>${visible(value)}</bdi>`;
+
+/** The same where it may be cut short: the pointer shows all of it. @param {unknown} value */
+export const titled = (value) => html`<bdi title=${visible(value)}>${visible(value)}</bdi>`;
+
+/** @param {string} value */
+export const capital = (value) => value.charAt(0).toUpperCase() + value.slice(1);
+
+/** @param {number} value */
+export const number = (value) => NUMBERS.format(value);
+
+/** "1 task", "2 tasks". @param {number} value @param {string} noun */
+export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
+
+/** @param {number} value */
+export function bytes(value) {
+  const power = Math.min(4, Math.floor(Math.log2(value || 1) / 10));
+  return `${number(Math.round((value / 1024 ** power) * 10) / 10)} ${["B", "KB", "MB", "GB", "TB"][power]}`;
+}

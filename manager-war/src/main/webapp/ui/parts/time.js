@@ -1,0 +1,41 @@
+// Times are shown in the browser's zone. Ages count from the moment that the page shows.
+import { html } from "../lit.js";
+import { route } from "../router.js";
+
+const CLOCK = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
+const DATE = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "medium" });
+
+/** @param {Intl.DateTimeFormat} format @param {string} iso */
+const formatted = (format, iso) =>
+  Number.isNaN(Date.parse(iso)) ? "–" : format.format(new Date(iso));
+
+/** "14:07:31" @param {string} iso */
+export const clockTime = (iso) => formatted(CLOCK, iso);
+
+/** "26 Dec 2026, 14:07:31" @param {string} iso */
+export const dateTime = (iso) => formatted(DATE, iso);
+
+/** "40 s", "3 min", "5 h", "2 d" @param {number} ms */
+export function duration(ms) {
+  const seconds = Math.max(0, Math.floor(ms / 1000));
+  if (seconds < 60) return `${seconds} s`;
+  if (seconds < 3600) return `${Math.floor(seconds / 60)} min`;
+  return seconds < 172_800
+    ? `${Math.floor(seconds / 3600)} h`
+    : `${Math.floor(seconds / 86_400)} d`;
+}
+
+/** @param {string | undefined} iso @param {string} suffix */
+function age(iso, suffix) {
+  if (!iso) return html`<span class="muted">–</span>`;
+  const now = Date.parse(route().query.at ?? "") || Date.now();
+  return html`<time datetime=${iso} title=${dateTime(iso)}
+    >${duration(now - Date.parse(iso)) + suffix}</time
+  >`;
+}
+
+/** "3 min ago" @param {string | undefined} iso */
+export const ago = (iso) => age(iso, " ago");
+
+/** "3 min" @param {string | undefined} iso */
+export const since = (iso) => age(iso, "");

@@ -1,0 +1,34 @@
+// The pages of the console, in the order of the navigation, and the places where one adds to another.
+import { definitionTab } from "./pages/definition.js";
+import { nodesPage } from "./pages/nodes.js";
+import { overviewPage } from "./pages/overview.js";
+import { servicesPage } from "./pages/services.js";
+
+/** @typedef {import("./router.js").Route} Route */
+/** @typedef {import("./session.js").Role} Role */
+
+/**
+ * `count` names one of the frame's counts.
+ * @type {{path: string, title: string, icon: import("./parts/icons.js").IconName, count?: string,
+ *   role?: Role, draw: (route: Route) => unknown}[]}
+ */
+export const PAGES = [
+  { path: "", title: "Overview", icon: "layout-dashboard", draw: overviewPage },
+  { path: "services", title: "Services", icon: "boxes", count: "Services", draw: servicesPage },
+  { path: "nodes", title: "Nodes", icon: "server", count: "Nodes", draw: nodesPage },
+];
+
+/**
+ * The tabs of a service after its tasks.
+ * @type {{path: string, title: string, role?: Role,
+ *   draw: (route: Route, service: import("./types.js").Service) => unknown}[]}
+ */
+export const SERVICE_TABS = [
+  { path: "definition", title: "Definition", role: "administrator", draw: definitionTab },
+];
+
+/** Buttons in the head of the list of services. @type {(() => unknown)[]} */
+export const SERVICE_ACTIONS = [];
+
+/** @type {{clock?: () => unknown}} */
+export const SLOTS = {};
