@@ -14,12 +14,12 @@ import java.util.function.Function;
  * Which parts of a spec were changed, by name. A value is shown only where it cannot be a secret:
  * replicas, image, role, availability.
  */
-final class SpecWords {
+public final class SpecWords {
   private final List<String> words = new ArrayList<>();
 
   private SpecWords() {}
 
-  static String service(ServiceSpec before, ServiceSpec after) {
+  public static String service(ServiceSpec before, ServiceSpec after) {
     SpecWords words = new SpecWords();
     words.mode(before, after);
     words.task(before.taskTemplateOrEmpty(), after.taskTemplateOrEmpty());

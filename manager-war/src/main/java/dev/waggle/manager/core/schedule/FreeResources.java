@@ -42,6 +42,14 @@ public final class FreeResources {
     }
   }
 
+  long nanoCpus() {
+    return nanoCpus;
+  }
+
+  long memoryBytes() {
+    return memoryBytes;
+  }
+
   /** Whether so much processor and memory is left. */
   public boolean hasBasics(Resources wanted) {
     return wanted.nanoCpusOrZero() <= nanoCpus && wanted.memoryBytesOrZero() <= memoryBytes;

@@ -1,0 +1,60 @@
+package dev.waggle.manager.core.view;
+
+import dev.waggle.manager.core.view.survey.Frame;
+import dev.waggle.manager.core.view.survey.Health;
+import dev.waggle.manager.core.view.survey.PayloadUse;
+import dev.waggle.manager.core.view.survey.ServiceHealth;
+import dev.waggle.manager.core.view.survey.Some;
+import dev.waggle.manager.core.view.survey.Survey;
+import dev.waggle.manager.core.view.survey.Texts;
+import dev.waggle.model.object.Service;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The secrets or the configs, and who uses them. Their bytes are never here. */
+public record PayloadsView(long index, Frame frame, Window window, List<Row> rows) implements ViewAnswer {
+  private static final int LABELS = 8;
+
+  /**
+   * One secret or config.
+   *
+   * @param labels their names
+   * @param bytes the size of a config
+   */
+  public record Row(
+      String id, String name, long version, Optional<String> stack, Health health, List<String> labels, Some usedBy, String text, Optional<Long> bytes, Instant created, Instant changed) {}
+
+  static PayloadsView of(Survey survey, ViewQuery query, List<PayloadUse> all) {
+    Optional<ServiceHealth> service = query.service().map(survey::service);
+    Window.Page<PayloadUse> page =
+        Window.cut(
+            query,
+            all,
+            use ->
+                query.admits(use.health())
+                    && query.admitsStack(use.stack())
+                    && query.finds(use.id(), use.name())
+                    && service.map(one -> ServiceDetail.isAmong(one.service(), use.services())).orElse(true),
+            query.sort().equals("created")
+                ? Comparator.<PayloadUse, Instant>comparing(use -> use.meta().createdAt()).reversed()
+                : Comparator.comparing(PayloadUse::name));
+    return new PayloadsView(survey.index(), survey.frame(), page.window(), page.rows(PayloadsView::row));
+  }
+
+  private static Row row(PayloadUse use) {
+    return new Row(
+        use.id(),
+        use.name(),
+        use.meta().version().index(),
+        use.stack(),
+        use.health(),
+        Texts.names(use.labels().stream(), LABELS),
+        Some.of(use.services().stream().map(Service::name)),
+        use.text(),
+        use.bytes(),
+        use.meta().createdAt(),
+        use.meta().updatedAt());
+  }
+}

@@ -1,0 +1,140 @@
+package dev.waggle.manager.core.view;
+
+import dev.waggle.manager.core.history.SpecWords;
+import dev.waggle.manager.core.view.survey.PayloadUse;
+import dev.waggle.manager.core.view.survey.ServiceHealth;
+import dev.waggle.manager.core.view.survey.Survey;
+import dev.waggle.manager.core.view.survey.Texts;
+import dev.waggle.manager.core.view.survey.Units;
+import dev.waggle.manager.core.view.survey.Waiting;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.Limit;
+import dev.waggle.model.spec.Placement;
+import dev.waggle.model.spec.ResourceRequirements;
+import dev.waggle.model.spec.RestartPolicy;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.UpdateConfig;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a viewer may know of a service's definition, and why its tasks wait.
+ *
+ * @param environment the names of its variables
+ * @param labels their names
+ * @param rollBackChanges what a rollback would change
+ */
+public record ServiceDetail(
+    String summary,
+    List<String> help,
+    List<NodeRefusal> refusals,
+    int moreRefusals,
+    String image,
+    Instant created,
+    List<Fact> facts,
+    List<String> environment,
+    List<String> labels,
+    List<Ref> networks,
+    List<Ref> secrets,
+    List<Ref> configs,
+    List<OpenPort> ports,
+    List<String> rollBackChanges) {
+  private static final int REFUSALS = 20;
+  private static final int MOST = 100;
+  private static final int PORTS = 20;
+
+  /** Why a node takes no task of the service. */
+  public record NodeRefusal(Ref node, String text) {}
+
+  /** A line of the definition. */
+  public record Fact(String name, String text) {}
+
+  static ServiceDetail of(Survey survey, ServiceHealth judged) {
+    Service service = judged.service();
+    ContainerSpec container = service.spec().taskTemplateOrEmpty().containerOrEmpty();
+    Optional<Waiting> waiting = judged.waiting();
+    List<NodeRefusal> refusals =
+        waiting.stream()
+            .flatMap(why -> why.refusals().stream().limit(REFUSALS).map(one -> new NodeRefusal(Ref.of(one.node()), why.answer(one))))
+            .toList();
+    return new ServiceDetail(
+        judged.summary(),
+        waiting.map(Waiting::help).orElse(List.of()),
+        refusals,
+        waiting.map(why -> why.refusals().size()).orElse(0) - refusals.size(),
+        Texts.cut(container.imageOrEmpty()),
+        service.createdAt(),
+        facts(service.spec()),
+        Texts.names(container.env().orElse(List.of()).stream().map(variable -> variable.split("=", 2)[0]), MOST),
+        Texts.names(service.spec().labelsOrEmpty().keySet().stream(), MOST),
+        refs(survey.networks().stream().filter(one -> isAmong(service, one.services())).map(one -> new Ref(one.network().key(), one.name()))),
+        payloads(service, survey.secrets()),
+        payloads(service, survey.configs()),
+        service.endpoint().portsOrEmpty().stream().limit(PORTS).map(port -> OpenPort.of(survey, judged, port)).toList(),
+        service.previousSpec().map(previous -> changes(service.spec(), previous)).orElse(List.of()));
+  }
+
+  static boolean isAmong(Service service, List<Service> services) {
+    return services.stream().anyMatch(one -> one.id().equals(service.id()));
+  }
+
+  private static List<Ref> payloads(Service service, List<PayloadUse> all) {
+    return refs(all.stream().filter(one -> isAmong(service, one.services())).map(one -> new Ref(one.id(), one.name())));
+  }
+
+  private static List<Ref> refs(Stream<Ref> all) {
+    return all.limit(MOST).toList();
+  }
+
+  /** In the history's words, which hold no value that a viewer must not read. */
+  private static List<String> changes(ServiceSpec now, ServiceSpec previous) {
+    return Stream.of(SpecWords.service(now, previous).split(", ")).filter(word -> !word.isEmpty()).map(Texts::cut).toList();
+  }
+
+  private static List<Fact> facts(ServiceSpec spec) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    Optional<Limit> limits = task.resources().flatMap(ResourceRequirements::limits);
+    Placement placement = task.placementOrDefault();
+    return Stream.of(
+            new Fact("Reserved", resources(task.reservations().nanoCpusOrZero(), task.reservations().memoryBytesOrZero())),
+            new Fact("Limits", resources(limits.flatMap(Limit::nanoCpus).orElse(0L), limits.flatMap(Limit::memoryBytes).orElse(0L))),
+            new Fact("Constraints", String.join(", ", placement.constraintsOrEmpty())),
+            new Fact("Replicas per node", placement.maxReplicasOrZero() == 0 ? "" : "at most " + placement.maxReplicasOrZero()),
+            new Fact("Mounts", task.containerOrEmpty().mountsOrEmpty().stream().flatMap(mount -> mount.target().stream()).collect(Collectors.joining(", "))),
+            new Fact("Restarts", restarts(task.restartOrDefault())),
+            new Fact("Updates", spec.isJob() ? "" : updates(spec.updateOrDefault())))
+        .filter(fact -> !fact.text().isEmpty())
+        .map(fact -> new Fact(fact.name(), Texts.cut(fact.text())))
+        .toList();
+  }
+
+  private static String resources(long nanoCpus, long bytes) {
+    String cpu = nanoCpus == 0 ? "" : Units.cpus(nanoCpus) + " CPU";
+    return bytes == 0 ? cpu : cpu + (cpu.isEmpty() ? "" : ", ") + Units.bytes(bytes);
+  }
+
+  private static String restarts(RestartPolicy policy) {
+    String how =
+        ", after " + Units.time(policy.delayOrDefault())
+            + (policy.maxAttemptsOrZero() == 0 ? "" : ", at most " + Units.count(policy.maxAttemptsOrZero(), "time"));
+    return switch (policy.conditionOrDefault()) {
+      case NONE -> "never";
+      case ON_FAILURE -> "on failure" + how;
+      case ANY -> "always" + how;
+    };
+  }
+
+  private static String updates(UpdateConfig config) {
+    return (config.parallelismOrZero() == 0 ? "all at once" : config.parallelismOrZero() + " at a time")
+        + (config.delayOrZero().isZero() ? "" : ", " + Units.time(config.delayOrZero()) + " apart")
+        + ", "
+        + config.orderOrDefault().apiName()
+        + ", on failure: "
+        + config.failureActionOrDefault().apiName();
+  }
+}

@@ -1,0 +1,20 @@
+package dev.waggle.manager.core.view;
+
+/** Port: the views of this manager's own state. It needs no leader. Safe for several threads. */
+@FunctionalInterface
+public interface ViewSource {
+  /**
+   * The newest state with its facts: the same object until one of them changes. May block for a
+   * moment.
+   *
+   * @throws RejectedException if this node is no manager
+   */
+  Moment now();
+
+  /** One state with its facts. */
+  @FunctionalInterface
+  interface Moment {
+    /** As {@link Views#answer}. */
+    ViewAnswer answer(ViewQuery query);
+  }
+}

@@ -1,0 +1,141 @@
+package dev.waggle.manager.core.view.survey;
+
+import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A task in the light of its slot.
+ *
+ * @param before the slot's earlier tasks, newest first
+ */
+public record Attempt(Task task, Phase phase, List<Task> before) {
+  /** What the task is at, as far as a person cares. */
+  public enum Phase {
+    RUNS(Health.OK),
+    STARTS(Health.BUSY),
+    STOPS(Health.BUSY),
+    /** No node takes it, or its network has no address. */
+    WAITS(Health.WARN),
+    /** It has a node, and reports an error instead of starting. */
+    STUCK(Health.WARN),
+    /** It does not run yet, and the task before it failed. */
+    RETRIES(Health.WARN),
+    /** It is wanted on a node that is Down. */
+    LOST(Health.WARN),
+    /** It failed, and no task follows it. */
+    GAVE_UP(Health.BAD),
+    /** It exited with 0, and no task follows it. */
+    DONE(Health.IDLE),
+    /** It is history. */
+    OVER(Health.IDLE);
+
+    private final Health health;
+
+    Phase(Health health) {
+      this.health = health;
+    }
+  }
+
+  private static final Comparator<Task> NEWEST_FIRST =
+      Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
+          .thenComparing(Task::createdAt)
+          .thenComparing(DesiredState::isWanted)
+          .reversed();
+
+  /**
+   * The tasks of one slot, newest first.
+   *
+   * @param needed whether the service still counts on the slot if no task is wanted in it
+   */
+  static List<Attempt> ofSlot(ClusterState state, Service service, List<Task> tasks, BooleanSupplier needed) {
+    List<Task> sorted = tasks.size() == 1 ? tasks : tasks.stream().sorted(NEWEST_FIRST).toList();
+    List<Attempt> attempts = new ArrayList<>(sorted.size());
+    for (int i = 0; i < sorted.size(); i++) {
+      Task task = sorted.get(i);
+      List<Task> before = sorted.subList(i + 1, sorted.size());
+      Phase phase =
+          DesiredState.isOfThisRun(service, task) && DesiredState.isWanted(task)
+              ? wanted(state, task, before)
+              : unwanted(state, task, i == 0 && DesiredState.isOfThisRun(service, task) && needed.getAsBoolean());
+      attempts.add(new Attempt(task, phase, before));
+    }
+    return attempts;
+  }
+
+  private static Phase wanted(ClusterState state, Task task, List<Task> before) {
+    if (task.state().isTerminal()) {
+      return task.state() == TaskState.COMPLETE ? Phase.DONE : Phase.GAVE_UP;
+    }
+    boolean hasError = task.status().err().filter(text -> !text.isEmpty()).isPresent();
+    if (task.state().isBefore(TaskState.ASSIGNED) && hasError) {
+      return Phase.WAITS;
+    }
+    if (isLost(state, task)) {
+      return Phase.LOST;
+    }
+    if (task.state() == TaskState.RUNNING) {
+      return Phase.RUNS;
+    }
+    if (hasError) {
+      return Phase.STUCK;
+    }
+    boolean failedBefore =
+        !before.isEmpty()
+            && hasFailed(before.get(0))
+            && before.get(0).bookkeeping().specVersion() == task.bookkeeping().specVersion();
+    return failedBefore ? Phase.RETRIES : Phase.STARTS;
+  }
+
+  private static Phase unwanted(ClusterState state, Task task, boolean last) {
+    if (!task.state().isTerminal()) {
+      return isLost(state, task) || task.state().isBefore(TaskState.ASSIGNED) ? Phase.OVER : Phase.STOPS;
+    }
+    if (!last || task.desiredState() == TaskState.REMOVE) {
+      return Phase.OVER;
+    }
+    if (task.state() == TaskState.COMPLETE) {
+      return Phase.DONE;
+    }
+    return hasFailed(task) ? Phase.GAVE_UP : Phase.OVER;
+  }
+
+  public static boolean isLost(ClusterState state, Task task) {
+    return task.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent();
+  }
+
+  static boolean hasFailed(Task task) {
+    return task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED;
+  }
+
+  /** Whether it stands for its slot now. */
+  public boolean isCurrent() {
+    return phase != Phase.OVER;
+  }
+
+  public Instant since() {
+    return task.status().timestamp();
+  }
+
+  public Health health() {
+    return phase.health;
+  }
+
+  /** Whether a node that answers has it, and it has not ended. */
+  boolean isPlaced() {
+    return isCurrent() && phase != Phase.LOST && !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal();
+  }
+
+  /** Also one that is told to stop and has not yet. */
+  public boolean isRunning() {
+    return phase == Phase.RUNS || (phase == Phase.STOPS && task.state() == TaskState.RUNNING);
+  }
+}

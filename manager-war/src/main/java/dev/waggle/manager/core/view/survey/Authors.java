@@ -1,0 +1,59 @@
+package dev.waggle.manager.core.view.survey;
+
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.spec.ServiceSpec;
+import java.util.Optional;
+
+/**
+ * Who changed each service last, as far as this manager has applied the entries itself: a snapshot
+ * does not tell. Immutable.
+ */
+public final class Authors {
+  public static final Authors NONE = new Authors(Table.empty());
+
+  private final Table<ServiceId, String> byService;
+
+  private Authors(Table<ServiceId, String> byService) {
+    this.byService = byService;
+  }
+
+  /** With what the entry tells. An automatic rollback is nobody's change. */
+  public Authors after(Applied entry) {
+    Table<ServiceId, String> next = byService;
+    for (ClusterEvent event : entry.events()) {
+      if (event.ref().kind() == ObjectKind.SERVICE && !spec(event.before()).equals(spec(event.after()))) {
+        ServiceId id = new ServiceId(event.ref().key());
+        Optional<String> by = event.by().filter(any -> event.after().isPresent());
+        next = by.isPresent() ? next.with(id, by.get()) : next.without(id);
+      }
+    }
+    return new Authors(next);
+  }
+
+  private static Optional<ServiceSpec> spec(Optional<StoredObject> service) {
+    return service.map(Service.class::cast).map(Service::spec);
+  }
+
+  /** As "anna @ host1": entries name the node by its id. */
+  public Optional<String> of(ClusterState state, ServiceId service) {
+    return byService.get(service).map(by -> Texts.cut(withHostname(state, by)));
+  }
+
+  private static String withHostname(ClusterState state, String by) {
+    int last = by.lastIndexOf(' ') + 1;
+    return Optional.of(by.substring(last))
+        .filter(Ids::isWellFormed)
+        .flatMap(id -> state.nodes().get(new NodeId(id)))
+        .map(node -> by.substring(0, last) + Texts.name(node))
+        .orElse(by);
+  }
+}
