@@ -52,6 +52,8 @@
     <archunit.version>1.4.1</archunit.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.1</arquillian-payara.version>
+    <selenium.version>4.53.0</selenium.version>
+    <axe-core.version>4.11.1</axe-core.version>
     <jmh.version>1.37</jmh.version>
 
     <error-prone.version>2.42.0</error-prone.version>
@@ -273,6 +275,25 @@
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <!-- Only for the script in it; its Java side brings a second Selenium and a downloader of browsers. -->
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>selenium</artifactId>
+        <version>${axe-core.version}</version>
+        <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>

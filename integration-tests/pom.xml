@@ -67,6 +67,14 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+    </dependency>
     <!-- Not on the class path: the tests in container start what ear/target/node holds. -->
     <dependency>
       <groupId>dev.waggle</groupId>
