@@ -133,7 +133,7 @@ export function search() {
         id="search"
         role="combobox"
         aria-label="Search"
-        placeholder="Search, or type an order"
+        placeholder="Search, or type “scale web 5”"
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"

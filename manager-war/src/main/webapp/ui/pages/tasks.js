@@ -1,9 +1,9 @@
 // A service's tasks, one row for each slot. Beside them: why some wait, and what the service is.
 import { html, nothing } from "../lit.js";
 import { view } from "../live.js";
-import { button, choice, filterBox, notice } from "../parts/controls.js";
+import { action, choice, filterBox } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
-import { mark } from "../parts/mark.js";
+import { mark, toneClass } from "../parts/mark.js";
 import { loaded } from "../parts/states.js";
 import { pager, table } from "../parts/table.js";
 import { capital, number, text, titled, visible } from "../parts/text.js";
@@ -14,6 +14,9 @@ import { whatIfAnother } from "./node-changes.js";
 
 /** @typedef {import("../types.js").Task} Task */
 /** @typedef {import("../types.js").Ref} Ref */
+
+/** @param {string} state */
+const stateName = (state) => capital(state === "waiting" ? "pending" : state);
 
 /** The one task whose slot is unfolded. */
 let unfolded = "";
@@ -42,7 +45,7 @@ function tries(task) {
   const slot = task.Slot ? { slot: String(task.Slot) } : { node: task.Node };
   const line = (/** @type {Task} */ { ID, Health, State, Node, Since, Why }) =>
     html`<li>
-      ${mark(Health, capital(State))}<span class="muted">${ago(Since)}</span
+      ${mark(Health, stateName(State))}<span class="muted">${ago(Since)}</span
       ><span
         >${text([Node, Why].filter(Boolean).join(": "))}
         <code class="muted">${ID.slice(0, 12)}</code></span
@@ -72,7 +75,7 @@ const columns = (image) => [
     title: "State",
     sort: "state",
     size: "s",
-    cell: ({ Health, State }) => mark(Health, capital(State)),
+    cell: ({ Health, State }) => mark(Health, stateName(State)),
   },
   {
     title: "Node",
@@ -96,39 +99,20 @@ const columns = (image) => [
       return why ? html`<span class="muted">${titled(why)}</span>` : nothing;
     },
   },
-  { title: "Details", actions: true, size: "xs", cell: toggle },
+  { title: "Details", actions: true, size: "xxs", cell: toggle },
 ];
 
 /** @param {import("../types.js").Service} service @param {{Help: string[], Refusals: {Node: Ref, Text: string}[], MoreRefusals: number}} detail */
-function diagnosis({ Why, Health }, { Help, Refusals, MoreRefusals }) {
-  if (!Why || (Health !== "bad" && Health !== "warn")) return nothing;
-  const like = Refusals.find(({ Node }) =>
-    Help.some((help) => help.includes(`like ${Node.Name}`)),
-  )?.Node;
-  return html`<section id="why" class="stack" aria-label="Why">
-    ${notice(Health, text(Why))}
-    ${
-      Refusals.length
-        ? html`<h2>What each node says</h2>
-            <dl class="facts">
-              ${Refusals.map(
-                ({ Node, Text }) =>
-                  html`<dt>${text(Node.Name)}</dt>
-                    <dd>${text(Text)}</dd>`,
-              )}
-            </dl>
-            ${MoreRefusals ? html`<p class="muted small">and ${number(MoreRefusals)} more</p>` : nothing}`
-        : nothing
-    }
-    ${
-      Help.length
-        ? html`<h2>What would help</h2>
-            <ul>
-              ${Help.map((help) => html`<li>${text(help)}</li>`)}
-            </ul>`
-        : nothing
-    }
-    ${like ? html`<p>${button("What if a node joins?", () => whatIfAnother(like))}</p>` : nothing}
+function diagnosis({ Health }, { Help, Refusals, MoreRefusals }) {
+  if (!Help.length && !Refusals.length) return nothing;
+  const like = Refusals.find(({ Node }) => Help.some((help) => help.endsWith(`like ${Node.Name}.`)))?.Node;
+  const help = html`<div><h2>What would help</h2><ul>${Help.map((line) => html`<li>${text(line)}</li>`)}</ul></div>`;
+  const answers = html`<div><h2>Why no node takes them</h2>
+    <dl class="facts">${Refusals.map(({ Node, Text }) => html`<dt>${text(Node.Name)}</dt><dd>${text(Text)}</dd>`)}</dl>
+    ${MoreRefusals ? html`<p class="muted small">and ${number(MoreRefusals)} more</p>` : nothing}</div>`;
+  return html`<section id="why" class="card stack ${toneClass(Health)}" aria-label="Pending tasks">
+    ${Refusals.length ? answers : nothing} ${Help.length ? help : nothing}
+    ${like ? html`<p>${action("What if a node joins?", () => whatIfAnother(like))}</p>` : nothing}
   </section>`;
 }
 
@@ -165,7 +149,7 @@ function facts(service, detail) {
     ],
     ["Rolls back to", service.RollBackTo ? text(service.RollBackTo) : ""],
   ];
-  return html`<section class="stack" aria-label="About">
+  return html`<section class="card" aria-label="About">
     <h2>About</h2>
     <dl class="facts">
       ${all
@@ -195,6 +179,6 @@ export function tasksTab(source) {
       </div>
       ${table({ label: "Tasks", source, columns: columns(Service.Image), detail: tries, empty: { icon: "boxes", title: "No tasks", text: "This service wants none at the moment." } })}
     </div>
-    <div class="beside">${facts(Service, Detail)} ${diagnosis(Service, Detail)}</div>
+    <div class="beside">${diagnosis(Service, Detail)} ${facts(Service, Detail)}</div>
   </div>`;
 }

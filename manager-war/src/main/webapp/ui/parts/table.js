@@ -12,7 +12,7 @@ import { number } from "./text.js";
  * A column without a `size` shares what the others leave. A `wide` one needs a wide window.
  * @template R
  * @typedef {{title: string, cell: (row: R) => unknown, sort?: string,
- *   size?: "xs" | "s" | "m" | "l" | "xl", actions?: boolean, number?: boolean, wide?: boolean}} Column
+ *   size?: "xxs" | "xs" | "s" | "m" | "l" | "xl", actions?: boolean, number?: boolean, wide?: boolean}} Column
  */
 
 /** What each table showed last, and for which address. @type {Map<string, {address: string, rows: any[]}>} */
