@@ -34,7 +34,9 @@ function actions(service) {
 function status({ Why, Update, Ports }) {
   const news = Why ?? Update?.Text;
   if (news) return titled(news);
-  return Ports.length ? html`<span class="muted">${titled(`Publishes ${Ports.join(", ")}`)}</span>` : nothing;
+  return Ports.length
+    ? html`<span class="muted">${titled(`Publishes ${Ports.join(", ")}`)}</span>`
+    : nothing;
 }
 
 /** @type {import("../parts/table.js").Column<Service>[]} */

@@ -105,11 +105,26 @@ const columns = (image) => [
 /** @param {import("../types.js").Service} service @param {{Help: string[], Refusals: {Node: Ref, Text: string}[], MoreRefusals: number}} detail */
 function diagnosis({ Health }, { Help, Refusals, MoreRefusals }) {
   if (!Help.length && !Refusals.length) return nothing;
-  const like = Refusals.find(({ Node }) => Help.some((help) => help.endsWith(`like ${Node.Name}.`)))?.Node;
-  const help = html`<div><h2>What would help</h2><ul>${Help.map((line) => html`<li>${text(line)}</li>`)}</ul></div>`;
-  const answers = html`<div><h2>Why no node takes them</h2>
-    <dl class="facts">${Refusals.map(({ Node, Text }) => html`<dt>${text(Node.Name)}</dt><dd>${text(Text)}</dd>`)}</dl>
-    ${MoreRefusals ? html`<p class="muted small">and ${number(MoreRefusals)} more</p>` : nothing}</div>`;
+  const like = Refusals.find(({ Node }) =>
+    Help.some((help) => help.endsWith(`like ${Node.Name}.`)),
+  )?.Node;
+  const help = html`<div>
+    <h2>What would help</h2>
+    <ul>
+      ${Help.map((line) => html`<li>${text(line)}</li>`)}
+    </ul>
+  </div>`;
+  const answers = html`<div>
+    <h2>Why no node takes them</h2>
+    <dl class="facts">
+      ${Refusals.map(
+        ({ Node, Text }) =>
+          html`<dt>${text(Node.Name)}</dt>
+            <dd>${text(Text)}</dd>`,
+      )}
+    </dl>
+    ${MoreRefusals ? html`<p class="muted small">and ${number(MoreRefusals)} more</p>` : nothing}
+  </div>`;
   return html`<section id="why" class="card stack ${toneClass(Health)}" aria-label="Pending tasks">
     ${Refusals.length ? answers : nothing} ${Help.length ? help : nothing}
     ${like ? html`<p>${action("What if a node joins?", () => whatIfAnother(like))}</p>` : nothing}
