@@ -69,7 +69,7 @@ public record DiskUsage(ApiRequest request) {
             case CONTAINER -> JsonTree.number(item, "SizeRw");
             case VOLUME -> JsonTree.number(item, "UsageData", "Size");
             case CACHE ->
-                Boolean.TRUE.equals(JsonTree.at(item, "GateContext"))
+                Boolean.TRUE.equals(JsonTree.at(item, "Shared"))
                     ? 0
                     : JsonTree.number(item, "Size");
           });

@@ -39,7 +39,8 @@ public final class HistoryEvents implements Responder {
   private HistoryEvents(EventSources sources, EventOutlet out) {
     this.sources = sources;
     this.out = out;
-    this.wanted = wanted(name -> out.request().values(name).stream().findFirst());
+    this.wanted =
+        wanted(name -> Optional.of(out.request().value(name)).filter(text -> !text.isEmpty()));
   }
 
   private static HistoryTail.Wanted wanted(Function<String, Optional<String>> said) {

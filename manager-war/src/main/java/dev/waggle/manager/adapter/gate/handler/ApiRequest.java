@@ -78,9 +78,9 @@ public record ApiRequest(
         .toList();
   }
 
-  /** The first of its {@link #values}, or the empty text. */
+  /** Its first value, or the empty text. */
   public String value(String parameter) {
-    return values(parameter).stream().findFirst().orElse("");
+    return parameters().getOrDefault(parameter, List.of("")).get(0);
   }
 
   /**

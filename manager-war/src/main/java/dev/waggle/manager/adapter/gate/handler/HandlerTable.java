@@ -33,8 +33,13 @@ public record HandlerTable(List<Row> rows) {
    */
   public HandlerChain match(ApiRequest request) {
     String method = request.head().method().name();
-    String path = "/" + String.join("/", RequestPath.ofRouted(request.target()).segments());
+    List<String> segments = RequestPath.ofRouted(request.target()).segments();
+    String path = "/" + String.join("/", segments);
     boolean atEngine = request.route() instanceof Route.AtEngine;
+    if (!atEngine && segments.stream().anyMatch(segment -> segment.contains("/"))) {
+      // An encoded slash: Routes has judged another path than a row would match.
+      return new HandlerChain(request, List.of());
+    }
     List<HandlerChain.Step> steps = new ArrayList<>();
     for (Row row : rows) {
       if (row.atEngine() == atEngine) {

@@ -208,6 +208,13 @@ class EngineTranslationTest {
   }
 
   @Test
+  void build_cache_that_is_shared_is_not_counted() throws IOException {
+    answers.put("GET /v1.41/system/df", "200{'BuildCache':[{'Size':5,'Shared':true},{'Size':3}]}");
+    assertThat(ask("GET /v1.52/system/df", ""))
+        .contains("'BuildCacheUsage':{'ActiveCount':0,'TotalCount':2,'Reclaimable':3,");
+  }
+
+  @Test
   void further_networks_are_connected_or_the_container_is_removed() throws IOException {
     answers.put("POST /v1.41/containers/create", "201{'Id':'c'}");
     assertThat(ask("POST /v1.44/containers/create", TWO_NETWORKS)).isEqualTo("201 {'Id':'c'}");

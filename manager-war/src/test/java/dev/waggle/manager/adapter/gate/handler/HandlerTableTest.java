@@ -71,6 +71,19 @@ class HandlerTableTest {
   }
 
   @Test
+  void an_encoded_slash_reaches_no_row_that_the_routes_did_not_see() {
+    told("/waggle/v1%2Fevents", swarm("* /waggle/v1/events", noting("h")));
+
+    assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void the_first_value_of_a_parameter_counts_as_in_docker() {
+    assertThat(TestHandlers.request(new PlayedUpstreams(), "GET", "/events?a=&a=1").value("a"))
+        .isEmpty();
+  }
+
+  @Test
   void each_handler_gets_what_the_one_before_has_rewritten() {
     assertThat(
             told(
