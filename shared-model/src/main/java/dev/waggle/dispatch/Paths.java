@@ -1,5 +1,7 @@
 package dev.waggle.dispatch;
 
+import org.jgroups.protocols.raft.RAFT;
+
 /**
  * The paths beside Docker's: what nodes ask of managers, and what operators ask of Waggle. A table
  * in the gate says for each of them to whom it is open and which manager answers.
@@ -44,6 +46,13 @@ public final class Paths {
   public static final String CLIENTS = V1 + "/clients";
   public static final String OPENAPI = V1 + "/openapi";
   public static final String EXPLAIN = V1 + "/tasks/{id}/explain";
+
+  // Writes that Docker does not have.
+  public static final String APPLY = V1 + "/apply";
+  public static final String UPDATE_SERVICE = V1 + "/services/{id}/update";
+  public static final String UPDATE_NODE = V1 + "/nodes/{id}/update";
+  public static final String REPLACE_SECRET = V1 + "/secrets/{id}/replace";
+  public static final String REPLACE_CONFIG = V1 + "/configs/{id}/replace";
 
   private Paths() {}
 }

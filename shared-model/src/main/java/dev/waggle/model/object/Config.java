@@ -7,12 +7,24 @@ import dev.waggle.model.spec.ConfigSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /** Bytes that tasks read. */
 @RecordBuilder
 public record Config(
-    ConfigId id, Version version, Instant createdAt, Instant updatedAt, ConfigSpec spec)
+    ConfigId id,
+    Version version,
+    Instant createdAt,
+    Instant updatedAt,
+    ConfigSpec spec,
+    Optional<Superseded> bookkeeping)
     implements StoredObject, PayloadObject<Config>, ConfigBuilder.With {
+  /** One that has its name. */
+  public Config(
+      ConfigId id, Version version, Instant createdAt, Instant updatedAt, ConfigSpec spec) {
+    this(id, version, createdAt, updatedAt, spec, Optional.empty());
+  }
+
   @Override
   public String key() {
     return id.value();
@@ -25,5 +37,10 @@ public record Config(
   @Override
   public Config labelled(Map<String, String> labels, Instant updatedAt) {
     return withSpec(spec.withLabels(labels)).withUpdatedAt(updatedAt);
+  }
+
+  @Override
+  public Config supersededBy(String successor, Instant at) {
+    return withBookkeeping(Optional.of(new Superseded(successor))).withUpdatedAt(at);
   }
 }

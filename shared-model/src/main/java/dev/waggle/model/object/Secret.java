@@ -8,12 +8,24 @@ import dev.waggle.model.spec.SecretSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /** Bytes that only tasks which use them may see. */
 @RecordBuilder
 public record Secret(
-    SecretId id, Version version, Instant createdAt, Instant updatedAt, SecretSpec spec)
+    SecretId id,
+    Version version,
+    Instant createdAt,
+    Instant updatedAt,
+    SecretSpec spec,
+    Optional<Superseded> bookkeeping)
     implements StoredObject, PayloadObject<Secret>, AnswerForm<Secret>, SecretBuilder.With {
+  /** One that has its name. */
+  public Secret(
+      SecretId id, Version version, Instant createdAt, Instant updatedAt, SecretSpec spec) {
+    this(id, version, createdAt, updatedAt, spec, Optional.empty());
+  }
+
   @Override
   public String key() {
     return id.value();
@@ -31,5 +43,10 @@ public record Secret(
   @Override
   public Secret labelled(Map<String, String> labels, Instant updatedAt) {
     return withSpec(spec.withLabels(labels)).withUpdatedAt(updatedAt);
+  }
+
+  @Override
+  public Secret supersededBy(String successor, Instant at) {
+    return withBookkeeping(Optional.of(new Superseded(successor))).withUpdatedAt(at);
   }
 }

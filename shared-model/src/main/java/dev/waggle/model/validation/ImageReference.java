@@ -1,5 +1,7 @@
 package dev.waggle.model.validation;
 
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The form of an image's name: {@code [domain[:port]/]path[:tag][@digest]}. */
@@ -16,6 +18,7 @@ public final class ImageReference {
       Pattern.compile("(?:" + DOMAIN + "/)?" + PATH + TAG + DIGEST);
   private static final Pattern BARE_ID = Pattern.compile("[a-f0-9]{64}");
   private static final int MAX_LENGTH = 1024;
+  private static final String HUB = "docker.io";
 
   private ImageReference() {}
 
@@ -27,18 +30,59 @@ public final class ImageReference {
         && isLowerCasePath(text);
   }
 
-  /** The first part is a domain only if it has a dot, a port, an upper-case letter or is known. */
   private static boolean isLowerCasePath(String text) {
     int slash = text.indexOf('/');
-    if (slash < 0) {
-      return true;
+    return slash < 0
+        || isDomain(text.substring(0, slash))
+        || WHOLE.matcher(HUB + "/" + text).matches();
+  }
+
+  /** The first part is a domain only if it has a dot, a port, an upper-case letter or is known. */
+  private static boolean isDomain(String first) {
+    return first.indexOf('.') >= 0
+        || first.indexOf(':') >= 0
+        || first.equals("localhost")
+        || !first.equals(first.toLowerCase(Locale.ROOT));
+  }
+
+  /**
+   * The repository as Docker resolves it, such as {@code docker.io/library/nginx}. Empty for what
+   * is malformed, and for an image's id, which may mean any image that a node has.
+   */
+  public static Optional<String> repository(String text) {
+    if (!isWellFormed(text)) {
+      return Optional.empty();
     }
-    String first = text.substring(0, slash);
-    boolean isDomain =
-        first.indexOf('.') >= 0
-            || first.indexOf(':') >= 0
-            || first.equals("localhost")
-            || !first.equals(first.toLowerCase(java.util.Locale.ROOT));
-    return isDomain || WHOLE.matcher("docker.io/" + text).matches();
+    String named = withoutDigest(text);
+    String name = hasTag(named) ? named.substring(0, named.lastIndexOf(':')) : named;
+    int slash = name.indexOf('/');
+    boolean hasDomain = slash > 0 && isDomain(name.substring(0, slash));
+    String domain = hasDomain ? name.substring(0, slash) : HUB;
+    String path = hasDomain ? name.substring(slash + 1) : name;
+    if (domain.equals(HUB) || domain.equals("index." + HUB)) {
+      return Optional.of(HUB + (path.contains("/") ? "/" : "/library/") + path)
+          .filter(repository -> !repository.equals(HUB + "/library/sha256"));
+    }
+    return Optional.of(domain + "/" + path);
+  }
+
+  /** The tag; {@code latest} if there is neither a tag nor a digest. */
+  public static Optional<String> tag(String text) {
+    String named = withoutDigest(text);
+    return hasTag(named)
+        ? Optional.of(named.substring(named.lastIndexOf(':') + 1))
+        : Optional.of("latest").filter(any -> !hasDigest(text));
+  }
+
+  public static boolean hasDigest(String text) {
+    return text.indexOf('@') >= 0;
+  }
+
+  private static String withoutDigest(String text) {
+    return hasDigest(text) ? text.substring(0, text.indexOf('@')) : text;
+  }
+
+  private static boolean hasTag(String named) {
+    return named.lastIndexOf(':') > named.lastIndexOf('/');
   }
 }

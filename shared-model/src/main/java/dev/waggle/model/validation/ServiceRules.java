@@ -29,7 +29,7 @@ final class ServiceRules {
   private static final double NANOS = 1e9;
 
   /** So many tasks of one service; of more no manager could hold the state. */
-  private static final long MOST_TASKS = 100_000;
+  static final long MOST_TASKS = 100_000;
 
   private static final long LEAST_MEMORY = 4 * 1024 * 1024;
 

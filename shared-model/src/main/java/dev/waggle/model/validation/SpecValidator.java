@@ -32,6 +32,9 @@ public final class SpecValidator {
   /** Label of the networks that exist by themselves; users cannot set it. */
   public static final String PREDEFINED = "com.docker.swarm.predefined";
 
+  /** The most replicas of one service. */
+  public static final long MOST_REPLICAS = ServiceRules.MOST_TASKS;
+
   private static final int SECRET_LIMIT = 512_000;
   private static final int CONFIG_LIMIT = 1_024_000;
   private static final Duration LEAST_EXPIRY = Duration.ofHours(1);

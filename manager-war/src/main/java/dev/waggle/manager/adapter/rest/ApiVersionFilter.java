@@ -1,7 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.spec.Payload;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -67,6 +69,11 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
   /** Whether the client has a version in its path. Scripts that have none rely on old forms. */
   static boolean isNamed(ContainerRequestContext request) {
     return Boolean.TRUE.equals(request.getProperty(NAMED));
+  }
+
+  /** The body of a write, with the version in which it is written. */
+  static Sent sent(ContainerRequestContext request, byte[] body, Optional<String> registryAuth) {
+    return new Sent(Payload.owning(body), of(request), isNamed(request), registryAuth, false);
   }
 
   /** What the client's own node offers, which may be of another release than this leader. */

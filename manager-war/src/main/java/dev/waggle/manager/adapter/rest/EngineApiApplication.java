@@ -1,5 +1,10 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.console.ApplyResource;
+import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
+import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
+import dev.waggle.manager.adapter.rest.console.SecretReplaceResource;
+import dev.waggle.manager.adapter.rest.console.ServiceUpdateResource;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
@@ -25,6 +30,11 @@ public class EngineApiApplication extends Application {
         HistoryResource.class,
         SettingsResource.class,
         ClientsResource.class,
+        ApplyResource.class,
+        ServiceUpdateResource.class,
+        NodeUpdateResource.class,
+        SecretReplaceResource.class,
+        ConfigReplaceResource.class,
         OpenApiResource.class,
         SwarmDoorResource.class,
         ProbeResource.class,

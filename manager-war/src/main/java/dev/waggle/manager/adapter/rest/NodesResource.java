@@ -1,13 +1,12 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.write.NodeWrite;
 import dev.waggle.manager.core.cluster.ManagerView;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.dispatch.ShownStatus;
-import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.query.NodeList;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.NodeSpec;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -57,9 +56,7 @@ public class NodesResource {
       @PathParam("id") String id,
       @QueryParam("version") @DefaultValue("") String version,
       byte[] body) {
-    NodeSpec spec = RequestBody.decode(body, NodeSpec.class);
-    long index = VersionParameter.parse("node", version);
-    proposals.submit(NodeCommands.update(id, index, spec, managers::log));
+    proposals.submit(NodeWrite.update(id, version, body, managers::log));
     return EmptyAnswer.ok();
   }
 
@@ -67,7 +64,7 @@ public class NodesResource {
   @Path("{id}")
   public Response remove(
       @PathParam("id") String id, @QueryParam("force") @DefaultValue("") String force) {
-    proposals.submit(NodeCommands.remove(id, QueryFlag.loose(force)));
+    proposals.submit(NodeWrite.remove(id, force));
     return EmptyAnswer.ok();
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param warnings for the client; null for none, as in Docker's answers
  */
-record PinnedSpec(ServiceSpec spec, @Nullable List<String> warnings) {
+public record PinnedSpec(ServiceSpec spec, @Nullable List<String> warnings) {
   static final String BY_CLIENT_SINCE = "1.30";
 
   private static final String UNPINNED =

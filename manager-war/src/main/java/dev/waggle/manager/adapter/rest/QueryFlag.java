@@ -6,11 +6,11 @@ import dev.waggle.model.api.GoBoolean;
 import dev.waggle.model.validation.GoText;
 
 /** The two ways in which Docker reads a boolean in a query string. */
-final class QueryFlag {
+public final class QueryFlag {
   private QueryFlag() {}
 
   /** True for everything but empty, {@code 0}, {@code no}, {@code false} and {@code none}. */
-  static boolean loose(String value) {
+  public static boolean loose(String value) {
     return GoBoolean.loose(value);
   }
 

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.Rejection;
 import java.nio.charset.StandardCharsets;
 
 /** Decodes the body of a request. */
-final class RequestBody {
+public final class RequestBody {
   private static final byte[] EMPTY_OBJECT = "{}".getBytes(StandardCharsets.UTF_8);
 
   private RequestBody() {}
@@ -17,7 +17,7 @@ final class RequestBody {
    *
    * @throws RejectedException 400 with the decoder's words
    */
-  static <T> T decode(byte[] body, Class<T> type) {
+  public static <T> T decode(byte[] body, Class<T> type) {
     try {
       return EngineJson.api().fromClient(body.length == 0 ? EMPTY_OBJECT : body, type);
     } catch (MalformedJsonException e) {

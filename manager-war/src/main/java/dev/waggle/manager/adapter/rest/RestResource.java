@@ -17,4 +17,4 @@ import java.lang.annotation.Target;
 @Singleton
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-@interface RestResource {}
+public @interface RestResource {}

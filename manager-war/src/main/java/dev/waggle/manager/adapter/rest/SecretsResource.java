@@ -1,12 +1,10 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.adapter.rest.write.PayloadWrite;
 import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.SecretList;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.SecretSpec;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -18,10 +16,10 @@ import java.util.List;
 /** {@code /secrets}. */
 @RestResource
 @Path("/secrets")
-public class SecretsResource extends PayloadResource<SecretSpec> {
+public class SecretsResource extends PayloadResource {
   @Inject
   public SecretsResource(Proposals proposals) {
-    super(proposals, "secret", SecretSpec.class);
+    super(proposals, PayloadWrite.SECRETS);
   }
 
   @GET
@@ -33,20 +31,5 @@ public class SecretsResource extends PayloadResource<SecretSpec> {
   @Path("{id}")
   public Secret inspect(@PathParam("id") String id) {
     return References.secret(proposals.read(), id).orThrow();
-  }
-
-  @Override
-  String store(SecretSpec spec) {
-    return proposals.submit(SecretCommands.create(spec)).value();
-  }
-
-  @Override
-  Command<?> updateCommand(String id, long version, SecretSpec spec) {
-    return SecretCommands.update(id, version, spec);
-  }
-
-  @Override
-  Command<?> removeCommand(String id) {
-    return SecretCommands.remove(id);
   }
 }

@@ -1,23 +1,17 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.write.Sent;
+import dev.waggle.manager.adapter.rest.write.ServiceWrite;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.query.LazyList;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.ServiceList;
 import dev.waggle.manager.core.query.ServiceStatusCounts;
 import dev.waggle.manager.core.service.ServiceCommands;
-import dev.waggle.manager.core.service.ServiceUpdate;
-import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.Rejection.ByEngine;
-import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.OlderApi;
 import dev.waggle.model.validation.SpecDefaults;
 import jakarta.inject.Inject;
@@ -36,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /services}. */
@@ -96,12 +89,12 @@ public class ServicesResource {
       @Context ContainerRequestContext request,
       @HeaderParam("X-Registry-Auth") @Nullable String registryAuth,
       byte[] body) {
-    Optional<String> auth = Optional.ofNullable(registryAuth);
-    PinnedSpec pinned = pinned(request, spec(request, body), state -> "", state -> auth);
-    ServiceId id = proposals.submit(ServiceCommands.create(pinned.spec(), auth));
+    Sent sent = ApiVersionFilter.sent(request, body, Optional.ofNullable(registryAuth));
+    ServiceWrite write = ServiceWrite.create(sent, pinning(request));
+    ServiceId id = proposals.submit(write.command());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("ID", id.value());
-    answer.put("Warnings", pinned.warnings());
+    answer.put("Warnings", write.warnings());
     return Response.status(201).entity(answer).build();
   }
 
@@ -115,84 +108,25 @@ public class ServicesResource {
       @QueryParam("registryAuthFrom") @DefaultValue("") String registryAuthFrom,
       @HeaderParam("X-Registry-Auth") @Nullable String registryAuth,
       byte[] body) {
-    ServiceSpec spec = spec(request, body);
-    long index = VersionParameter.parse("service", version);
-    AuthFrom authFrom = authFrom(registryAuthFrom);
-    Optional<String> auth = Optional.ofNullable(registryAuth);
-    PinnedSpec pinned =
-        isRollback(rollback)
-            ? new PinnedSpec(spec, null)
-            : pinned(
-                request,
-                spec,
-                state -> storedImage(state, id),
-                state -> auth.or(() -> storedAuth(state, id, authFrom)));
-    ServiceUpdate wanted = new ServiceUpdate(index, pinned.spec(), auth, authFrom);
-    proposals.submit(
-        isRollback(rollback)
-            ? ServiceCommands.rollback(id, wanted)
-            : ServiceCommands.update(id, wanted));
+    Sent sent = ApiVersionFilter.sent(request, body, Optional.ofNullable(registryAuth));
+    ServiceWrite.Options options = new ServiceWrite.Options(version, rollback, registryAuthFrom);
+    ServiceWrite write = ServiceWrite.update(id, options, sent, pinning(request));
+    proposals.submit(write.command());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-    answer.put("Warnings", pinned.warnings());
+    answer.put("Warnings", write.warnings());
     return answer;
   }
 
   /** The state is read first, so a node that cannot serve asks no registry. */
-  private PinnedSpec pinned(
-      ContainerRequestContext request,
-      ServiceSpec spec,
-      Function<ClusterState, String> stored,
-      Function<ClusterState, Optional<String>> auth) {
+  private ServiceWrite.Pinning pinning(ContainerRequestContext request) {
     if (!ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)) {
-      return new PinnedSpec(spec, null);
+      return ServiceWrite.Pinning.NONE;
     }
-    ClusterState state = proposals.read();
-    return PinnedSpec.of(
-        spec, stored.apply(state), image -> engine.digest(image, auth.apply(state)));
-  }
-
-  private static String storedImage(ClusterState state, String id) {
-    return References.service(state, id)
-        .orThrow()
-        .spec()
-        .taskTemplateOrEmpty()
-        .containerSpec()
-        .map(ContainerSpec::imageOrEmpty)
-        .orElse("");
-  }
-
-  private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
-    Service.Bookkeeping kept = References.service(state, id).orThrow().bookkeeping();
-    return from == AuthFrom.SPEC ? kept.registryAuth() : kept.previousRegistryAuth();
-  }
-
-  private static boolean isRollback(String rollback) {
-    if (rollback.isEmpty() || rollback.equals("none")) {
-      return false;
-    }
-    if (rollback.equals("previous")) {
-      return true;
-    }
-    throw new RejectedException(
-        new ByEngine(EngineKind.SYSTEM, "unrecognized rollback option " + rollback));
-  }
-
-  private static AuthFrom authFrom(String word) {
-    return switch (word) {
-      case "", "spec" -> AuthFrom.SPEC;
-      case "previous-spec" -> AuthFrom.PREVIOUS_SPEC;
-      default ->
-          throw new RejectedException(
-              Rejection.badParameter("invalid registryAuthFrom '" + word + "'"));
+    return (spec, stored, auth) -> {
+      ClusterState state = proposals.read();
+      return PinnedSpec.of(
+          spec, stored.apply(state), image -> engine.digest(image, auth.apply(state)));
     };
-  }
-
-  /** Fields that are newer than the asked version are dropped without a word, as Docker does. */
-  private static ServiceSpec spec(ContainerRequestContext request, byte[] body) {
-    ServiceSpec sent = RequestBody.decode(body, ServiceSpec.class);
-    return ApiVersionFilter.isNamed(request)
-        ? OlderApi.request(sent, ApiVersionFilter.of(request).minor())
-        : OlderApi.unversioned(sent);
   }
 
   @DELETE

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.payload.OutdatedUsers;
 import dev.waggle.manager.core.state.ClusterState;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -71,6 +72,7 @@ public class SwarmSection {
       warn(section, ManagerNodes.TWO_MANAGERS_WARNING);
     }
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
+    OutdatedUsers.warnings(state, Instant.now()).forEach(warning -> warn(section, warning));
   }
 
   /** Clients read {@code Cluster} of every manager, so Docker has one with empty values. */

@@ -6,7 +6,7 @@ import dev.waggle.model.validation.GoText;
 import java.util.OptionalLong;
 
 /** The query parameter {@code version} of every update. */
-final class VersionParameter {
+public final class VersionParameter {
   private VersionParameter() {}
 
   /**
@@ -14,7 +14,7 @@ final class VersionParameter {
    *
    * @param what {@code service}, {@code node} or {@code swarm}
    */
-  static long parse(String what, String value) {
+  public static long parse(String what, String value) {
     return number(value)
         .orElseThrow(
             () ->
@@ -30,7 +30,7 @@ final class VersionParameter {
   }
 
   /** The same with the short message that Docker has for secrets and configs. */
-  static long parseShort(String what, String value) {
+  public static long parseShort(String what, String value) {
     return number(value).orElseThrow(() -> refused("invalid " + what + " version"));
   }
 

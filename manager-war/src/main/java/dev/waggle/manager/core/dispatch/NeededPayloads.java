@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
-import dev.waggle.manager.core.payload.UsedPayloads;
+import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.NodeId;

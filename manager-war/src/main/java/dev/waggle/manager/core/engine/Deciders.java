@@ -9,6 +9,7 @@ import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedJobOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.reap.PayloadReaper;
 import dev.waggle.manager.core.reap.TaskReaper;
 import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
@@ -35,6 +36,7 @@ public final class Deciders {
         new DelayedStart(),
         new Allocator(),
         new Scheduler(dispatcher::takesTasks, dispatcher::isSettled),
-        new TaskReaper());
+        new TaskReaper(),
+        new PayloadReaper());
   }
 }

@@ -8,12 +8,14 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.SpecFaults;
+import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.validation.SpecNormalizer;
@@ -66,6 +68,37 @@ public final class NodeCommands {
     }
     Node changed = node.withSpec(spec).withUpdatedAt(context.wallClock());
     draft.put(changed.withBookkeeping(inRole(node, spec.wantedRole(), demotes)));
+    return Verdict.accepted(node.id());
+  }
+
+  /**
+   * Changes the availability and nothing else.
+   *
+   * @param version that the client saw, if the change depends on it
+   */
+  public static Command<NodeId> setAvailability(
+      String reference, Availability wanted, Optional<Long> version) {
+    return Command.of(
+        NodeId::new,
+        (draft, context) ->
+            References.node(draft.state(), reference)
+                .then(node -> setAvailability(draft, node, wanted, version, context)));
+  }
+
+  private static Verdict<NodeId> setAvailability(
+      Draft draft,
+      Node node,
+      Availability wanted,
+      Optional<Long> version,
+      DecisionContext context) {
+    Optional<Rejection> refusal = Unchanged.since(draft, node, "node " + node.hostname(), version);
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    if (node.spec().availabilityOrDefault() != wanted) {
+      draft.put(
+          node.withSpec(node.spec().withAvailability(wanted)).withUpdatedAt(context.wallClock()));
+    }
     return Verdict.accepted(node.id());
   }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  * not asked to change: {@code service update} sorts the mounts and {@code stack deploy} sends them
  * in the file's order, docker-py fills in defaults, and some lists come out of hash maps.
  */
-final class SpecEquivalence {
+public final class SpecEquivalence {
   private static final Privileges NO_PRIVILEGES =
       new Privileges(
           Optional.empty(),
@@ -37,14 +37,14 @@ final class SpecEquivalence {
 
   private SpecEquivalence() {}
 
-  static boolean sameButForPlacement(TaskSpec one, TaskSpec other) {
+  public static boolean sameButForPlacement(TaskSpec one, TaskSpec other) {
     // An update asks this of every task in every round: the usual changes are told without copies.
     return one.forceUpdateOrZero() == other.forceUpdateOrZero()
         && one.containerOrEmpty().image().equals(other.containerOrEmpty().image())
         && (one.equals(other) || canonical(one).equals(canonical(other)));
   }
 
-  static boolean same(Optional<EndpointSpec> one, Optional<EndpointSpec> other) {
+  public static boolean same(Optional<EndpointSpec> one, Optional<EndpointSpec> other) {
     return one.equals(other)
         || canonical(one.orElse(EndpointSpec.EMPTY))
             .equals(canonical(other.orElse(EndpointSpec.EMPTY)));

@@ -4,37 +4,43 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.SpecFaults;
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.Payload;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
+import java.util.Optional;
 
 /** What clients do to configs. */
 public final class ConfigCommands {
-  private static final PayloadKind<ConfigId, Config> CONFIG =
+  static final PayloadKind<ConfigId, Config> CONFIG =
       new PayloadKind<>(
           "config",
           ConfigId::new,
           References::config,
           ClusterState::configNamed,
+          ClusterState::supersededConfigs,
           ClusterState::servicesUsing);
 
   private ConfigCommands() {}
 
   /**
-   * Creates a config.
+   * Creates a config. If it and the one that has its name carry the label {@value Replacing#LABEL},
+   * it is a {@link #replace}.
    *
    * @throws RejectedException when the spec is faulty
    */
   public static Command<ConfigId> create(ConfigSpec sent) {
     SpecFaults.refuse(SpecValidator.config(sent));
+    Replacing.checkLabel(sent);
     ConfigSpec spec = SpecNormalizer.config(sent);
     return Command.of(
-        ConfigId::new, (draft, context) -> CONFIG.create(draft, newConfig(spec, context)));
+        ConfigId::new, (draft, context) -> CONFIG.create(draft, newConfig(spec, context), context));
   }
 
   private static Config newConfig(ConfigSpec spec, DecisionContext context) {
@@ -47,14 +53,40 @@ public final class ConfigCommands {
   }
 
   /**
-   * Changes the labels; nothing else of a config can be changed.
+   * Changes the labels. With the label {@value Replacing#LABEL}, other bytes make a new config of
+   * the same name.
    *
    * @param reference id, name or beginning of the id
    * @param version that the client read
    * @param sent the whole new spec; without bytes, they stay
    */
   public static Command<ConfigId> update(String reference, long version, ConfigSpec sent) {
-    return CONFIG.update(reference, version, sent);
+    return CONFIG.update(
+        reference,
+        version,
+        sent,
+        context ->
+            SpecValidator.config(sent)
+                .map(fault -> Verdict.<Config>refused(SpecFaults.rejection(fault)))
+                .orElseGet(
+                    () -> Verdict.accepted(newConfig(SpecNormalizer.config(sent), context))));
+  }
+
+  /**
+   * Gives the name other bytes, and updates every service that uses it in the same transaction.
+   *
+   * @param version that the client saw, if the change depends on it
+   */
+  public static Command<Replaced> replace(String reference, Payload data, Optional<Long> version) {
+    return CONFIG
+        .replacing()
+        .command(
+            reference,
+            version,
+            (stored, context) -> {
+              ConfigSpec spec = stored.spec().withData(Optional.of(data));
+              return Replacing.checked(SpecValidator.config(spec), newConfig(spec, context));
+            });
   }
 
   /** Removes a config that no service's spec uses. */

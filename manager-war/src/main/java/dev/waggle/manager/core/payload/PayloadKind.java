@@ -7,14 +7,18 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.spec.PayloadSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What is decided on secrets and configs alike; as kinds they differ in their word and where they
@@ -24,6 +28,7 @@ import java.util.function.Function;
  * @param id an identity from its text
  * @param meant the one that a client's reference means
  * @param named the one of this name, in either case
+ * @param superseded all whose name a newer one has
  * @param users services whose spec uses it
  */
 record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
@@ -31,34 +36,80 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     Function<String, I> id,
     BiFunction<ClusterState, String, Verdict<T>> meant,
     BiFunction<ClusterState, String, Optional<T>> named,
+    Function<ClusterState, List<T>> superseded,
     BiFunction<ClusterState, I, List<Service>> users) {
 
-  /** Stores a new one under a name that is free. */
-  Verdict<I> create(Draft draft, T created) {
-    Optional<Rejection> refusal =
-        named
-            .apply(draft.state(), created.name())
-            .map(other -> PayloadRules.nameTaken(word, created.name()))
-            .or(() -> PayloadRules.full(draft.state(), PayloadSize.of(created)));
+  /** Stores a new one under a name that is free, or replaces one if both have the label. */
+  Verdict<I> create(Draft draft, T created, DecisionContext context) {
+    Optional<T> holder = named.apply(draft.state(), created.name());
+    if (holder.isPresent()) {
+      T stored = holder.get();
+      boolean replaces =
+          stored.name().equals(created.name())
+              && Replacing.isAskedBy(stored.spec())
+              && Replacing.isAskedBy(created.spec());
+      return replaces
+          ? replacing()
+              .everywhere(draft, stored, created, context)
+              .then(replaced -> Verdict.accepted(id.apply(replaced.id())))
+          : Verdict.refused(PayloadRules.nameTaken(word, created.name()));
+    }
+    Optional<Rejection> refusal = PayloadRules.full(draft.state(), PayloadSize.of(created));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, created);
   }
 
-  /** Changes the labels to those of the spec that was sent, which must be the same otherwise. */
-  Command<I> update(String reference, long version, PayloadSpec sent) {
+  Replacing<I, T> replacing() {
+    return new Replacing<>(this);
+  }
+
+  /**
+   * Changes the labels to those of the spec that was sent, which must be the same otherwise. With
+   * the label, other bytes make a new object. No service changes then: {@code stack deploy} sends
+   * the new id next, with the rest of the spec, so that one rollback restores both.
+   *
+   * @param made a new object of the spec that was sent, or why there can be none
+   */
+  Command<I> update(
+      String reference,
+      long version,
+      PayloadSpec sent,
+      Function<DecisionContext, Verdict<T>> made) {
+    Replacing.checkLabel(sent);
     return Command.of(
         id,
         (draft, context) ->
             meant
                 .apply(draft.state(), reference)
-                .then(stored -> update(draft, stored, version, sent, context)));
+                .then(
+                    stored ->
+                        asksForNewOne(stored, sent)
+                            ? made.apply(context)
+                                .then(next -> renew(draft, stored, version, next, context))
+                            : relabel(draft, stored, version, sent, context)));
   }
 
-  private Verdict<I> update(
+  private boolean asksForNewOne(T stored, PayloadSpec sent) {
+    return Replacing.isAskedBy(sent)
+        && stored.name().equals(sent.nameOrEmpty())
+        && PayloadRules.hasOtherData(stored.spec(), sent);
+  }
+
+  private Verdict<I> renew(Draft draft, T stored, long version, T next, DecisionContext context) {
+    return replacing()
+        .superseded(stored)
+        .or(() -> PayloadRules.outOfSequence(draft, stored, version))
+        .map(Verdict::<I>refused)
+        .orElseGet(() -> replacing().takeOver(draft, stored, next, context));
+  }
+
+  private Verdict<I> relabel(
       Draft draft, T stored, long version, PayloadSpec sent, DecisionContext context) {
     T changed = stored.labelled(sent.labelsOrEmpty(), context.wallClock());
     long more = PayloadSize.of(changed) - PayloadSize.of(stored);
     Optional<Rejection> refusal =
-        PayloadRules.notOnlyLabels(stored.spec(), sent)
+        replacing()
+            .superseded(stored)
+            .or(() -> PayloadRules.notOnlyLabels(stored.spec(), sent))
             .or(() -> PayloadRules.outOfSequence(draft, stored, version))
             .or(() -> more > 0 ? PayloadRules.full(draft.state(), more) : Optional.empty());
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, changed);
@@ -69,7 +120,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     return Verdict.accepted(idOf(object));
   }
 
-  /** Removes one that no service's spec uses. */
+  /** Removes all contents of a name, if no service's spec uses one; a superseded id only itself. */
   Command<I> remove(String reference) {
     return Command.of(
         id,
@@ -78,16 +129,33 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   }
 
   private Verdict<I> remove(Draft draft, T stored) {
+    List<T> all = stored.isSuperseded() ? List.of(stored) : contents(draft.state(), stored);
     Optional<Rejection> refusal =
-        PayloadRules.inUse(word, stored.name(), users.apply(draft.state(), idOf(stored)));
+        PayloadRules.inUse(word, stored.name(), usersOf(draft.state(), all));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    draft.remove(stored);
+    all.forEach(draft::remove);
     return Verdict.accepted(idOf(stored));
   }
 
-  private I idOf(T object) {
+  /** The current one, and those that had its name before. */
+  List<T> contents(ClusterState state, T current) {
+    return Stream.concat(
+            Stream.of(current),
+            superseded.apply(state).stream().filter(old -> old.name().equals(current.name())))
+        .toList();
+  }
+
+  /** Services whose spec uses one of these, in the order of their ids. */
+  List<Service> usersOf(ClusterState state, List<T> objects) {
+    SortedMap<ServiceId, Service> found = new TreeMap<>();
+    objects.forEach(
+        one -> users.apply(state, idOf(one)).forEach(user -> found.put(user.id(), user)));
+    return List.copyOf(found.values());
+  }
+
+  I idOf(T object) {
     return id.apply(object.key());
   }
 }

@@ -52,14 +52,14 @@ final class PayloadRules {
 
   /** Why it cannot be so changed; no bytes at all are the bytes as they are. */
   static Optional<Rejection> notOnlyLabels(PayloadSpec stored, PayloadSpec sent) {
-    boolean otherData =
-        sent.data()
-            .filter(bytes -> bytes.size() > 0)
-            .filter(bytes -> !stored.data().equals(Optional.of(bytes)))
-            .isPresent();
-    return !stored.nameOrEmpty().equals(sent.nameOrEmpty()) || otherData
+    return !stored.nameOrEmpty().equals(sent.nameOrEmpty()) || hasOtherData(stored, sent)
         ? Optional.of(Rejection.invalidArgument("only updates to Labels are allowed"))
         : Optional.empty();
+  }
+
+  static boolean hasOtherData(PayloadSpec stored, PayloadSpec sent) {
+    return sent.data().filter(bytes -> bytes.size() > 0).isPresent()
+        && !stored.data().equals(sent.data());
   }
 
   /** Why it cannot be changed from this version on. */

@@ -7,13 +7,13 @@ import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.validation.GoText;
 import dev.waggle.model.validation.SpecNormalizer;
@@ -22,37 +22,45 @@ import java.util.Optional;
 
 /** What clients do to secrets. */
 public final class SecretCommands {
-  private static final PayloadKind<SecretId, Secret> SECRET =
+  static final PayloadKind<SecretId, Secret> SECRET =
       new PayloadKind<>(
           "secret",
           SecretId::new,
           References::secret,
           ClusterState::secretNamed,
+          ClusterState::supersededSecrets,
           ClusterState::servicesUsing);
 
   private SecretCommands() {}
 
   /**
-   * Creates a secret.
+   * Creates a secret. If it and the one that has its name carry the label {@value Replacing#LABEL},
+   * it is a {@link #replace}.
    *
    * @throws RejectedException when the spec is faulty
    */
   public static Command<SecretId> create(SecretSpec sent) {
     SpecFaults.refuse(SpecValidator.secret(sent));
+    Replacing.checkLabel(sent);
     SecretSpec spec = SpecNormalizer.secret(sent);
-    return Command.of(SecretId::new, (draft, context) -> create(spec, draft, context));
+    return Command.of(
+        SecretId::new,
+        (draft, context) ->
+            made(spec, context).then(created -> SECRET.create(draft, created, context)));
   }
 
-  private static Verdict<SecretId> create(SecretSpec spec, Draft draft, DecisionContext context) {
-    Secret created =
-        new Secret(
-            new SecretId(context.freshId()),
-            Version.NONE,
-            context.wallClock(),
-            context.wallClock(),
-            spec);
-    Optional<Rejection> refusal = driver(spec);
-    return refusal.isPresent() ? Verdict.refused(refusal.get()) : SECRET.create(draft, created);
+  private static Verdict<Secret> made(SecretSpec spec, DecisionContext context) {
+    Secret created = newSecret(spec, context);
+    return driver(spec).map(Verdict::<Secret>refused).orElseGet(() -> Verdict.accepted(created));
+  }
+
+  private static Secret newSecret(SecretSpec spec, DecisionContext context) {
+    return new Secret(
+        new SecretId(context.freshId()),
+        Version.NONE,
+        context.wallClock(),
+        context.wallClock(),
+        spec);
   }
 
   /** There are no plug-ins here that would give secrets; Docker says this of an unknown one. */
@@ -66,14 +74,39 @@ public final class SecretCommands {
   }
 
   /**
-   * Changes the labels; nothing else of a secret can be changed.
+   * Changes the labels. With the label {@value Replacing#LABEL}, other bytes make a new secret of
+   * the same name.
    *
    * @param reference id, name or beginning of the id
    * @param version that the client read
    * @param sent the whole new spec; without bytes, they stay
    */
   public static Command<SecretId> update(String reference, long version, SecretSpec sent) {
-    return SECRET.update(reference, version, sent);
+    return SECRET.update(
+        reference,
+        version,
+        sent,
+        context ->
+            SpecValidator.secret(sent)
+                .map(fault -> Verdict.<Secret>refused(SpecFaults.rejection(fault)))
+                .orElseGet(() -> made(SpecNormalizer.secret(sent), context)));
+  }
+
+  /**
+   * Gives the name other bytes, and updates every service that uses it in the same transaction.
+   *
+   * @param version that the client saw, if the change depends on it
+   */
+  public static Command<Replaced> replace(String reference, Payload data, Optional<Long> version) {
+    return SECRET
+        .replacing()
+        .command(
+            reference,
+            version,
+            (stored, context) -> {
+              SecretSpec spec = stored.spec().withData(Optional.of(data));
+              return Replacing.checked(SpecValidator.secret(spec), newSecret(spec, context));
+            });
   }
 
   /** Removes a secret that no service's spec uses. */

@@ -25,6 +25,7 @@ public final class SecretList {
         ? Verdict.refused(refusal.get())
         : Verdict.accepted(
             state.secrets().stream()
+                .filter(secret -> !secret.isSuperseded())
                 .filter(secret -> list.named(secret.name(), secret.id().value()))
                 .filter(secret -> list.labels("label", secret.spec().labelsOrEmpty()))
                 .toList());

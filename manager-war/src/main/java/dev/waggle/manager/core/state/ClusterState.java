@@ -189,12 +189,12 @@ public final class ClusterState {
     return serviceIndexes.byName().get(NameKey.of(name)).findFirst().flatMap(services()::get);
   }
 
-  /** The secret of this name, without regard to case. */
+  /** The current secret of this name, without regard to case. */
   public Optional<Secret> secretNamed(String name) {
     return secretIndex.byName().get(NameKey.of(name)).findFirst().flatMap(secrets()::get);
   }
 
-  /** The config of this name, without regard to case. */
+  /** The current config of this name, without regard to case. */
   public Optional<Config> configNamed(String name) {
     return configIndex.byName().get(NameKey.of(name)).findFirst().flatMap(configs()::get);
   }
@@ -207,6 +207,21 @@ public final class ClusterState {
   /** Services whose spec uses the config, in the order of their ids. */
   public List<Service> servicesUsing(ConfigId config) {
     return services(serviceIndexes.byConfig().get(config.value()));
+  }
+
+  /** Whether the previous spec of some service uses the secret or config with this id. */
+  public boolean isInPreviousSpec(String payloadId) {
+    return serviceIndexes.byPreviousPayload().count(payloadId) > 0;
+  }
+
+  /** The secrets whose name a newer one has, in the order of names and ids. */
+  public List<Secret> supersededSecrets() {
+    return secretIndex.allSuperseded().flatMap(id -> secrets().get(id).stream()).toList();
+  }
+
+  /** The same of configs. */
+  public List<Config> supersededConfigs() {
+    return configIndex.allSuperseded().flatMap(id -> configs().get(id).stream()).toList();
   }
 
   /** What all secrets and configs take, as {@link PayloadSize} counts. */

@@ -2,18 +2,21 @@ package dev.waggle.manager.core.state;
 
 import dev.waggle.model.object.PayloadObject;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What is derived from all secrets, or from all configs: kept up to date with each change, never
  * stored.
  *
- * @param byName identities, by the {@link NameKey} of the name
+ * @param byName identities of the current ones, by the {@link NameKey} of the name
+ * @param superseded the same of those whose name a newer one has
  * @param bytes what all of them take, see {@link PayloadSize}
  */
-record PayloadIndex<I extends Comparable<I>>(Index<String, I> byName, long bytes) {
+record PayloadIndex<I extends Comparable<I>>(
+    Index<String, I> byName, Index<String, I> superseded, long bytes) {
 
   static <I extends Comparable<I>> PayloadIndex<I> empty() {
-    return new PayloadIndex<I>(Index.empty(), 0);
+    return new PayloadIndex<I>(Index.empty(), Index.empty(), 0);
   }
 
   PayloadIndex<I> moved(
@@ -21,11 +24,19 @@ record PayloadIndex<I extends Comparable<I>>(Index<String, I> byName, long bytes
       Optional<? extends PayloadObject<?>> before,
       Optional<? extends PayloadObject<?>> after) {
     return new PayloadIndex<>(
-        byName.moved(id, before.map(PayloadIndex::key), after.map(PayloadIndex::key)),
+        byName.moved(id, key(before, false), key(after, false)),
+        superseded.moved(id, key(before, true), key(after, true)),
         bytes - before.map(PayloadSize::of).orElse(0L) + after.map(PayloadSize::of).orElse(0L));
   }
 
-  private static String key(PayloadObject<?> object) {
-    return NameKey.of(object.name());
+  Stream<I> allSuperseded() {
+    return superseded.keys().flatMap(superseded::get);
+  }
+
+  private static Optional<String> key(
+      Optional<? extends PayloadObject<?>> object, boolean superseded) {
+    return object
+        .filter(one -> one.isSuperseded() == superseded)
+        .map(one -> NameKey.of(one.name()));
   }
 }

@@ -96,6 +96,14 @@ public sealed interface Rejection {
     return new ByEngine(EngineKind.BAD_PARAMETER, message);
   }
 
+  static Rejection conflict(String message) {
+    return new ByEngine(EngineKind.CONFLICT, message);
+  }
+
+  static Rejection forbidden(String message) {
+    return new ByEngine(EngineKind.FORBIDDEN, message);
+  }
+
   static Rejection unavailable(String message) {
     return new ByEngine(EngineKind.UNAVAILABLE, message);
   }

@@ -17,6 +17,7 @@ import org.pcollections.TreePSet;
 /**
  * What is derived from the services: kept up to date with each change, never stored.
  *
+ * @param byPreviousPayload by the ids of the secrets and configs that the previous spec uses
  * @param wantedTasks that all services together are meant to have, each once more for each of its
  *     networks
  * @param longText what their specs have beyond the usual, see {@link SpecText}
@@ -25,11 +26,13 @@ record ServiceIndexes(
     Index<String, ServiceId> byName,
     Index<String, ServiceId> bySecret,
     Index<String, ServiceId> byConfig,
+    Index<String, ServiceId> byPreviousPayload,
     TreePSet<ServiceId> updating,
     long wantedTasks,
     long longText) {
   static ServiceIndexes empty() {
-    return new ServiceIndexes(Index.empty(), Index.empty(), Index.empty(), TreePSet.empty(), 0, 0);
+    return new ServiceIndexes(
+        Index.empty(), Index.empty(), Index.empty(), Index.empty(), TreePSet.empty(), 0, 0);
   }
 
   ServiceIndexes moved(Optional<Service> before, Optional<Service> after) {
@@ -43,6 +46,7 @@ record ServiceIndexes(
         byName.moved(service, before.map(ServiceIndexes::name), after.map(ServiceIndexes::name)),
         bySecret.movedAll(service, secrets(before), secrets(after)),
         byConfig.movedAll(service, configs(before), configs(after)),
+        byPreviousPayload.movedAll(service, previousPayloads(before), previousPayloads(after)),
         updates ? updating.plus(service) : updating.minus(service),
         wantedTasks + wanted(after) - wanted(before),
         longText + longText(after) - longText(before));
@@ -84,6 +88,13 @@ record ServiceIndexes(
         container(service)
             .flatMap(c -> c.configsOrEmpty().stream())
             .map(ConfigReference::configId));
+  }
+
+  private static Set<String> previousPayloads(Optional<Service> service) {
+    return service
+        .flatMap(Service::previousSpec)
+        .map(spec -> PayloadIds.of(spec.taskTemplateOrEmpty()))
+        .orElse(Set.of());
   }
 
   private static Stream<ContainerSpec> container(Optional<Service> service) {

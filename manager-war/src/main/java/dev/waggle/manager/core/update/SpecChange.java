@@ -4,8 +4,9 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.network.PublishedPorts;
 import dev.waggle.manager.core.orchestrator.TaskFactory;
-import dev.waggle.manager.core.payload.UsedPayloads;
+import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.UpdateRun;
@@ -48,6 +49,22 @@ public final class SpecChange {
     return sameForTasks
         ? next
         : next.withBookkeeping(next.bookkeeping().withSpecVersion(service.version().index()));
+  }
+
+  /**
+   * The service with another spec and the same credentials, also if this round has changed it
+   * before. Changes of one round are one update from the committed spec: two would share a spec
+   * version, and a rollback would stop half-way.
+   */
+  public static Service onTop(
+      Draft draft, Service service, ServiceSpec spec, DecisionContext context) {
+    return draft
+        .base()
+        .services()
+        .get(service.id())
+        .map(committed -> to(committed, spec, service.bookkeeping().registryAuth(), context))
+        .map(changed -> changed.withJobStatus(service.jobStatus()))
+        .orElseGet(() -> with(service, spec, service.bookkeeping(), context));
   }
 
   /**

@@ -32,6 +32,7 @@ public final class OpenApi {
     OpenApi api = new OpenApi();
     SwarmOperations.addTo(api);
     HostOperations.addTo(api);
+    WriteOperations.addTo(api);
     WaggleOperations.addTo(api);
     String newest = ApiVersion.HIGHEST.text();
     Map<String, Object> error =

@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.payload;
+package dev.waggle.manager.core.query;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;

@@ -1,0 +1,31 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.Requests;
+import dev.waggle.manager.core.cluster.ManagerView;
+import dev.waggle.manager.core.decision.Proposals;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+
+/** Several writes in one transaction: all of them, or none. */
+@RestResource
+@Path(Paths.APPLY)
+public class ApplyResource {
+  private final Proposals proposals;
+  private final ManagerView managers;
+
+  @Inject
+  public ApplyResource(Proposals proposals, ManagerView managers) {
+    this.proposals = proposals;
+    this.managers = managers;
+  }
+
+  /** The gate admits only administrators. */
+  @POST
+  public Requests.Answers apply(byte[] body) {
+    Requests requests = Requests.parse(body, managers::log, true);
+    return requests.answers(proposals.submit(requests.command()));
+  }
+}

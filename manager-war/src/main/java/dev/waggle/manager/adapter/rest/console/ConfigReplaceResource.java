@@ -1,0 +1,30 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.WaggleWrites;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.payload.Replaced;
+import dev.waggle.model.id.ConfigId;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+
+/** Other bytes for a config, and for every service that uses it. */
+@RestResource
+@Path(Paths.REPLACE_CONFIG)
+public class ConfigReplaceResource {
+  private final Proposals proposals;
+
+  @Inject
+  public ConfigReplaceResource(Proposals proposals) {
+    this.proposals = proposals;
+  }
+
+  @POST
+  public ReplaceAnswer replace(@PathParam("id") String id, byte[] body) {
+    Replaced replaced = proposals.submit(WaggleWrites.replaceConfig(id, body));
+    return ReplaceAnswer.of(replaced, proposals.stale().servicesUsing(new ConfigId(replaced.id())));
+  }
+}

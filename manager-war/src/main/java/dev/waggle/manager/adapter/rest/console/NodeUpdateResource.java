@@ -1,0 +1,29 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.WaggleWrites;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.model.id.NodeId;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+
+/** What an operator may change of a node. */
+@RestResource
+@Path(Paths.UPDATE_NODE)
+public class NodeUpdateResource {
+  private final Proposals proposals;
+
+  @Inject
+  public NodeUpdateResource(Proposals proposals) {
+    this.proposals = proposals;
+  }
+
+  @POST
+  public Updated update(@PathParam("id") String id, byte[] body) {
+    NodeId changed = proposals.submit(WaggleWrites.updateNode(id, body));
+    return new Updated(proposals.stale().nodes().get(changed).map(one -> one.version().index()));
+  }
+}

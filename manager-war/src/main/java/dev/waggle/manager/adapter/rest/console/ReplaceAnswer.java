@@ -1,0 +1,19 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.manager.core.payload.Replaced;
+import dev.waggle.model.object.Service;
+import java.util.List;
+
+/**
+ * The answer to a replacement.
+ *
+ * @param id of the secret or config that has the name
+ * @param services names of those that were updated
+ */
+public record ReplaceAnswer(String id, List<String> services) {
+  static ReplaceAnswer of(Replaced replaced, List<Service> users) {
+    return new ReplaceAnswer(
+        replaced.id(),
+        replaced.changed() ? users.stream().map(Service::name).sorted().toList() : List.of());
+  }
+}

@@ -1,0 +1,30 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.WaggleWrites;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.payload.Replaced;
+import dev.waggle.model.id.SecretId;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+
+/** Other bytes for a secret, and for every service that uses it. */
+@RestResource
+@Path(Paths.REPLACE_SECRET)
+public class SecretReplaceResource {
+  private final Proposals proposals;
+
+  @Inject
+  public SecretReplaceResource(Proposals proposals) {
+    this.proposals = proposals;
+  }
+
+  @POST
+  public ReplaceAnswer replace(@PathParam("id") String id, byte[] body) {
+    Replaced replaced = proposals.submit(WaggleWrites.replaceSecret(id, body));
+    return ReplaceAnswer.of(replaced, proposals.stale().servicesUsing(new SecretId(replaced.id())));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.WaggleWrites;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.model.id.ServiceId;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
+
+/** What an operator may change of a service. */
+@RestResource
+@Path(Paths.UPDATE_SERVICE)
+public class ServiceUpdateResource {
+  private final Proposals proposals;
+
+  @Inject
+  public ServiceUpdateResource(Proposals proposals) {
+    this.proposals = proposals;
+  }
+
+  @POST
+  public Updated update(@Context SecurityContext caller, @PathParam("id") String id, byte[] body) {
+    ServiceId changed =
+        proposals.submit(
+            WaggleWrites.updateService(id, body, caller.isUserInRole("administrator")));
+    return new Updated(proposals.stale().services().get(changed).map(one -> one.version().index()));
+  }
+}

@@ -1,0 +1,26 @@
+package dev.waggle.manager.adapter.rest.write;
+
+import dev.waggle.manager.adapter.rest.QueryFlag;
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.VersionParameter;
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.spec.NodeSpec;
+import java.util.function.Supplier;
+
+/** Docker's requests to change or remove a node, as commands. */
+public final class NodeWrite {
+  private NodeWrite() {}
+
+  public static Command<NodeId> update(
+      String id, String version, byte[] body, Supplier<LogMembers> log) {
+    NodeSpec spec = RequestBody.decode(body, NodeSpec.class);
+    return NodeCommands.update(id, VersionParameter.parse("node", version), spec, log);
+  }
+
+  public static Command<NodeId> remove(String id, String force) {
+    return NodeCommands.remove(id, QueryFlag.loose(force));
+  }
+}

@@ -1,0 +1,77 @@
+package dev.waggle.manager.adapter.rest.write;
+
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.VersionParameter;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.payload.ConfigCommands;
+import dev.waggle.manager.core.payload.SecretCommands;
+import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.SecretSpec;
+import java.util.function.Function;
+
+/**
+ * Docker's requests to create, change or remove a secret or config, as commands. The result of each
+ * is the object's id.
+ *
+ * @param <S> the spec in the request body
+ */
+public final class PayloadWrite<S extends PayloadSpec> {
+  public static final PayloadWrite<SecretSpec> SECRETS =
+      new PayloadWrite<>(
+          "secret",
+          SecretSpec.class,
+          SecretCommands::create,
+          SecretCommands::update,
+          SecretCommands::remove);
+  public static final PayloadWrite<ConfigSpec> CONFIGS =
+      new PayloadWrite<>(
+          "config",
+          ConfigSpec.class,
+          ConfigCommands::create,
+          ConfigCommands::update,
+          ConfigCommands::remove);
+
+  private static final String TEMPLATING_SINCE = "1.37";
+
+  private interface Update<S> {
+    Command<?> of(String id, long version, S spec);
+  }
+
+  private final String kind;
+  private final Class<S> specType;
+  private final Function<S, Command<?>> create;
+  private final Update<S> update;
+  private final Function<String, Command<?>> remove;
+
+  private PayloadWrite(
+      String kind,
+      Class<S> specType,
+      Function<S, Command<?>> create,
+      Update<S> update,
+      Function<String, Command<?>> remove) {
+    this.kind = kind;
+    this.specType = specType;
+    this.create = create;
+    this.update = update;
+    this.remove = remove;
+  }
+
+  public Command<?> create(Sent sent) {
+    S spec = sent.decode(specType);
+    if (spec.templating().isPresent() && sent.version().isBelow(TEMPLATING_SINCE)) {
+      throw Fields.refused(
+          kind + " templating is not supported on the specified API version: " + sent.version());
+    }
+    return create.apply(spec);
+  }
+
+  public Command<?> update(String id, String version, byte[] body) {
+    S spec = RequestBody.decode(body, specType);
+    return update.of(id, VersionParameter.parseShort(kind, version), spec);
+  }
+
+  public Command<?> remove(String id) {
+    return remove.apply(id);
+  }
+}

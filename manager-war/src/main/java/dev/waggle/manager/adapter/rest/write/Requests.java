@@ -1,0 +1,156 @@
+package dev.waggle.manager.adapter.rest.write;
+
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.decision.AllOrNone;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.spec.Payload;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The body of {@code plan} and {@code apply}: several writes that are one command. */
+public final class Requests {
+  /** All are decided on the control thread, and their results are kept for a repeated request. */
+  public static final int MOST = 100;
+
+  /** Objects of one log entry: it has 2 MB, and none takes less than 200 bytes. */
+  private static final int MOST_VERSIONS = 10_000;
+
+  private static final int LONGEST_PATH = 512;
+
+  /**
+   * What one request would have been answered.
+   *
+   * @param id of what it created
+   */
+  public record Answer(int status, Optional<String> id) {}
+
+  /** The answer of {@code apply}, in the order of the requests. */
+  public record Answers(List<Answer> answers) {}
+
+  private record Write(int status, Command<String> command) {}
+
+  private final List<Write> writes;
+  private final List<SeenVersion> versions;
+
+  private Requests(List<Write> writes, List<SeenVersion> versions) {
+    this.writes = writes;
+    this.versions = versions;
+  }
+
+  /**
+   * Checks all that can be checked without the state.
+   *
+   * @param log asked on the control thread, before a manager is demoted
+   * @param administrator false for one who must not learn specs and secrets: a plan would say
+   *     whether a guess differs from them
+   * @throws RejectedException with the first fault, and the number of its request
+   */
+  public static Requests parse(byte[] body, Supplier<LogMembers> log, boolean administrator) {
+    Fields fields = Fields.of(body, "Requests", "Versions");
+    List<Fields.Members> requests = fields.objects("Requests");
+    if (requests.isEmpty() || requests.size() > MOST) {
+      throw Fields.invalid("Requests", "must list 1 to " + MOST + " requests");
+    }
+    List<Fields.Members> versions = fields.objects("Versions");
+    if (versions.size() > MOST_VERSIONS) {
+      throw Fields.invalid("Versions", "must not list more than " + MOST_VERSIONS + " objects");
+    }
+    List<Write> writes = new ArrayList<>();
+    for (Fields.Members request : requests) {
+      try {
+        writes.add(write(request, log, administrator));
+      } catch (RejectedException fault) {
+        throw new RejectedException(
+            AllOrNone.numbered(writes.size() + 1, requests.size(), fault.rejection()));
+      }
+    }
+    return new Requests(List.copyOf(writes), versions.stream().map(SeenVersion::of).toList());
+  }
+
+  private static Write write(
+      Fields.Members request, Supplier<LogMembers> log, boolean administrator) {
+    Fields fields = Fields.of(request, "Method", "Path", "Body", "RegistryAuth");
+    String method = fields.text("Method").orElse("");
+    String target = fields.text("Path").orElse("");
+    if (target.length() > LONGEST_PATH) {
+      throw Fields.invalid("Path", "must not be longer than " + LONGEST_PATH + " characters");
+    }
+    String[] parts = target.split("\\?", 2);
+    WriteTable.Row row = row(method, parts[0]);
+    if (!administrator && !row.isOpenToPlan()) {
+      throw new RejectedException(
+          Rejection.forbidden("only an administrator may plan " + row.method() + " " + row.path()));
+    }
+    byte[] body = fields.json("Body").orElse("").getBytes(StandardCharsets.UTF_8);
+    Sent sent =
+        new Sent(
+            Payload.owning(body), ApiVersion.HIGHEST, false, fields.text("RegistryAuth"), true);
+    String id = decoded(row.idIn(parts[0]).orElseThrow().replace("+", "%2B"));
+    Map<String, String> query = parts.length > 1 ? query(parts[1]) : Map.of();
+    WriteTable.Call call = new WriteTable.Call(id, query, sent, log, administrator);
+    return new Write(row.status(), row.command().apply(call));
+  }
+
+  private static WriteTable.Row row(String method, String path) {
+    return WriteTable.ROWS.stream()
+        .filter(row -> row.method().equals(method) && row.idIn(path).isPresent())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                Fields.refused(
+                    "Method and Path must name a write to /services, /nodes, /secrets or /configs,"
+                        + " the removal of a network, or Waggle's update or replace, with no API version"));
+  }
+
+  private static Map<String, String> query(String text) {
+    Map<String, String> parameters = new TreeMap<>();
+    for (String pair : text.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      parameters.putIfAbsent(decoded(parts[0]), parts.length > 1 ? decoded(parts[1]) : "");
+    }
+    return parameters;
+  }
+
+  private static String decoded(String text) {
+    try {
+      return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      throw Fields.invalid("Path", "% must be followed by two hexadecimal digits");
+    }
+  }
+
+  /** All requests in order, or none. It is pure, and may be decided on any state. */
+  public Command<AllOrNone.Results> command() {
+    AllOrNone all = AllOrNone.of(writes.stream().map(Write::command).toList());
+    return Command.of(
+        result -> all.again(result).orElseThrow(),
+        (draft, context) ->
+            versions.stream()
+                .flatMap(seen -> seen.refusal(draft).stream())
+                .findFirst()
+                .map(Verdict::<AllOrNone.Results>refused)
+                .orElseGet(() -> all.decide(draft, context)));
+  }
+
+  public Answers answers(AllOrNone.Results results) {
+    return new Answers(
+        IntStream.range(0, writes.size())
+            .mapToObj(
+                i ->
+                    new Answer(
+                        writes.get(i).status(),
+                        Optional.of(results.texts().get(i)).filter(id -> !id.isEmpty())))
+            .toList());
+  }
+}

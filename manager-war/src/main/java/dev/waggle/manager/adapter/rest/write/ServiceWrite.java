@@ -1,0 +1,132 @@
+package dev.waggle.manager.adapter.rest.write;
+
+import dev.waggle.manager.adapter.rest.PinnedSpec;
+import dev.waggle.manager.adapter.rest.VersionParameter;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.payload.PayloadReferences;
+import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.service.ServiceUpdate;
+import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Rejection.ByEngine;
+import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.validation.OlderApi;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Docker's request to create or change a service, as a command.
+ *
+ * @param warnings for the client; null for none, as in Docker's answers
+ */
+public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> warnings) {
+
+  /** What adds the digest to an image for clients that leave that to the server. */
+  public interface Pinning {
+    Pinning NONE = (spec, stored, auth) -> new PinnedSpec(spec, null);
+
+    /**
+     * The spec with its image pinned, if the client expects that.
+     *
+     * @param stored the image that the service has
+     * @param auth the credentials for the registry
+     */
+    PinnedSpec pin(
+        ServiceSpec spec,
+        Function<ClusterState, String> stored,
+        Function<ClusterState, Optional<String>> auth);
+  }
+
+  /** The query of an update, as it was sent. */
+  public record Options(String version, String rollback, String registryAuthFrom) {}
+
+  public static ServiceWrite create(Sent sent, Pinning pinning) {
+    Optional<String> auth = sent.registryAuth();
+    PinnedSpec pinned = pinning.pin(spec(sent), state -> "", state -> auth);
+    return of(sent, pinned, spec -> ServiceCommands.create(spec, auth));
+  }
+
+  public static ServiceWrite update(String id, Options options, Sent sent, Pinning pinning) {
+    ServiceSpec wanted = spec(sent);
+    long index = VersionParameter.parse("service", options.version());
+    AuthFrom from = authFrom(options.registryAuthFrom());
+    Optional<String> auth = sent.registryAuth();
+    if (isRollback(options.rollback())) {
+      return of(
+          sent,
+          new PinnedSpec(wanted, null),
+          spec -> ServiceCommands.rollback(id, new ServiceUpdate(index, spec, auth, from)));
+    }
+    PinnedSpec pinned =
+        pinning.pin(
+            wanted,
+            state -> storedImage(state, id),
+            state -> auth.or(() -> storedAuth(state, id, from)));
+    return of(
+        sent,
+        pinned,
+        spec -> ServiceCommands.update(id, new ServiceUpdate(index, spec, auth, from)));
+  }
+
+  private static ServiceWrite of(
+      Sent sent, PinnedSpec pinned, Function<ServiceSpec, Command<ServiceId>> command) {
+    return new ServiceWrite(
+        sent.amongOthers()
+            ? PayloadReferences.byName(pinned.spec(), command)
+            : command.apply(pinned.spec()),
+        pinned.warnings());
+  }
+
+  private static String storedImage(ClusterState state, String id) {
+    return References.service(state, id)
+        .orThrow()
+        .spec()
+        .taskTemplateOrEmpty()
+        .containerSpec()
+        .map(ContainerSpec::imageOrEmpty)
+        .orElse("");
+  }
+
+  private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
+    Service.Bookkeeping kept = References.service(state, id).orThrow().bookkeeping();
+    return from == AuthFrom.SPEC ? kept.registryAuth() : kept.previousRegistryAuth();
+  }
+
+  private static boolean isRollback(String rollback) {
+    if (rollback.isEmpty() || rollback.equals("none")) {
+      return false;
+    }
+    if (rollback.equals("previous")) {
+      return true;
+    }
+    throw new RejectedException(
+        new ByEngine(EngineKind.SYSTEM, "unrecognized rollback option " + rollback));
+  }
+
+  private static AuthFrom authFrom(String word) {
+    return switch (word) {
+      case "", "spec" -> AuthFrom.SPEC;
+      case "previous-spec" -> AuthFrom.PREVIOUS_SPEC;
+      default ->
+          throw new RejectedException(
+              Rejection.badParameter("invalid registryAuthFrom '" + word + "'"));
+    };
+  }
+
+  /** Fields that are newer than the asked version are dropped without a word, as Docker does. */
+  private static ServiceSpec spec(Sent sent) {
+    ServiceSpec spec = sent.decode(ServiceSpec.class);
+    return sent.versionNamed()
+        ? OlderApi.request(spec, sent.version().minor())
+        : OlderApi.unversioned(spec);
+  }
+}

@@ -1,0 +1,127 @@
+package dev.waggle.manager.core.payload;
+
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Unchanged;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.PayloadSize;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.update.SpecChange;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.validation.Violation;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * How a secret or config changes under its name: a new object takes over the name, and the old one
+ * keeps its id and bytes. So bytes never change under an id, and a rollback restores the old ones.
+ */
+record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T> kind) {
+  static final String LABEL = "dev.waggle.on-change";
+  private static final String REPLACE = "replace";
+
+  /** Whether the spec has the label that lets Docker's requests replace. */
+  static boolean isAskedBy(PayloadSpec spec) {
+    return REPLACE.equals(spec.labelsOrEmpty().get(LABEL));
+  }
+
+  /**
+   * Refuses a misspelt value, which would only show when the bytes change.
+   *
+   * @throws RejectedException 400
+   */
+  static void checkLabel(PayloadSpec spec) {
+    if (spec.labelsOrEmpty().containsKey(LABEL) && !isAskedBy(spec)) {
+      throw new RejectedException(
+          Rejection.invalidArgument("label " + LABEL + " must have the value " + REPLACE));
+    }
+  }
+
+  /**
+   * Gives the name other bytes, with or without the label, and updates the services that use it.
+   *
+   * @param version that the client saw, if the change depends on it
+   * @param renewed a new object like the stored one but for its bytes, or why there can be none
+   */
+  Command<Replaced> command(
+      String reference,
+      Optional<Long> version,
+      BiFunction<T, DecisionContext, Verdict<T>> renewed) {
+    return Command.of(
+        Replaced::parse,
+        (draft, context) ->
+            kind.meant()
+                .apply(draft.state(), reference)
+                .then(stored -> unchanged(draft, stored, version))
+                .then(
+                    stored ->
+                        renewed
+                            .apply(stored, context)
+                            .then(next -> everywhere(draft, stored, next, context))));
+  }
+
+  private Verdict<T> unchanged(Draft draft, T stored, Optional<Long> version) {
+    return superseded(stored)
+        .or(() -> Unchanged.since(draft, stored, kind.word() + " " + stored.name(), version))
+        .map(Verdict::<T>refused)
+        .orElseGet(() -> Verdict.accepted(stored));
+  }
+
+  /** Why it cannot be changed: it is only kept for those who still use it. */
+  Optional<Rejection> superseded(T stored) {
+    return stored
+        .bookkeeping()
+        .map(
+            mark ->
+                Rejection.conflict(
+                    "%s %s has been replaced: the name %s has a newer id"
+                        .formatted(kind.word(), stored.key(), stored.name())));
+  }
+
+  /** Replaces the object, and its id in the spec of every service. A job does not run for that. */
+  Verdict<Replaced> everywhere(Draft draft, T stored, T next, DecisionContext context) {
+    if (stored.spec().data().equals(next.spec().data())
+        && stored.spec().templating().equals(next.spec().templating())) {
+      return Verdict.accepted(new Replaced(stored.key(), false));
+    }
+    List<T> former = kind.contents(draft.state(), stored);
+    Set<String> ids = former.stream().map(T::key).collect(Collectors.toSet());
+    return takeOver(draft, stored, next, context)
+        .then(
+            id -> {
+              for (Service service : kind.usersOf(draft.state(), former)) {
+                ServiceSpec spec = PayloadReferences.moved(service.spec(), ids, next.key());
+                draft.put(SpecChange.onTop(draft, service, spec, context));
+              }
+              return Verdict.accepted(new Replaced(next.key(), true));
+            });
+  }
+
+  /** Replaces the object and touches no service. */
+  Verdict<I> takeOver(Draft draft, T stored, T next, DecisionContext context) {
+    // An older manager would drop the mark, and have two objects of one name.
+    Optional<Rejection> refusal = PayloadRules.full(draft.state(), PayloadSize.of(next));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    draft.put(stored.supersededBy(next.key(), context.wallClock()));
+    draft.put(next);
+    return Verdict.accepted(kind.idOf(next));
+  }
+
+  /** The fault of new bytes, as a refusal that names the field. */
+  static <T> Verdict<T> checked(Optional<Violation> fault, T next) {
+    return fault
+        .map(found -> Verdict.<T>refused(Rejection.badParameter("invalid Data: " + found.text())))
+        .orElseGet(() -> Verdict.accepted(next));
+  }
+}
