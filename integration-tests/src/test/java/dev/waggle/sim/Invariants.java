@@ -32,6 +32,7 @@ final class Invariants {
   private final NodeChecks nodes;
   private final StartChecks starts;
   private final UpdateChecks updates;
+  private final PayloadChecks payloads;
   private final Map<String, Set<TaskId>> attempts = new HashMap<>();
   private ClusterState newest = ClusterState.empty();
   private int checks;
@@ -42,6 +43,7 @@ final class Invariants {
     this.nodes = new NodeChecks(world, this);
     this.starts = new StartChecks(world, this);
     this.updates = new UpdateChecks(this);
+    this.payloads = new PayloadChecks(this);
   }
 
   /** A broken invariant, with all that is needed to look for the cause. */
@@ -148,6 +150,7 @@ final class Invariants {
       nodes.checkDown(before, after);
     }
     starts.changed(event);
+    payloads.changed(event, newest);
     if (event.after().orElse(null) instanceof Task after) {
       if (event.before().orElse(null) instanceof Task before) {
         checkTask(before, after);

@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * A service whose tasks use a secret moves over the swarm, changes to another secret and goes,
- * while machines fail: {@link SecretReach} holds at every message, and in the end nobody knows a
- * thing.
+ * A service whose tasks use a secret moves over the swarm, changes to another secret, has that
+ * replaced, and goes, while machines fail: {@link SecretReach} holds at every message, and in the
+ * end nobody knows a thing.
  */
 class SecretsSimTest {
   private static final int RUNS = 8;
@@ -69,8 +69,9 @@ class SecretsSimTest {
     world.faults().everything();
     for (int i = 0; i < TROUBLES; i++) {
       work.trouble();
-      Secret next = i % 2 == 0 ? second : first;
+      Secret next = world.state().secretNamed((i % 2 == 0 ? second : first).name()).orElseThrow();
       operator.update(KEEPER, next.name(), spec -> uses(spec, next), spec -> using(spec, next));
+      replace(operator, next.name(), Payload.of(new byte[] {(byte) i}));
     }
     work.heal();
     operator.remove(KEEPER);
@@ -78,6 +79,17 @@ class SecretsSimTest {
         "nobody knows a secret of a service that is gone",
         Budgets.LEADER + Budgets.DOWN + Budgets.STUCK + Budgets.ATTEMPTS,
         () -> knowing(world) == 0);
+    world.await(
+        "what was superseded is removed",
+        Budgets.LEADER + Budgets.DOWN + Budgets.STUCK + Budgets.ATTEMPTS,
+        () -> world.state().supersededSecrets().isEmpty());
+  }
+
+  private static void replace(Operator operator, String name, Payload bytes) {
+    operator.achieve(
+        "replace secret " + name,
+        state -> state.secretNamed(name).orElseThrow().spec().data().equals(Optional.of(bytes)),
+        state -> SecretCommands.replace(name, bytes, Optional.empty()));
   }
 
   private static Secret secret(Operator operator, String name) {

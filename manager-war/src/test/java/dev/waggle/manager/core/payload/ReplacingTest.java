@@ -1,0 +1,266 @@
+package dev.waggle.manager.core.payload;
+
+import static dev.waggle.manager.core.payload.Payloads.config;
+import static dev.waggle.manager.core.payload.Payloads.configRef;
+import static dev.waggle.manager.core.payload.Payloads.secret;
+import static dev.waggle.manager.core.payload.Payloads.secretRef;
+import static dev.waggle.manager.core.payload.Payloads.using;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Decider;
+import dev.waggle.manager.core.decision.Stamps;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.query.ConfigList;
+import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.query.SecretList;
+import dev.waggle.manager.core.reap.PayloadReaper;
+import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.PayloadIds;
+import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.id.SecretId;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReplacingTest {
+  private static final Map<String, String> LABEL = Map.of(Replacing.LABEL, "replace");
+
+  private final Desk desk = new Desk(Clusters.cluster());
+
+  private SecretId created(String name) {
+    return desk.done(SecretCommands.create(secret(name, "old").withLabels(LABEL)));
+  }
+
+  private static ServiceSpec user(String name, SecretId id) {
+    return using(name, List.of(secretRef("pw", id.value())), List.of());
+  }
+
+  private void create(ServiceSpec spec) {
+    desk.done(ServiceCommands.create(spec, Optional.of("auth")));
+  }
+
+  private Service service(String name) {
+    return desk.state().serviceNamed(name).orElseThrow();
+  }
+
+  private static Set<String> ids(ServiceSpec spec) {
+    return PayloadIds.of(spec.taskTemplateOrEmpty());
+  }
+
+  private Secret current() {
+    return desk.state().secretNamed("pw").orElseThrow();
+  }
+
+  private static Command<Replaced> replace(String reference, String text) {
+    return SecretCommands.replace(reference, Payloads.bytes(text), Optional.empty());
+  }
+
+  /** As {@code docker stack deploy} does it. */
+  private Command<SecretId> deploy(SecretSpec spec) {
+    return SecretCommands.update("pw", current().version().index(), spec);
+  }
+
+  private void decide(Decider decider) {
+    desk.done(
+        (draft, context) -> {
+          draft.markEverything();
+          decider.decide(draft, context);
+          return Verdict.accepted("");
+        });
+  }
+
+  @Test
+  void a_new_object_takes_over_the_name_and_all_users() {
+    SecretId old =
+        desk.done(SecretCommands.create(secret("pw", "old").withLabels(Map.of("a", "b"))));
+    create(user("web", old));
+    create(user("job", old).withMode(new ServiceMode.GlobalJob()));
+    Service job = service("job");
+
+    Replaced replaced = desk.done(replace("pw", "new"));
+
+    ClusterState loaded = ClusterState.of(desk.state().snapshot());
+    assertThat(SecretList.of(loaded, Map.of()).orThrow()).containsExactly(current());
+    assertThat(current().key()).isEqualTo(replaced.id()).isNotEqualTo(old.value());
+    assertThat(current().spec().data()).contains(Payloads.bytes("new"));
+    assertThat(current().spec().labelsOrEmpty()).containsEntry("a", "b");
+    Secret kept = References.secret(loaded, old.value()).orThrow();
+    assertThat(kept.spec().data()).contains(Payloads.bytes("old"));
+    assertThat(EngineJson.api().toJson(kept)).doesNotContain("Bookkeeping");
+    assertThat(EngineJson.log().fromCbor(EngineJson.log().toCbor(kept), Secret.class))
+        .isEqualTo(kept);
+    assertThat(ids(service("web").spec())).containsExactly(replaced.id());
+    assertThat(ids(service("web").previousSpec().orElseThrow())).containsExactly(old.value());
+    assertThat(service("web").bookkeeping().registryAuth()).contains("auth");
+    assertThat(ids(service("job").spec())).containsExactly(replaced.id());
+    assertThat(service("job").jobStatus()).isEqualTo(job.jobStatus());
+  }
+
+  @Test
+  void a_config_is_replaced_in_the_same_way() {
+    ConfigId old = desk.done(ConfigCommands.create(config("page", "old")));
+    create(using("web", List.of(), List.of(configRef("page", old.value()))));
+
+    Replaced replaced =
+        desk.done(ConfigCommands.replace("page", Payloads.bytes("new"), Optional.empty()));
+
+    assertThat(ConfigList.of(desk.state(), Map.of()).orThrow())
+        .extracting(Config::key)
+        .containsExactly(replaced.id());
+    assertThat(ids(service("web").spec())).containsExactly(replaced.id());
+  }
+
+  @Test
+  void the_same_bytes_change_nothing() {
+    SecretId old = created("pw");
+    Secret before = current();
+
+    assertThat(desk.done(replace("pw", "old"))).isEqualTo(new Replaced(old.value(), false));
+    assertThat(created("pw")).isEqualTo(old);
+    assertThat(desk.state().secrets().stream()).containsExactly(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_repeated_request_gets_the_same_result(boolean changed) {
+    Replaced result = new Replaced(Clusters.id("x"), changed);
+
+    assertThat(replace("pw", "new").again(result.toString())).contains(result);
+  }
+
+  @Test
+  void what_was_replaced_meanwhile_is_a_conflict() {
+    SecretId old = created("pw");
+    long seen = current().version().index();
+    desk.done(replace("pw", "new"));
+
+    assertThat(desk.refused(() -> replace(old.value(), "newer"))).contains("has been replaced");
+    assertThat(desk.refused(() -> SecretCommands.update(old.value(), seen, secret("pw", ""))))
+        .contains("has been replaced");
+    assertThat(
+            desk.refused(
+                () -> SecretCommands.replace("pw", Payloads.bytes("x"), Optional.of(seen))))
+        .contains("secret pw has changed since");
+  }
+
+  @Test
+  void new_bytes_are_checked_as_those_of_a_new_secret() {
+    created("pw");
+    String large = "x".repeat(512_000);
+
+    assertThat(desk.refused(() -> replace("pw", large)))
+        .startsWith("invalid Data: secret data must");
+    assertThat(desk.refused(() -> deploy(secret("pw", large).withLabels(LABEL))))
+        .contains("less than 512000");
+    assertThat(
+            desk.refused(
+                () -> deploy(secret("pw", "x").withLabels(Map.of(Replacing.LABEL, "yes")))))
+        .contains("must have the value replace");
+  }
+
+  @Test
+  void create_replaces_only_if_both_have_the_label() {
+    create(user("web", created("pw")));
+    desk.done(SecretCommands.create(secret("plain", "old")));
+
+    assertThat(desk.refused(() -> SecretCommands.create(secret("pw", "new"))))
+        .contains("already exists");
+    for (String name : List.of("plain", "PW")) {
+      assertThat(desk.refused(() -> SecretCommands.create(secret(name, "new").withLabels(LABEL))))
+          .contains("already exists");
+    }
+    SecretId next = desk.done(SecretCommands.create(secret("pw", "new").withLabels(LABEL)));
+    assertThat(ids(service("web").spec())).containsExactly(next.value());
+  }
+
+  @Test
+  void an_update_with_the_label_touches_no_service_and_info_says_so_later() {
+    SecretId old = created("pw");
+    create(user("web", old));
+    Service before = service("web");
+    assertThat(desk.refused(() -> deploy(secret("pw", "new"))))
+        .endsWith("only updates to Labels are allowed");
+    assertThat(
+            desk.refused(
+                () -> SecretCommands.update("pw", 0, secret("pw", "new").withLabels(LABEL))))
+        .endsWith("out of sequence");
+
+    desk.done(deploy(secret("pw", "new").withLabels(LABEL)));
+
+    assertThat(current().id()).isNotEqualTo(old);
+    assertThat(service("web")).isEqualTo(before);
+    Instant then = current().createdAt();
+    assertThat(OutdatedUsers.warnings(desk.state(), then.plusSeconds(299))).isEmpty();
+    assertThat(OutdatedUsers.warnings(desk.state(), then.plusSeconds(301)))
+        .singleElement()
+        .asString()
+        .endsWith("run: docker service update --secret-rm pw --secret-add pw web");
+    desk.done(replace("pw", "newer"));
+    assertThat(OutdatedUsers.warnings(desk.state(), then.plusSeconds(301))).isEmpty();
+  }
+
+  @Test
+  void remove_takes_all_contents_of_the_name_and_none_that_is_used() {
+    create(user("web", created("pw")));
+    desk.done(deploy(secret("pw", "new").withLabels(LABEL)));
+
+    assertThat(desk.refused(() -> SecretCommands.remove("pw"))).endsWith("following service: web");
+    desk.done(ServiceCommands.remove("web"));
+    desk.done(SecretCommands.remove("pw"));
+    assertThat(desk.state().secrets().isEmpty()).isTrue();
+    assertThat(desk.state().payloadBytes()).isZero();
+  }
+
+  @Test
+  void the_reaper_waits_for_specs_and_tasks() {
+    SecretId old = created("pw");
+    create(user("web", old));
+    desk.done(deploy(secret("pw", "second").withLabels(LABEL)));
+    decide(new PayloadReaper());
+    assertThat(desk.state().secrets().contains(old)).as("in the current spec").isTrue();
+
+    desk.done(replace("pw", "third"));
+    decide(new PayloadReaper());
+    assertThat(desk.state().supersededSecrets())
+        .as("in the previous spec")
+        .extracting(Secret::id)
+        .containsExactly(old);
+
+    SecretId third = current().id();
+    decide(new ReplicatedOrchestrator());
+    desk.done(replace("pw", "fourth"));
+    desk.done(replace("pw", "fifth"));
+    decide(new PayloadReaper());
+    assertThat(desk.state().supersededSecrets())
+        .as("in a task")
+        .extracting(Secret::id)
+        .contains(third)
+        .doesNotContain(old);
+
+    Task task = desk.state().tasksOf(service("web").id()).get(0);
+    TaskStatus ended = TaskStatus.of(Instant.EPOCH, TaskState.SHUTDOWN, "");
+    decide((draft, context) -> draft.put(Stamps.observed(task, ended, context)));
+    decide(new PayloadReaper());
+    assertThat(desk.state().secrets().contains(third)).isFalse();
+  }
+}
