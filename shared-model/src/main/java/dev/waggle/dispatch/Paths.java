@@ -1,7 +1,5 @@
 package dev.waggle.dispatch;
 
-import org.jgroups.protocols.raft.RAFT;
-
 /**
  * The paths beside Docker's: what nodes ask of managers, and what operators ask of Waggle. A table
  * in the gate says for each of them to whom it is open and which manager answers.

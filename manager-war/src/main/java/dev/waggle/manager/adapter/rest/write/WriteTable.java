@@ -11,8 +11,6 @@ import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.POST;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
