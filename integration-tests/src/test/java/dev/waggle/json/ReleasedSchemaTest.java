@@ -74,7 +74,11 @@ class ReleasedSchemaTest {
           "ManagerMessage.LaterLife",
           "answers agents that say which life they follow",
           "ManagerMessage.Networks",
-          "goes to agents that report on networks");
+          "goes to agents that report on networks",
+          "StoredObject.ConsoleSession",
+          "is stored only in format 3, which waits for all managers (StateFormat)",
+          "ObjectKind.CONSOLE_SESSION",
+          "names only objects of that kind");
 
   private final List<String> troubles = new ArrayList<>();
   private final Set<List<String>> seen = new HashSet<>();

@@ -13,8 +13,10 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.model.object.Cluster;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -99,7 +101,8 @@ final class SimSession {
             Optional.of(host.name() + PORT),
             Descriptions.of(host.name()),
             agent.follows(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.of(Cluster.FORMAT));
     byte[] bytes = Wire.of(hello);
     Runnable none = () -> ended(mine, Ending.NO_SESSION);
     world

@@ -3,6 +3,7 @@ package dev.waggle.dispatch;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.NodeDescription;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -23,6 +24,8 @@ public sealed interface AgentMessage {
    * @param life the only life of the swarm whose managers it follows now, as the number of its
    *     epoch; empty if it follows any, as older versions do
    * @param trust the mark of the credentials on its disk; empty from older versions
+   * @param readsFormat the newest format of the state that its version reads; empty from older
+   *     versions
    */
   @RecordBuilder
   record Hello(
@@ -33,10 +36,11 @@ public sealed interface AgentMessage {
       Optional<String> probeAddress,
       NodeDescription description,
       OptionalLong life,
-      Optional<String> trust)
+      Optional<String> trust,
+      OptionalLong readsFormat)
       implements AgentMessage, AgentMessageHelloBuilder.With {
 
-    /** One that follows whoever leads. */
+    /** One of this version that follows whoever leads. */
     public Hello(
         int format,
         NodeId nodeId,
@@ -52,7 +56,8 @@ public sealed interface AgentMessage {
           probeAddress,
           description,
           OptionalLong.empty(),
-          Optional.empty());
+          Optional.empty(),
+          OptionalLong.of(Cluster.FORMAT));
     }
 
     /** The same from a node that follows that life only. */

@@ -87,7 +87,8 @@ public final class Brief {
         said.probeAddress().map(Brief::text),
         description(said.description()),
         said.life(),
-        said.trust().map(Brief::text));
+        said.trust().map(Brief::text),
+        said.readsFormat());
   }
 
   /** What a node says of networks; a trouble tells if that is not all. */

@@ -44,6 +44,9 @@ public final class Headers {
   /** {@code leader}: hand an agent's request on to the leader, which the agent cannot reach. */
   public static final String RELAY = "X-Waggle-Relay";
 
+  /** The half of a console session that is not its cookie. It goes no further than the gate. */
+  public static final String KEY = "X-Waggle-Key";
+
   // On answers.
 
   /** This manager has decided nothing: the next leader may be asked. */

@@ -2,6 +2,7 @@ package dev.waggle.dispatch;
 
 import dev.waggle.model.spec.Availability;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * {@code POST /waggle/v1/join}: a machine asks to become a node.
@@ -13,6 +14,8 @@ import java.util.Optional;
  * @param raftAddr host and port of its Raft door, used if it becomes a manager; empty likewise
  * @param greeting what both doors say to whoever connects while it asks, so that a manager which
  *     the others could not reach is found out before it is one; older versions say nothing
+ * @param readsFormat the newest format of the state that its version reads; empty from older
+ *     versions
  */
 public record JoinRequest(
     String token,
@@ -21,7 +24,8 @@ public record JoinRequest(
     Optional<String> addr,
     Optional<String> raftAddr,
     Optional<String> dataPathAddr,
-    Optional<String> greeting) {
+    Optional<String> greeting,
+    OptionalLong readsFormat) {
 
   /** As older versions ask: nobody greets. */
   public JoinRequest(
@@ -31,7 +35,15 @@ public record JoinRequest(
       Optional<String> addr,
       Optional<String> raftAddr,
       Optional<String> dataPathAddr) {
-    this(token, certificateRequest, availability, addr, raftAddr, dataPathAddr, Optional.empty());
+    this(
+        token,
+        certificateRequest,
+        availability,
+        addr,
+        raftAddr,
+        dataPathAddr,
+        Optional.empty(),
+        OptionalLong.empty());
   }
 
   @Override

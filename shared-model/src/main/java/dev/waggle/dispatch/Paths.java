@@ -52,5 +52,18 @@ public final class Paths {
   public static final String REPLACE_SECRET = V1 + "/secrets/{id}/replace";
   public static final String REPLACE_CONFIG = V1 + "/configs/{id}/replace";
 
+  // The console's links and sessions.
+
+  public static final String CONSOLE = V1 + "/console";
+  public static final String CONSOLE_LINKS = CONSOLE + "/links";
+
+  /** The caller's own. */
+  public static final String CONSOLE_SESSION = CONSOLE + "/session";
+
+  public static final String CONSOLE_SESSIONS = CONSOLE + "/sessions";
+
+  /** Where a manager has the leader store a change of the sessions. */
+  public static final String CONSOLE_CHANGES = CONSOLE + "/changes";
+
   private Paths() {}
 }

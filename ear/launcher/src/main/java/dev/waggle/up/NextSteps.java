@@ -20,12 +20,16 @@ final class NextSteps {
   static List<String> basics(Path socket) {
     String host = "unix://" + socket;
     return List.of(
-        "export DOCKER_HOST="
-            + (host.matches("[\\w./:@+-]+") ? host : "'" + host.replace("'", "'\\''") + "'"),
+        "export DOCKER_HOST=" + quoted(host),
         "docker node ls",
         "docker service ls",
         "docker service scale " + SwarmSetup.SERVICE + "=10",
         "docker service logs --tail 1 " + SwarmSetup.SERVICE);
+  }
+
+  /** The text as one word of a shell. */
+  static String quoted(String text) {
+    return text.matches("[\\w./:@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
   /**

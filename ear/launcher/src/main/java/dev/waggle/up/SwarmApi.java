@@ -8,6 +8,8 @@ import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.api.LinkGrant;
+import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.object.JoinTokens;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
@@ -169,6 +171,14 @@ final class SwarmApi {
     String json = EngineJson.api().toJson(request);
     return decoded(
         Paths.CLIENTS, call(() -> http.post(Paths.CLIENTS, json, MEMBERSHIP)), ClientGrant.class);
+  }
+
+  LinkGrant consoleLink(LinkRequest request) throws Refused {
+    String json = EngineJson.api().toJson(request);
+    return decoded(
+        Paths.CONSOLE_LINKS,
+        call(() -> http.post(Paths.CONSOLE_LINKS, json, MEMBERSHIP)),
+        LinkGrant.class);
   }
 
   List<ClientSummary> clients() throws Refused {

@@ -1,5 +1,7 @@
 package dev.waggle.up;
 
+import dev.waggle.model.api.LinkGrant;
+import dev.waggle.model.api.LinkRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -171,6 +173,32 @@ public final class Up {
         "Ctrl-C stops the nodes"
             + (containers ? " and their published ports" : "")
             + ", not the tasks; the next bin/waggle up resumes this swarm");
+    sayLink(api);
+  }
+
+  /** The link makes its reader root, so it stays out of a log file and the journal. */
+  private static void sayLink(SwarmApi api) {
+    String command =
+        "bin/waggle console --data-dir "
+            + NextSteps.quoted(String.valueOf(api.socket().getParent()));
+    if (ConsoleCommand.isLog(Path.of("/proc/self/fd/1"))) {
+      Console.say("this output goes to a log, so it has no link to the console; run: " + command);
+      return;
+    }
+    try {
+      LinkGrant grant =
+          api.consoleLink(
+              new LinkRequest(ConsoleCommand.user(), Optional.empty(), Optional.empty()));
+      grant.warning().ifPresent(Console::say);
+      Console.say(
+          "open the console with this link, once, within 10 minutes; for another one run: "
+              + command);
+      System.out.println();
+      System.out.println("  " + grant.link());
+      System.out.println();
+    } catch (SwarmApi.Refused e) {
+      Console.say("no link to the console: " + e.getMessage() + "; try again with: " + command);
+    }
   }
 
   private static boolean lacksOwnService(SwarmApi api) {

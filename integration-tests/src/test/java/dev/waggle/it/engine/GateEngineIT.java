@@ -9,6 +9,7 @@ import dev.waggle.manager.adapter.gate.GateConfig;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
@@ -72,6 +73,7 @@ class GateEngineIT {
                 Optional::empty,
                 shown -> Certificates.Worth.VALID,
                 Clients.NONE,
+                People.NONE,
                 () -> Optional.of("ours")),
             GateSecret.random());
     Path socket = dir.resolve("waggle.sock");

@@ -1,6 +1,7 @@
 package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.node.Addresses;
+import dev.waggle.manager.app.console.ConsoleOptions;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.meta.Extra;
 import java.net.URI;
@@ -21,6 +22,7 @@ import org.eclipse.microprofile.config.Config;
  * @param moved the data directory was moved to this machine on purpose
  * @param acceptCut the name of the damaged last record of the log that is accepted as lost, or true
  * @param exitOnFailure whether a failed start ends the JVM
+ * @param console where the console listens
  */
 public record ManagerConfig(
     Path dataDir,
@@ -33,7 +35,8 @@ public record ManagerConfig(
     String hostname,
     boolean moved,
     Optional<String> acceptCut,
-    boolean exitOnFailure) {
+    boolean exitOnFailure,
+    ConsoleOptions console) {
 
   /**
    * @throws IllegalArgumentException with one line that names the setting that is wrong
@@ -57,7 +60,11 @@ public record ManagerConfig(
             text(config, "waggle.hostname").orElse(hostname),
             text(config, "waggle.moved").filter("true"::equals).isPresent(),
             text(config, "waggle.accept.cut").filter(name -> !name.equals("false")),
-            text(config, "waggle.exit.on.failure").filter("true"::equals).isPresent());
+            text(config, "waggle.exit.on.failure").filter("true"::equals).isPresent(),
+            ConsoleOptions.of(
+                text(config, "waggle.console"),
+                text(config, "waggle.console.cert"),
+                text(config, "waggle.console.key")));
     read.joinRequest();
     return read;
   }

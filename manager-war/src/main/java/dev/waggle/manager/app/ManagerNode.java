@@ -12,6 +12,11 @@ import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.observe.ManagerCondition;
 import dev.waggle.manager.adapter.raft.RaftGroup;
+import dev.waggle.manager.app.console.ConsoleCertificate;
+import dev.waggle.manager.app.console.ConsolePort;
+import dev.waggle.manager.app.console.KnownSessions;
+import dev.waggle.manager.app.console.LeaderStore;
+import dev.waggle.manager.app.console.Reception;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
@@ -20,6 +25,8 @@ import dev.waggle.manager.app.membership.Steps;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.session.Asker;
+import dev.waggle.manager.core.session.ConsoleDesk;
 import dev.waggle.node.SharedSocket;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -40,6 +47,7 @@ final class ManagerNode implements AutoCloseable {
   private final NodeMembership membership;
   private final LocalHost host;
   private final RemoteClients clients;
+  private final Reception.Parts console;
   private final Gate gate;
 
   /**
@@ -70,6 +78,17 @@ final class ManagerNode implements AutoCloseable {
             clock);
     this.host = new LocalHost(config.engineSocket(), config.hostname(), home.directory());
     this.clients = membership.newClients();
+    CurrentManager current = membership.current();
+    KnownSessions sessions = new KnownSessions(current::known, config.hostname(), clock);
+    ConsoleCertificate certificate =
+        new ConsoleCertificate(config.console(), home.directory(), clients::named);
+    this.console =
+        new Reception.Parts(
+            sessions,
+            new ConsolePort(config.console(), home.directory(), this::gate, sessions, certificate),
+            new LeaderStore(current, membership.peers()),
+            current::stale,
+            membership.lifecycle()::local);
     this.gate =
         new Gate(
             new GateConfig(
@@ -83,6 +102,7 @@ final class ManagerNode implements AutoCloseable {
                 membership::clientTls,
                 membership.certificates(),
                 clients,
+                sessions,
                 membership::swarmId),
             secret);
     gate.callNodesOf(membership.current()::known);
@@ -124,6 +144,7 @@ final class ManagerNode implements AutoCloseable {
                 LOG.log(
                     Level.INFO,
                     "node " + config.hostname() + " listens on unix://" + home.socket());
+                console.port().start();
                 config.engineSocket().ifPresent(this::openForContainers);
               } else {
                 StartUp.fail(failure.getCause() == null ? failure : failure.getCause());
@@ -187,6 +208,15 @@ final class ManagerNode implements AutoCloseable {
     return clients;
   }
 
+  /** The console's desk for one request. */
+  ConsoleDesk console(Asker asker) {
+    return new Reception(console, asker);
+  }
+
+  long consoleRefusals() {
+    return console.sessions().refusals();
+  }
+
   LocalHost host() {
     return host;
   }
@@ -197,6 +227,7 @@ final class ManagerNode implements AutoCloseable {
    */
   @Override
   public void close() {
+    console.port().close();
     gate.close();
     membership.close();
     history.close();

@@ -3,6 +3,7 @@ package dev.waggle.manager.app;
 import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.agentlink.Prober;
 import dev.waggle.manager.adapter.gate.GateFilter;
+import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.observe.ManagerMonitor;
 import dev.waggle.manager.adapter.rest.EngineHeaders;
@@ -18,6 +19,9 @@ import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.dispatch.AgentDesk;
 import dev.waggle.manager.core.history.HistoryReader;
+import dev.waggle.manager.core.session.Asker;
+import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.node.ServerStart;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
@@ -51,6 +55,7 @@ public class ManagerWiring {
       servlets.setAttribute(GateFilter.SECRET, started.secret());
     }
     node = Optional.of(started);
+    metrics.gauge("waggle_console_refusals", started::consoleRefusals);
     observe(started.history(), metrics);
     new ManagerMonitor(started::condition).register(metrics);
     opening = Optional.of(ServerStart.then(() -> open(started)));
@@ -109,6 +114,21 @@ public class ManagerWiring {
             actor(request).map(node()::onThisNode),
             "stale".equalsIgnoreCase(request.getHeader(Headers.READ))),
         index -> request.setAttribute(EngineHeaders.SHOWN_INDEX, index));
+  }
+
+  /** One for each request. None of these is forwarded, so the gate's caller is who asks. */
+  @Produces
+  @RequestScoped
+  ConsoleDesk consoleDesk(HttpServletRequest request) {
+    Optional<ConsoleSessionId> session =
+        Optional.ofNullable(request.getHeader(Headers.CALLER))
+            .flatMap(Caller::parse)
+            .flatMap(
+                caller ->
+                    caller instanceof Caller.Person person
+                        ? Optional.of(person.session())
+                        : Optional.empty());
+    return node().console(new Asker(actor(request).map(node()::onThisNode).orElse(""), session));
   }
 
   private static Optional<String> actor(HttpServletRequest request) {

@@ -29,6 +29,9 @@ public record Cluster(
     Optional<JoinTokens> joinTokens,
     Bookkeeping bookkeeping)
     implements StoredObject, AnswerForm<Cluster>, ClusterBuilder.With {
+  /** The newest format of the state that this version reads. */
+  public static final long FORMAT = 3;
+
   public Cluster {
     defaultAddrPool = defaultAddrPool.map(Copies::of);
   }
@@ -64,7 +67,8 @@ public record Cluster(
    * @param rootRotation the root that is being brought in
    * @param lastForcedRotation {@code ForceRotate} that was last acted on
    * @param epoch counts forced new clusters
-   * @param format of the state, which leaders write: 2 since it has overlay networks
+   * @param format of the state, which leaders write: 2 since it has overlay networks, 3 since it
+   *     has held what only {@link #FORMAT} knows
    * @param nextRaftNumber next {@code n} for a Raft id {@code <node id>.<n>}
    * @param removedNodes node id to the cluster time until which its certificate stays refused
    * @param settings settings of our own

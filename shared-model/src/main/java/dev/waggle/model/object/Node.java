@@ -63,6 +63,8 @@ public record Node(
    *     ended; empty as long as it is valid
    * @param network empty until it has reported on networks
    * @param trust the {@link TrustMark} last reported; older versions report none
+   * @param readsFormat the newest format of the state that it last reported to read; older versions
+   *     report none
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -77,7 +79,8 @@ public record Node(
       Optional<ProbeTarget> probe,
       OptionalLong certificateEndedMillis,
       Optional<NodeNetwork> network,
-      Optional<String> trust)
+      Optional<String> trust,
+      OptionalLong readsFormat)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -96,7 +99,8 @@ public record Node(
             Optional.empty(),
             OptionalLong.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
 
     public Bookkeeping withCertificatePem(String pem) {
       return withCertificatePem(Optional.of(pem));

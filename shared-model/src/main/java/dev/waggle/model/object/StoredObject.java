@@ -4,7 +4,16 @@ import dev.waggle.model.meta.Version;
 
 /** What the replicated state holds, each kind in a table of its own. */
 public sealed interface StoredObject
-    permits Node, Service, Task, Network, Secret, Config, Volume, Cluster, RetainedSpec {
+    permits Node,
+        Service,
+        Task,
+        Network,
+        Secret,
+        Config,
+        Volume,
+        Cluster,
+        RetainedSpec,
+        ConsoleSession {
   /** Key in its table: the identity, or what {@link RetainedSpec} says. */
   String key();
 

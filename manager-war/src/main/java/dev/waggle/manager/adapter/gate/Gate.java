@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.gate.access.Trust;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.listener.ClusterListener;
+import dev.waggle.manager.adapter.gate.listener.ConsoleListener;
 import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.gate.listener.SocketListener;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
@@ -33,13 +34,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's outside listeners: the local unix socket and the cluster port with mutual TLS. Both
- * lead to the server on loopback, to the leader or to the host's engine, see {@code Routes}. Each
- * listener is opened and closed by itself, as often as wanted. Safe for use by several threads;
- * nothing here may be called from a {@link #whenGone} action but {@code whenGone}.
+ * The node's outside listeners: the local unix socket, the cluster port with mutual TLS, and the
+ * console's port. All lead to the server on loopback, to the leader or to the host's engine, see
+ * {@code Routes}. Each listener is opened and closed by itself, as often as wanted. Safe for use by
+ * several threads; nothing here may be called from a {@link #whenGone} action but {@code whenGone}.
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
@@ -57,6 +59,7 @@ public final class Gate implements AutoCloseable {
   private Optional<SocketListener> localListener = Optional.empty();
   private Optional<SocketListener> containersListener = Optional.empty();
   private Optional<ClusterListener> clusterListener = Optional.empty();
+  private Optional<ConsoleListener> consoleListener = Optional.empty();
   private boolean closed;
 
   /**
@@ -96,7 +99,11 @@ public final class Gate implements AutoCloseable {
         new GateContext(
             limits,
             new Trust(
-                config.managers(), config.clients(), config.certificates(), config.serverTls()),
+                config.managers(),
+                config.clients(),
+                config.people(),
+                config.certificates(),
+                config.serverTls()),
             backends,
             Handlers.of(
                 config.events(), config.heartbeats(), limits, calls, () -> socketForContainers));
@@ -217,6 +224,31 @@ public final class Gate implements AutoCloseable {
   }
 
   /**
+   * Opens the console's port. The server must answer already.
+   *
+   * @param tls queried for each connection, and must not block; empty for plain HTTP
+   * @return the address that is bound
+   * @throws GateException if the port cannot be bound
+   */
+  public synchronized InetSocketAddress openConsole(
+      InetSocketAddress listen, Optional<Supplier<SSLContext>> tls) {
+    refuseIf(closed || consoleListener.isPresent(), "the console's port is open already");
+    ConsoleListener listener = ConsoleListener.open(listen, tls, context, accepting, io);
+    consoleListener = Optional.of(listener);
+    return listener.address();
+  }
+
+  /** Closes the console's port and every connection that came through it; waits for that. */
+  public void closeConsole() {
+    Optional<ConsoleListener> listener;
+    synchronized (this) {
+      listener = consoleListener;
+      consoleListener = Optional.empty();
+    }
+    listener.ifPresent(ConsoleListener::close);
+  }
+
+  /**
    * Runs the action when the client of a request leaves before its answer has ended; at once if it
    * has left already. After the answer's end the action is dropped.
    *
@@ -227,7 +259,7 @@ public final class Gate implements AutoCloseable {
     context.backends().disconnects().whenGone(connectionId, action);
   }
 
-  /** Shuts both listeners, ends their connections and removes the socket. May be called twice. */
+  /** Shuts all listeners, ends their connections and removes the socket. May be called twice. */
   @Override
   public void close() {
     Optional<SocketListener> local;
@@ -241,6 +273,7 @@ public final class Gate implements AutoCloseable {
     }
     local.ifPresent(SocketListener::close);
     containers.ifPresent(SocketListener::close);
+    closeConsole();
     closeCluster();
     enginePing.close();
     context.backends().leaderChanges().close();

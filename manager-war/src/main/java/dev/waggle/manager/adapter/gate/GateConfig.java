@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.gate.access.Managers;
+import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.agents.Heartbeats;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.EngineAddress;
@@ -26,6 +27,7 @@ import javax.net.ssl.SSLContext;
  * @param clientTls the same for connections to the leader
  * @param certificates what those are worth that clients show
  * @param clients who may use the API from another machine
+ * @param people who has a session of the console
  * @param swarm the id of this node's swarm; empty outside of one
  */
 public record GateConfig(
@@ -39,4 +41,5 @@ public record GateConfig(
     Supplier<Optional<SSLContext>> clientTls,
     Certificates certificates,
     Clients clients,
+    People people,
     Supplier<Optional<String>> swarm) {}

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.model.object.ConsoleRole;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -27,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The secret is the servlet context's attribute {@link #SECRET}; as long as it is missing all is
  * refused. To what lies behind, the caller is the request's principal: its name is {@code local
- * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY} or {@code
- * anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code worker}, {@code client}.
- * For a node's request that a manager forwards, that is the node, not the manager.
+ * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY}, {@code person
+ * NAME ROLE …} or {@code anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code
+ * worker}, {@code client}, and the console's as {@link Caller#has} says. For a node's request that
+ * a manager forwards, that is the node, not the manager.
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public final class GateFilter implements Filter {
@@ -38,7 +40,8 @@ public final class GateFilter implements Filter {
 
   /**
    * The attribute of a request that says for whom it is: {@code uid 0} on this node, {@code uid 0 @
-   * NODE} on another, {@code client NAME} or {@code node NODE}; not set for somebody unknown.
+   * NODE} on another, {@code client NAME}, {@code anna @ HOST} or {@code node NODE}; not set for
+   * somebody unknown.
    */
   public static final String ACTOR = "dev.waggle.gate.actor";
 
@@ -127,12 +130,17 @@ public final class GateFilter implements Filter {
 
     @Override
     public boolean isUserInRole(String role) {
-      if (caller.isEmpty() || caller.get() instanceof Caller.Anonymous) {
-        return false;
+      return caller.filter(known -> hasRole(known, role)).isPresent();
+    }
+
+    private static boolean hasRole(Caller caller, String role) {
+      Optional<ConsoleRole> ofConsole = ConsoleRole.fromApi(role);
+      if (ofConsole.isPresent()) {
+        return caller.has(ofConsole.get());
       }
-      return caller.get() instanceof Caller.Node node
+      return caller instanceof Caller.Node node
           ? node.role().word.equals(role)
-          : role.equals(caller.get() instanceof Caller.Local ? "local" : "client");
+          : caller.isOperator() && role.equals(caller instanceof Caller.Local ? "local" : "client");
     }
   }
 }

@@ -2,18 +2,28 @@ package dev.waggle.manager.adapter.raft;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.StoredObject;
+import java.util.stream.Stream;
 
 /**
  * The bytes of entries and snapshots: a format number, then CBOR. Every released format stays
  * readable; one that this version does not know stops the node.
  */
 public final class EntryCodec {
-  /** The newest format that is read and written. */
-  public static final int FORMAT = 1;
+  /**
+   * The newest format that is read. It is written only where the swarm's state has format 3, so
+   * that an older version stops there with a clear message, and nowhere before.
+   */
+  public static final int FORMAT = 2;
+
+  /** What every released version reads. */
+  private static final int FIRST_FORMAT = 1;
 
   /** An entry of this size is the most that one proposal may have. */
   public static final int ENTRY_LIMIT = 2 << 20;
@@ -23,7 +33,12 @@ public final class EntryCodec {
   private EntryCodec() {}
 
   public static byte[] encode(Transaction transaction) {
-    return withFormat(EngineJson.log().toCbor(transaction));
+    Stream<StoredObject> written =
+        transaction.changes().stream()
+            .flatMap(
+                change ->
+                    change instanceof Change.Put put ? Stream.of(put.object()) : Stream.empty());
+    return withFormat(formatOf(written), EngineJson.log().toCbor(transaction));
   }
 
   /**
@@ -34,10 +49,11 @@ public final class EntryCodec {
   }
 
   public static byte[] encode(Snapshot snapshot) {
+    byte format = formatOf(snapshot.objects().stream());
     // Payloads are what makes it large, and take no time to write twice; all else is the reverse.
     return payloadBytes(snapshot) > MUCH_PAYLOAD
-        ? EngineJson.log().toCborBehind((byte) FORMAT, snapshot)
-        : withFormat(EngineJson.log().toCbor(snapshot));
+        ? EngineJson.log().toCborBehind(format, snapshot)
+        : withFormat(format, EngineJson.log().toCbor(snapshot));
   }
 
   private static long payloadBytes(Snapshot snapshot) {
@@ -53,16 +69,26 @@ public final class EntryCodec {
     return read(bytes, Snapshot.class);
   }
 
-  private static byte[] withFormat(byte[] body) {
+  /** A reader meets the cluster object of the new format before anything else that is new. */
+  private static byte formatOf(Stream<StoredObject> objects) {
+    boolean newer =
+        objects.anyMatch(
+            object ->
+                object instanceof Cluster cluster
+                    && cluster.bookkeeping().format() >= Cluster.FORMAT);
+    return (byte) (newer ? FORMAT : FIRST_FORMAT);
+  }
+
+  private static byte[] withFormat(byte format, byte[] body) {
     byte[] bytes = new byte[body.length + 1];
-    bytes[0] = FORMAT;
+    bytes[0] = format;
     System.arraycopy(body, 0, bytes, 1, body.length);
     return bytes;
   }
 
   private static <T> T read(byte[] bytes, Class<T> type) {
     int format = bytes.length == 0 ? 0 : bytes[0] & 0xff;
-    if (format < 1 || format > FORMAT) {
+    if (format < FIRST_FORMAT || format > FORMAT) {
       throw new UnreadableEntryException(
           "the log has format "
               + format

@@ -5,6 +5,8 @@ import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
 import dev.waggle.manager.adapter.rest.console.SecretReplaceResource;
 import dev.waggle.manager.adapter.rest.console.ServiceUpdateResource;
+import dev.waggle.manager.adapter.rest.console.SessionChangesResource;
+import dev.waggle.manager.adapter.rest.console.SessionsResource;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
@@ -35,6 +37,8 @@ public class EngineApiApplication extends Application {
         NodeUpdateResource.class,
         SecretReplaceResource.class,
         ConfigReplaceResource.class,
+        SessionsResource.class,
+        SessionChangesResource.class,
         OpenApiResource.class,
         SwarmDoorResource.class,
         ProbeResource.class,

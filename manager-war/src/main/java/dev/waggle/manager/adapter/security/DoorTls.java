@@ -52,7 +52,7 @@ public record DoorTls(NodeCertificate own, List<ClientRules.Root> roots, List<St
                     && ClientCertificates.signer(shown, roots).isPresent());
   }
 
-  private NodeCertificate named() throws GeneralSecurityException {
+  NodeCertificate named() throws GeneralSecurityException {
     X509Certificate plain = own.chain().get(0);
     ClientRules.Root root =
         ClientCertificates.signer(plain, roots)

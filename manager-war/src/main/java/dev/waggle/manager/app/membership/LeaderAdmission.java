@@ -26,6 +26,7 @@ import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.cluster.OlderManagers;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.cluster.RootCommands;
+import dev.waggle.manager.core.cluster.StateFormat;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
@@ -106,15 +107,18 @@ final class LeaderAdmission implements Admission {
             .submit(
                 RootCommands.signedBy(
                     cluster,
-                    ClusterCommands.admit(
-                        new NewNode(
-                            id,
-                            role,
-                            request.availability().orElse(Availability.ACTIVE),
-                            certificate,
-                            NodeDescription.EMPTY,
-                            addr,
-                            raftAddr))));
+                    StateFormat.admitting(
+                        role,
+                        request.readsFormat(),
+                        ClusterCommands.admit(
+                            new NewNode(
+                                id,
+                                role,
+                                request.availability().orElse(Availability.ACTIVE),
+                                certificate,
+                                NodeDescription.EMPTY,
+                                addr,
+                                raftAddr)))));
     Roster roster = Roster.of(runtime.current().stale());
     return new JoinGrant(
         id,

@@ -199,6 +199,11 @@ public final class NodeMembership implements AutoCloseable {
     return new RemoteClients(runtime.current(), runtime::shown, runtime.clock());
   }
 
+  /** For requests to other managers. */
+  public PeerHttp peers() {
+    return runtime.peers();
+  }
+
   /** The id of this node's swarm; empty outside of one. */
   public Optional<String> swarmId() {
     return runtime.swarm().map(ClusterId::value);

@@ -142,18 +142,34 @@ public final class RemoteClients implements Clients, ClientDesk {
         .flatMap(door -> contexts.computeIfAbsent(door, this::context));
   }
 
+  /**
+   * This manager's certificate for the console, with its own names and these; empty on a worker.
+   */
+  public Optional<DoorTls> named(List<String> further) {
+    return manager
+        .known()
+        .flatMap(state -> own.get().flatMap(shown -> named(state, shown, further)));
+  }
+
   private static Optional<DoorTls> door(ClusterState state, NodeCertificate shown, String address) {
-    Optional<Cluster> cluster =
-        state.cluster().filter(one -> !one.bookkeeping().clients().isEmpty());
+    List<RemoteClient> clients =
+        state.cluster().map(one -> one.bookkeeping().clients()).orElse(List.of());
+    List<String> hosts = new ArrayList<>(List.of(address));
+    clients.forEach(client -> hosts.addAll(client.hosts()));
+    return clients.isEmpty() ? Optional.empty() : named(state, shown, hosts);
+  }
+
+  private static Optional<DoorTls> named(
+      ClusterState state, NodeCertificate shown, List<String> further) {
+    Optional<Cluster> cluster = state.cluster();
     Optional<Node> self = state.nodes().get(shown.identity().nodeId());
     if (cluster.isEmpty() || self.isEmpty()) {
       return Optional.empty();
     }
+    List<String> hosts = new ArrayList<>(further);
     // Loopback is for a client behind a tunnel.
-    List<String> hosts =
-        new ArrayList<>(List.of(address, self.get().hostname(), "localhost", "127.0.0.1"));
+    hosts.addAll(List.of(self.get().hostname(), "localhost", "127.0.0.1"));
     self.get().bookkeeping().clusterAddr().map(Addressing::host).ifPresent(hosts::add);
-    cluster.get().bookkeeping().clients().forEach(client -> hosts.addAll(client.hosts()));
     return Optional.of(new DoorTls(shown, ClientRules.roots(cluster.get()), hosts));
   }
 

@@ -17,6 +17,7 @@ import dev.waggle.manager.adapter.security.JoinToken;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.model.api.SwarmJoinRequest;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.node.NodeCredentials;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -25,6 +26,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
@@ -174,7 +176,8 @@ final class SwarmJoin {
                 .map(advertise -> addresses.raft(pending.listen(), advertise))
                 .orElse(":" + Addressing.port(addresses.raft(pending.listen(), pending.listen())))),
         pending.dataPath(),
-        Optional.of(greeting));
+        Optional.of(greeting),
+        OptionalLong.of(Cluster.FORMAT));
   }
 
   private NodeIdentity identity(PendingJoin pending, JoinGrant grant) {

@@ -78,6 +78,7 @@ final class NewObjects {
             Optional.empty(),
             OptionalLong.empty(),
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            OptionalLong.empty()));
   }
 }

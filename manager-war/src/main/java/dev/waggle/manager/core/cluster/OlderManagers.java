@@ -26,7 +26,8 @@ public final class OlderManagers {
   public static Optional<Rejection> refusal(ClusterState state, Node node, Role wanted) {
     return inUse(state)
         .filter(any -> wanted == Role.MANAGER && node.spec().wantedRole() != wanted)
-        .flatMap(feature -> among(Stream.of(node), feature));
+        .flatMap(feature -> among(Stream.of(node), feature))
+        .or(() -> StateFormat.refusal(state, node, wanted));
   }
 
   /** Why the machine cannot join in that role; empty if it can. Older versions do not greet. */
@@ -61,14 +62,15 @@ public final class OlderManagers {
   /** Names the older ones, if any. Both features came with the version that reports its trust. */
   static Optional<Rejection> among(Stream<Node> nodes, String feature) {
     List<Node> older = nodes.filter(node -> node.bookkeeping().trust().isEmpty()).toList();
-    return older.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            Rejection.failedPrecondition(
-                feature
-                    + " needs a version that supports it on every manager, and these nodes have"
-                    + " not reported such a version: "
-                    + RootRotator.names(older)
-                    + "; upgrade and start them, or demote them"));
+    return older.isEmpty() ? Optional.empty() : Optional.of(naming(older, feature));
+  }
+
+  static Rejection naming(List<Node> older, String feature) {
+    return Rejection.failedPrecondition(
+        feature
+            + " needs a version that supports it on every manager, and these nodes have"
+            + " not reported such a version: "
+            + RootRotator.names(older)
+            + "; upgrade and start them, or demote them");
   }
 }

@@ -47,7 +47,11 @@ final class NodeRegistration {
   }
 
   private static Node.Bookkeeping bookkeeping(Node.Bookkeeping known, Hello hello) {
-    Node.Bookkeeping up = known.withDownSinceMillis(OptionalLong.empty()).withTrust(hello.trust());
+    Node.Bookkeeping up =
+        known
+            .withDownSinceMillis(OptionalLong.empty())
+            .withTrust(hello.trust())
+            .withReadsFormat(hello.readsFormat());
     Node.Bookkeeping booted = hello.bootId().map(up::withBootId).orElse(up);
     boolean sameProbe = known.probe().map(ProbeTarget::address).equals(hello.probeAddress());
     return sameProbe

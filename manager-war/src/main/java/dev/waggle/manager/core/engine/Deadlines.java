@@ -2,6 +2,7 @@ package dev.waggle.manager.core.engine;
 
 import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
+import dev.waggle.manager.core.session.SessionExpiry;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -9,6 +10,7 @@ import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.update.RollingUpdater;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
@@ -41,6 +43,7 @@ public final class Deadlines {
     changed.clear();
     state.delayedTasks().forEach(task -> put(task, DelayedStart.instants(task)));
     state.nodes().forEach(node -> put(node, Orphaning.instants(node)));
+    state.consoleSessions().forEach(session -> put(session, SessionExpiry.instants(session)));
     changed.addAll(state.updatingServices());
   }
 
@@ -59,6 +62,8 @@ public final class Deadlines {
       put(node, exists ? Orphaning.instants(node) : LongStream.empty());
     } else if (object instanceof Service service) {
       changed.add(service.id());
+    } else if (object instanceof ConsoleSession session) {
+      put(session, exists ? SessionExpiry.instants(session) : LongStream.empty());
     }
   }
 

@@ -14,6 +14,7 @@ import dev.waggle.manager.core.reap.TaskReaper;
 import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.schedule.Scheduler;
+import dev.waggle.manager.core.session.SessionExpiry;
 import dev.waggle.manager.core.update.RollingUpdater;
 import java.util.List;
 
@@ -37,6 +38,7 @@ public final class Deciders {
         new Allocator(),
         new Scheduler(dispatcher::takesTasks, dispatcher::isSettled),
         new TaskReaper(),
-        new PayloadReaper());
+        new PayloadReaper(),
+        new SessionExpiry());
   }
 }

@@ -8,6 +8,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RemoteClient;
@@ -87,6 +88,7 @@ public final class HistoryRows {
       case VOLUME -> "volume";
       case SERVICE, RETAINED_SPEC -> "service";
       case TASK -> "task";
+      case CONSOLE_SESSION -> "session";
     };
   }
 
@@ -122,6 +124,17 @@ public final class HistoryRows {
                   Overlay.of(network).map(overlay -> "subnet " + overlay.subnet()).orElse("")));
     } else if (object instanceof Volume volume) {
       return Optional.of(HistoryFacts.named(volume.name()));
+    } else if (object instanceof ConsoleSession session) {
+      return Optional.of(
+          HistoryFacts.named(session.name())
+              .withState(session.isOpened() ? "opened" : "link")
+              .withMessage(
+                  session.role().apiName()
+                      + " until "
+                      + session
+                          .createdAt()
+                          .plus(session.lifetime())
+                          .truncatedTo(ChronoUnit.SECONDS)));
     }
     return Optional.empty(); // a retained spec: the service's row has told it
   }

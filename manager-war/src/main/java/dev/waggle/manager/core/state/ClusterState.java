@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.state;
 
 import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
@@ -9,6 +10,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -118,6 +120,11 @@ public final class ClusterState {
 
   public Table<TaskId, Task> tasks() {
     return tables.of(ObjectKind.TASK);
+  }
+
+  /** Links and sessions of the console, also those that have expired by the wall clock. */
+  public Table<ConsoleSessionId, ConsoleSession> consoleSessions() {
+    return tables.of(ObjectKind.CONSOLE_SESSION);
   }
 
   /** Who holds which subnets, addresses and ports. */

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.state;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
@@ -12,6 +13,7 @@ import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -40,7 +42,9 @@ public enum ObjectKind {
   SERVICE(Service.class, Service::id, ServiceId::new, Service::withVersion),
   RETAINED_SPEC(
       RetainedSpec.class, StoredObject::key, Function.identity(), RetainedSpec::withVersion),
-  TASK(Task.class, Task::id, TaskId::new, Task::withVersion);
+  TASK(Task.class, Task::id, TaskId::new, Task::withVersion),
+  CONSOLE_SESSION(
+      ConsoleSession.class, ConsoleSession::id, ConsoleSessionId::new, ConsoleSession::withVersion);
 
   private static final Map<Class<?>, ObjectKind> BY_TYPE =
       Stream.of(values()).collect(toUnmodifiableMap(kind -> kind.table.type(), kind -> kind));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.agents.Heartbeats;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
@@ -102,6 +103,7 @@ public final class TestNode implements AutoCloseable {
                 () -> tls,
                 shown -> worth,
                 clients,
+                People.NONE,
                 () -> swarm),
             secret,
             limits);

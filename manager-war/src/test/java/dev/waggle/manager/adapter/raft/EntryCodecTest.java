@@ -66,7 +66,7 @@ class EntryCodecTest {
 
     byte[] bytes = EntryCodec.encode(snapshot);
 
-    assertThat(bytes[0]).isEqualTo((byte) EntryCodec.FORMAT);
+    assertThat(bytes[0]).isEqualTo((byte) 1);
     assertThat(Arrays.copyOfRange(bytes, 1, bytes.length))
         .isEqualTo(EngineJson.log().toCbor(snapshot));
     assertThat(EntryCodec.decodeSnapshot(bytes)).isEqualTo(snapshot);

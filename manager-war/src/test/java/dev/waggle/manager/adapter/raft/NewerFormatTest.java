@@ -74,7 +74,7 @@ class NewerFormatTest {
 
     assertThatThrownBy(() -> learner.receive(1, "b.1", new Append(1, 0, 0, entries, 4, 0)))
         .isInstanceOf(UnreadableEntryException.class)
-        .hasMessageContaining("format 2");
+        .hasMessageContaining("format " + (EntryCodec.FORMAT + 1));
     assertThat(machine.applied).isEqualTo(2);
 
     machine.applied = 0;
@@ -90,7 +90,7 @@ class NewerFormatTest {
 
     assertThatThrownBy(() -> learner.receive(1, "b.1", new InstallSnapshot(1, newer)))
         .isInstanceOf(UnreadableEntryException.class)
-        .hasMessageContaining("format 2");
+        .hasMessageContaining("format " + (EntryCodec.FORMAT + 1));
     assertThat(sent).as("it does not say that it has it").isEmpty();
     ChecksummedLog kept = ChecksummedLog.open(disk, SimulatedDisk.CIPHER);
     assertThat(kept.snapshot()).isEmpty();

@@ -1,5 +1,8 @@
 package dev.waggle.manager.adapter.gate.access;
 
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.RemoteClient;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -115,6 +118,49 @@ public sealed interface Caller {
     }
   }
 
+  /**
+   * Somebody at the console, known by the cookie and the key of a session.
+   *
+   * @param host the name of the manager that serves them
+   * @param local whether only that manager knows the session
+   */
+  record Person(String name, ConsoleRole role, ConsoleSessionId session, String host, boolean local)
+      implements Caller {
+    private static final Pattern FORM =
+        Pattern.compile(
+            "person ("
+                + ConsoleSession.NAME
+                + ") (viewer|operator|administrator) ([0-9a-z]{25}) ([\\w.-]{1,64}) (local|stored)");
+
+    /** Any host name fits into the header: a line that cannot be read back would name nobody. */
+    public Person {
+      String plain = host.replaceAll("[^\\w.-]", "_");
+      host = plain.isEmpty() ? "_" : plain.substring(0, Math.min(plain.length(), 64));
+    }
+
+    @Override
+    public String text() {
+      return String.join(
+          " ", "person", name, role.apiName(), session.value(), host, local ? "local" : "stored");
+    }
+
+    Person asViewer() {
+      return new Person(name, ConsoleRole.VIEWER, session, host, local);
+    }
+  }
+
+  /**
+   * Somebody at the console who has shown no session. Behind the gate that is anybody.
+   *
+   * @param refusal the answer to all that needs a session
+   */
+  record Visitor(String address, Route.Refused refusal) implements Caller {
+    @Override
+    public String text() {
+      return new Anonymous(address).text();
+    }
+  }
+
   /** A client that is not served: each of its requests gets this answer. */
   record Barred(int status, String message) implements Caller {
     @Override
@@ -153,6 +199,9 @@ public sealed interface Caller {
     if (this instanceof Client client) {
       return Optional.of("client " + client.name());
     }
+    if (this instanceof Person person) {
+      return Optional.of(person.name() + " @ " + person.host());
+    }
     if (this instanceof Expired peer) {
       return Optional.of("node " + peer.id());
     }
@@ -170,6 +219,7 @@ public sealed interface Caller {
   /** Whether it gets only what is left for those who are no members. */
   default boolean isStranger() {
     return this instanceof Anonymous
+        || this instanceof Visitor
         || this instanceof Barred
         || this instanceof Expired expired && !expired.renewable();
   }
@@ -179,6 +229,18 @@ public sealed interface Caller {
    */
   default boolean isOperator() {
     return this instanceof Local || this instanceof Client;
+  }
+
+  /** Whether it came through the console's listener, here or at the manager that forwards it. */
+  default boolean isAtConsole() {
+    return this instanceof Person || this instanceof Visitor;
+  }
+
+  /** Whether it may do what that role may. Those who may use the whole API have every role. */
+  default boolean has(ConsoleRole role) {
+    return this instanceof Person person
+        ? person.role().includes(role)
+        : isOperator() || isManager();
   }
 
   default boolean isManager() {
@@ -220,6 +282,16 @@ public sealed interface Caller {
     Matcher client = Client.FORM.matcher(text);
     if (client.matches()) {
       return Optional.of(new Client(client.group(1), client.group(2)));
+    }
+    Matcher person = Person.FORM.matcher(text);
+    if (person.matches()) {
+      return Optional.of(
+          new Person(
+              person.group(1),
+              ConsoleRole.fromApi(person.group(2)).orElseThrow(),
+              new ConsoleSessionId(person.group(3)),
+              person.group(4),
+              person.group(5).equals("local")));
     }
     Matcher anonymous = Anonymous.FORM.matcher(text);
     return anonymous.matches() ? Optional.of(new Anonymous(anonymous.group(1))) : Optional.empty();

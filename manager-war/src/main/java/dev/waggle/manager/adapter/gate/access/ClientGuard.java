@@ -52,10 +52,7 @@ public final class ClientGuard {
     Runnable look =
         () -> {
           if (channel.isOpen() && checked(client, clients) instanceof Caller.Barred) {
-            // A reset: after a plain end, half the output of an exec would pass for all of it.
-            channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            // Below TLS, whose farewell would wait for a client that does not read.
-            channel.pipeline().firstContext().close();
+            cut(channel);
           }
         };
     Future<?> looks =
@@ -63,5 +60,13 @@ public final class ClientGuard {
             .eventLoop()
             .scheduleWithFixedDelay(look, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     channel.closeFuture().addListener(closed -> looks.cancel(false));
+  }
+
+  /** Closes an open connection at once, whatever waits to be written. */
+  public static void cut(Channel channel) {
+    // A reset: after a plain end, half the output of an exec would pass for all of it.
+    channel.config().setOption(ChannelOption.SO_LINGER, 0);
+    // Below TLS, whose farewell would wait for a client that does not read.
+    channel.pipeline().firstContext().close();
   }
 }

@@ -4,16 +4,21 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.http.RequestPath;
 import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.model.object.ConsoleRole;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The table of what is open to whom and where it is served. The first row that fits the path and
  * the method decides; what no row names is the engine's, and the engine is root on the host, so it
- * is open to operators only.
+ * is open to operators only. Callers at the console's listener have a column of their own, and a
+ * row that says nothing there is closed to them.
  */
 public final class Routes {
   private enum Open {
+    /** Nobody: for all but callers at the console, the row does not exist. */
+    CONSOLE,
     LOCAL,
     /** Also clients on other machines, but no node. */
     OPERATORS,
@@ -49,6 +54,25 @@ public final class Routes {
     }
   }
 
+  /** Who may send a request through the console's listener: the lowest role. */
+  private enum Console {
+    /** Also without a session. */
+    ANYONE,
+    VIEWER,
+    OPERATOR,
+    ADMINISTRATOR,
+    NOBODY;
+
+    Optional<ConsoleRole> role() {
+      return switch (this) {
+        case ANYONE, NOBODY -> Optional.empty();
+        case VIEWER -> Optional.of(ConsoleRole.VIEWER);
+        case OPERATOR -> Optional.of(ConsoleRole.OPERATOR);
+        case ADMINISTRATOR -> Optional.of(ConsoleRole.ADMINISTRATOR);
+      };
+    }
+  }
+
   private enum Served {
     HERE,
     /**
@@ -70,14 +94,21 @@ public final class Routes {
    * A row of the table.
    *
    * @param method may be "*"
-   * @param path its segments, beginning with which is enough if {@code below}
+   * @param path its segments, beginning with which is enough if {@code below}; "*" is any one
+   *     segment
    */
-  record Row(String method, List<String> path, boolean below, Open open, Served served) {
+  record Row(
+      String method, List<String> path, boolean below, Open open, Served served, Console console) {
     private static final String BELOW = "**";
 
     /** A path that ends in "/**" means itself and all below. */
+    Row(String method, String path, Open open, Served served, Console console) {
+      this(method, segments(path), path.endsWith(BELOW), open, served, console);
+    }
+
+    /** One that is closed to the console. */
     Row(String method, String path, Open open, Served served) {
-      this(method, segments(path), path.endsWith(BELOW), open, served);
+      this(method, path, open, served, Console.NOBODY);
     }
 
     private static List<String> segments(String path) {
@@ -91,15 +122,22 @@ public final class Routes {
     }
 
     private boolean fits(List<String> asked) {
-      int length = path.size();
-      return below
-          ? asked.size() >= length && asked.subList(0, length).equals(path)
-          : asked.equals(path);
+      if (below ? asked.size() < path.size() : asked.size() != path.size()) {
+        return false;
+      }
+      for (int i = 0; i < path.size(); i++) {
+        if (!path.get(i).equals("*") && !path.get(i).equals(asked.get(i))) {
+          return false;
+        }
+      }
+      return true;
     }
   }
 
   static final List<Row> TABLE =
       List.of(
+          new Row("GET", "", Open.CONSOLE, Served.HERE, Console.ANYONE),
+          new Row("GET", "ui/**", Open.CONSOLE, Served.HERE, Console.ANYONE),
           new Row("*", "_ping", Open.MANAGERS, Served.AT_ONCE),
           new Row("*", "version", Open.MANAGERS, Served.AT_ONCE),
           new Row("*", "info", Open.MANAGERS, Served.HERE),
@@ -108,11 +146,14 @@ public final class Routes {
           new Row("*", "swarm/leave", Open.LOCAL, Served.AT_ONCE),
           new Row("*", "swarm/unlock", Open.LOCAL, Served.AT_ONCE),
           new Row("*", "swarm/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("*", "nodes/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("*", "services/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("*", "tasks/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("*", "secrets/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("*", "configs/**", Open.MANAGERS, Served.AT_LEADER),
+          new Row("GET", "services/*/logs", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("GET", "tasks/*/logs", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("*", "nodes/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "services/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "tasks/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "secrets/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "configs/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("GET", "networks/**", Open.MANAGERS, Served.WITH_ENGINE, Console.ADMINISTRATOR),
           new Row("*", "networks/**", Open.MANAGERS, Served.WITH_ENGINE),
           new Row("GET", Paths.ROOT, Open.ANYONE, Served.HERE),
           new Row("POST", Paths.JOIN, Open.ANYONE, Served.AT_LEADER_ONCE),
@@ -123,12 +164,69 @@ public final class Routes {
           new Row("*", Paths.RAFT + "/**", Open.PEERS, Served.HERE),
           new Row("*", Paths.SEAT + "/**", Open.PEERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.V1 + "/local/**", Open.LOCAL, Served.HERE),
-          new Row("GET", Paths.OPENAPI, Open.MANAGERS, Served.HERE),
-          new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE),
+          new Row("GET", Paths.OPENAPI, Open.MANAGERS, Served.HERE, Console.VIEWER),
+          new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", "events", Open.OPERATORS, Served.HERE),
-          new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HERE),
-          // A client that made certificates would outlast its own.
+          new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HERE, Console.VIEWER),
+          // A client or a person that made certificates or links would outlast its own.
           new Row("POST", Paths.CLIENTS + "/**", Open.PEERS, Served.AT_LEADER),
+          new Row("POST", Paths.CONSOLE_LINKS, Open.LOCAL, Served.HERE, Console.ADMINISTRATOR),
+          new Row("POST", Paths.CONSOLE_SESSION, Open.LOCAL, Served.HERE, Console.ANYONE),
+          new Row("*", Paths.CONSOLE_SESSION, Open.LOCAL, Served.HERE, Console.VIEWER),
+          new Row(
+              "*", Paths.CONSOLE_SESSIONS + "/**", Open.LOCAL, Served.HERE, Console.ADMINISTRATOR),
+          new Row("*", Paths.CONSOLE_CHANGES, Open.PEERS, Served.AT_LEADER_ONCE),
+          new Row("GET", Paths.V1 + "/view/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
+          new Row("GET", Paths.V1 + "/past/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
+          new Row(
+              "GET",
+              Paths.V1 + "/tasks/*/explain",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.VIEWER),
+          new Row(
+              "GET",
+              Paths.V1 + "/services/*/explain",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.VIEWER),
+          new Row("GET", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("POST", Paths.V1 + "/plan", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("POST", Paths.V1 + "/what-if", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row(
+              "POST",
+              Paths.V1 + "/services/*/update",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.OPERATOR),
+          new Row(
+              "POST",
+              Paths.V1 + "/nodes/*/update",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.OPERATOR),
+          new Row(
+              "POST", Paths.V1 + "/apply", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row(
+              "POST",
+              Paths.V1 + "/secrets/*/replace",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.ADMINISTRATOR),
+          new Row(
+              "POST",
+              Paths.V1 + "/configs/*/replace",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.ADMINISTRATOR),
+          new Row("POST", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("GET", Paths.CLIENTS, Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row(
+              "DELETE",
+              Paths.CLIENTS + "/*",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.ADMINISTRATOR),
           new Row("*", "waggle/**", Open.MANAGERS, Served.AT_LEADER),
           new Row("*", "health/**", Open.OPERATORS, Served.AT_ONCE),
           new Row("*", "metrics/**", Open.OPERATORS, Served.AT_ONCE),
@@ -156,8 +254,18 @@ public final class Routes {
     } catch (RequestPath.MalformedTarget e) {
       return new Route.Refused(400, String.valueOf(e.getMessage()));
     }
+    // Handlers join the decoded segments, and would see another path than this table.
+    if (caller.isAtConsole() && path.segments().stream().anyMatch(part -> part.contains("/"))) {
+      return new Route.Refused(400, "the path must not contain an encoded /");
+    }
     for (Row row : TABLE) {
       if (row.fits(method, path.segments())) {
+        if (caller.isAtConsole()) {
+          return atConsole(row, caller).orElseGet(() -> served(row, method, wish));
+        }
+        if (row.open() == Open.CONSOLE) {
+          continue;
+        }
         if (row.served() == Served.WITH_ENGINE && caller.isOperator()) {
           return new Route.AtEngine();
         }
@@ -165,6 +273,28 @@ public final class Routes {
       }
     }
     throw new AssertionError("the last row fits every path: " + target);
+  }
+
+  /** The refusal of a caller at the console; empty if the row is open to it. */
+  private static Optional<Route> atConsole(Row row, Caller caller) {
+    Optional<ConsoleRole> needed = row.console().role();
+    if (row.console() == Console.ANYONE || needed.filter(caller::has).isPresent()) {
+      return Optional.empty();
+    }
+    if (caller instanceof Caller.Visitor visitor) {
+      return Optional.of(visitor.refusal());
+    }
+    Caller.Person person = (Caller.Person) caller;
+    return Optional.of(
+        new Route.Refused(
+            403,
+            needed
+                .map(
+                    role ->
+                        "this needs the role %s, and %s has the role %s: ask an administrator for a link with that role"
+                            .formatted(role.apiName(), person.name(), person.role().apiName()))
+                .orElse(
+                    "this route is not served through the console: use the API socket on a manager")));
   }
 
   private static Route served(Row row, String method, Wish wish) {

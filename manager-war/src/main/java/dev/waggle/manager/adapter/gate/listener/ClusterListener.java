@@ -1,15 +1,9 @@
 package dev.waggle.manager.adapter.gate.listener;
 
 import dev.waggle.manager.adapter.gate.access.Trust;
-import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.unix.Errors.NativeIoException;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -29,11 +23,6 @@ public final class ClusterListener {
   private static final Pattern CIPHERS =
       Pattern.compile("TLS_(ECDHE_ECDSA_WITH_)?(AES_\\d+_GCM|CHACHA20_POLY1305)_SHA\\d+");
 
-  /** Linux' numbers of errors on both processors that the gate runs on. */
-  private static final int ADDRESS_IN_USE = 98;
-
-  private static final int NO_SUCH_ADDRESS = 99;
-
   private final Channel listening;
   private final FrontInitializer front;
 
@@ -46,24 +35,7 @@ public final class ClusterListener {
   public static ClusterListener bind(
       InetSocketAddress listen, GateContext context, EventLoopGroup accepting, EventLoopGroup io) {
     FrontInitializer front = FrontInitializer.cluster(context);
-    ChannelFuture binding =
-        new ServerBootstrap()
-            .group(accepting, io)
-            .channel(EpollServerSocketChannel.class)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .option(ChannelOption.SO_BACKLOG, 1024)
-            .option(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.clusterReadSizes())
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(front)
-            .bind(listen);
-    binding.awaitUninterruptibly();
-    if (!binding.isSuccess()) {
-      throw new GateException(why(listen, binding.cause()), binding.cause());
-    }
-    return new ClusterListener(binding.channel(), front);
+    return new ClusterListener(TcpPort.bind(listen, "--listen", front, accepting, io), front);
   }
 
   /** The server's side of TLS for a connection; empty while the node has no certificate. */
@@ -84,28 +56,6 @@ public final class ClusterListener {
             .filter(CIPHERS.asMatchPredicate())
             .toArray(String[]::new));
     return engine;
-  }
-
-  private static String why(InetSocketAddress listen, Throwable cause) {
-    // The system's words are in the machine's language, its numbers are not.
-    int error = cause instanceof NativeIoException told ? -told.expectedErr() : 0;
-    if (error == ADDRESS_IN_USE) {
-      return "port "
-          + listen.getPort()
-          + " is already in use: stop what listens there (another node, dockerd in swarm mode?) or"
-          + " choose another with --listen ADDR:PORT";
-    }
-    if (error == NO_SUCH_ADDRESS) {
-      return "cannot listen on "
-          + listen.getHostString()
-          + ": this machine has no such address; choose one that it has with --listen ADDR:PORT";
-    }
-    return "cannot listen on "
-        + listen.getHostString()
-        + ":"
-        + listen.getPort()
-        + ": "
-        + cause.getMessage();
   }
 
   public InetSocketAddress address() {

@@ -2,7 +2,9 @@ package dev.waggle.manager.adapter.gate.proxy;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
+import dev.waggle.manager.adapter.gate.access.PersonGuard;
 import dev.waggle.manager.adapter.gate.access.RootGuard;
+import dev.waggle.manager.adapter.gate.access.Trust;
 import dev.waggle.manager.adapter.gate.http.Deadline;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.upstream.BackHandler;
@@ -27,6 +29,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,19 +44,22 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   private final HeadTimeout headTimeout;
   private final String peer;
   private final Caller caller;
+  private final Function<HttpRequest, Caller> sender;
   private @Nullable ChannelHandlerContext ctx;
   private @Nullable HttpRequest withoutBody;
   private @Nullable Exchange current;
   private @Nullable BackHandler back;
   private boolean closing;
 
-  private FrontHandler(GateContext gate, Caller caller, String peer) {
+  private FrontHandler(
+      GateContext gate, Caller caller, String peer, Function<HttpRequest, Caller> sender) {
     this.gate = gate;
     this.decoder = RequestDecoder.of(caller);
     this.encoder = new AnswerEncoder();
     this.headTimeout = new HeadTimeout(gate.limits().head());
     this.caller = caller;
     this.peer = peer;
+    this.sender = sender;
   }
 
   /**
@@ -62,8 +68,24 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
    * @param peer the client's address, empty on the local socket
    */
   public static void install(Channel channel, GateContext gate, Caller caller, String peer) {
-    FrontHandler front = new FrontHandler(gate, caller, peer);
+    FrontHandler front = new FrontHandler(gate, caller, peer, request -> caller);
     channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, front);
+  }
+
+  /**
+   * Serves HTTP on a connection whose requests each prove who sends them.
+   *
+   * @param sender tells that from a request's head
+   * @param answers gets each part of an answer before it is encoded
+   */
+  public static void install(
+      Channel channel,
+      GateContext gate,
+      String peer,
+      Function<HttpRequest, Caller> sender,
+      ChannelHandler answers) {
+    FrontHandler front = new FrontHandler(gate, new Caller.Anonymous(peer), peer, sender);
+    channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, answers, front);
   }
 
   @Override
@@ -184,8 +206,10 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     if (caller instanceof Caller.Barred) {
       HttpUtil.setKeepAlive(request, false); // its next connection is judged anew
     }
-    return ClientGuard.checked(
-        caller.amongst(gate.trust().managers()), request, gate.trust().clients());
+    Trust trust = gate.trust();
+    Caller known = sender.apply(request).amongst(trust.managers());
+    return PersonGuard.checked(
+        ClientGuard.checked(known, request, trust.clients()), request, trust.people());
   }
 
   private static DockerAnswer malformed(Throwable cause) {

@@ -23,4 +23,10 @@ public record GateContext(
         new BodyBudget(limits.bodiesInFlight()),
         new BodyBudget(GateLimits.STRANGERS_BODIES));
   }
+
+  /** The same for a listener whose strangers take nothing from those who want to join. */
+  public GateContext withOwnStrangers() {
+    return new GateContext(
+        limits, trust, backends, handlers, bodies, new BodyBudget(GateLimits.STRANGERS_BODIES));
+  }
 }

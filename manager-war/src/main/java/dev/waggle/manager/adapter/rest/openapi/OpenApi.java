@@ -33,6 +33,7 @@ public final class OpenApi {
     SwarmOperations.addTo(api);
     HostOperations.addTo(api);
     WriteOperations.addTo(api);
+    SessionOperations.addTo(api);
     WaggleOperations.addTo(api);
     String newest = ApiVersion.HIGHEST.text();
     Map<String, Object> error =

@@ -1,0 +1,107 @@
+package dev.waggle.manager.adapter.gate.access;
+
+import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.model.object.ConsoleRole;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The check of a console session, for each request. Runs on the event loops. */
+public final class PersonGuard {
+  /** A browser has one for each manager that it has used on a host. */
+  private static final int MOST_COOKIES = 32;
+
+  private static final Route.Refused NO_SESSION =
+      new Route.Refused(401, SessionCommands.NO_SESSION.message());
+  private static final Route.Refused STARTING =
+      new Route.Refused(503, "this manager is starting: try again in a moment");
+  private static final String OTHER_SITE = "the console refuses requests from other sites";
+  private static final Caller CUT_OFF =
+      new Caller.Barred(
+          503,
+          "this manager has no contact to a leader, so every session is view-only: start the other managers, or use one of them");
+
+  private PersonGuard() {}
+
+  /**
+   * Who sends a request to the console's listener. Takes the session's secrets out of the request,
+   * so that they reach neither a server nor another manager.
+   *
+   * @param starting whether this manager may not have loaded the session yet
+   */
+  public static Caller caller(HttpRequest request, String address, Trust trust, boolean starting) {
+    HttpHeaders headers = request.headers();
+    Optional<Caller.Person> person = identify(headers, trust.people());
+    headers.remove(HttpHeaderNames.COOKIE);
+    for (String name : List.copyOf(headers.names())) {
+      if (name.toLowerCase(Locale.ROOT).startsWith("x-waggle-")
+          && !name.equalsIgnoreCase(Headers.READ)) {
+        headers.remove(name);
+      }
+    }
+    if (!headers.getAll("Sec-Fetch-Site").stream().allMatch("same-origin"::equals)) {
+      // A link to the page may be on any site.
+      return request.method().equals(HttpMethod.GET)
+          ? new Caller.Visitor(address, new Route.Refused(403, OTHER_SITE))
+          : new Caller.Barred(403, OTHER_SITE);
+    }
+    if (person.isEmpty()) {
+      return new Caller.Visitor(address, starting ? STARTING : NO_SESSION);
+    }
+    return trust.clients().isInformed() ? person.get() : cutOff(person.get(), request);
+  }
+
+  /** Any cookie of ours counts, since the managers behind one proxy each name their own. */
+  private static Optional<Caller.Person> identify(HttpHeaders headers, People people) {
+    String key = headers.get(Headers.KEY);
+    if (key == null) {
+      return Optional.empty();
+    }
+    return headers.getAll(HttpHeaderNames.COOKIE).stream()
+        .flatMap(line -> ServerCookieDecoder.LAX.decodeAll(line).stream())
+        .filter(
+            cookie ->
+                cookie.name().startsWith(People.COOKIE)
+                    || cookie.name().startsWith(People.SECURE_COOKIE))
+        .limit(MOST_COOKIES)
+        .flatMap(cookie -> people.identify(cookie.value(), key).stream())
+        .findFirst();
+  }
+
+  /** The session may have been ended meanwhile. It still shows that there is no leader. */
+  private static Caller cutOff(Caller.Person person, HttpRequest request) {
+    Caller.Person viewer = person.asViewer();
+    return refusal(viewer, request).isPresent() && refusal(person, request).isEmpty()
+        ? CUT_OFF
+        : viewer;
+  }
+
+  /**
+   * The caller, unless it is a manager that forwards a request which the person may not send. The
+   * leader may know more than that manager, and its table may be another version's.
+   */
+  public static Caller checked(Caller caller, HttpRequest request, People people) {
+    if (!caller.isManager()
+        || !(caller.onBehalfOf(request.headers().get(Headers.FORWARDED_FOR))
+            instanceof Caller.Person person)) {
+      return caller;
+    }
+    boolean valid = person.local() ? person.role() == ConsoleRole.VIEWER : people.holds(person);
+    return (valid ? refusal(person, request) : Optional.of(NO_SESSION))
+        .<Caller>map(refused -> new Caller.Barred(refused.status(), refused.message()))
+        .orElse(caller);
+  }
+
+  private static Optional<Route.Refused> refusal(Caller.Person person, HttpRequest request) {
+    return Routes.of(person, request.method().name(), request.uri(), Routes.Wish.NOTHING)
+            instanceof Route.Refused refused
+        ? Optional.of(refused)
+        : Optional.empty();
+  }
+}

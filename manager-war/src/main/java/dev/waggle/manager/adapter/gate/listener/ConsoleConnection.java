@@ -1,0 +1,166 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.ClientGuard;
+import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
+import dev.waggle.manager.adapter.gate.access.PersonGuard;
+import dev.waggle.manager.adapter.gate.http.KeepAlive;
+import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
+import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
+import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection to the console. It has a stranger's limits until a request shows a session, and
+ * lasts no longer than that session. Its answers get the headers that keep a browser from running
+ * them. Touched by its event loop only.
+ */
+final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
+  private static final long POLL_MILLIS = 250;
+
+  /** Polls for which a write may finish after its session: it may be the one that signs out. */
+  private static final int POLLS_FOR_A_WRITE = 40;
+
+  private static final int LOGGED_PATH = 100;
+  private static final String POLICY = "Content-Security-Policy";
+  private static final Caller NO_PLACE =
+      new Caller.Barred(503, "too many connections to the console: close some of its tabs");
+
+  private final Channel channel;
+  private final String peer;
+  private final GateContext gate;
+  private final Strangers strangers;
+  private final ConnectionLimit places;
+
+  /** Who last showed a session here. */
+  private Caller.@Nullable Person person;
+
+  /** Whether the last request reads with that session, and so may be a stream. */
+  private boolean reading;
+
+  private int pollsWithoutSession;
+  private String lastRequest = "";
+
+  ConsoleConnection(
+      Channel channel, String peer, GateContext gate, Strangers strangers, ConnectionLimit places) {
+    this.channel = channel;
+    this.peer = peer;
+    this.gate = gate;
+    this.strangers = strangers;
+    this.places = places;
+  }
+
+  /** Serves HTTP on a connection that has a stranger's place. */
+  void serve() {
+    long life = gate.limits().strangerLife().toMillis();
+    untilClosed(channel.eventLoop().schedule(this::closeIfStranger, life, TimeUnit.MILLISECONDS));
+    FrontHandler.install(channel, gate, peer, this::sender, this);
+  }
+
+  private void untilClosed(Future<?> timer) {
+    channel.closeFuture().addListener(closed -> timer.cancel(false));
+  }
+
+  private void closeIfStranger() {
+    if (person == null) {
+      channel.close();
+    }
+  }
+
+  private Caller sender(HttpRequest request) {
+    boolean starting = gate.backends().leaderChanges().isStartingWithin(gate.limits().startWait());
+    Caller caller = PersonGuard.caller(request, peer, gate.trust(), starting);
+    lastRequest = request.method().name() + " " + request.uri();
+    lastRequest = lastRequest.substring(0, Math.min(lastRequest.length(), LOGGED_PATH));
+    reading = false;
+    if (caller instanceof Caller.Person shown) {
+      if (person == null && !admit(shown)) {
+        return NO_PLACE;
+      }
+      person = shown;
+      reading = request.method().equals(HttpMethod.GET);
+      pollsWithoutSession = 0;
+    }
+    return caller;
+  }
+
+  private boolean admit(Caller.Person shown) {
+    if (!places.admit(channel, shown.session().value())) {
+      return false;
+    }
+    strangers.leave(channel);
+    KeepAlive.enable(channel);
+    // A poll, because nothing tells of a time that passes.
+    untilClosed(
+        channel
+            .eventLoop()
+            .scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS));
+    return true;
+  }
+
+  private void poll() {
+    if (hasLostSession() && (reading || ++pollsWithoutSession > POLLS_FOR_A_WRITE)) {
+      cut();
+    }
+  }
+
+  private boolean hasLostSession() {
+    return person != null && !gate.trust().people().holds(person);
+  }
+
+  private void cut() {
+    if (channel.isOpen()) {
+      ClientGuard.cut(channel);
+    }
+  }
+
+  @Override
+  public void write(ChannelHandlerContext context, Object part, ChannelPromise promise) {
+    if (reading && hasLostSession()) {
+      ReferenceCountUtil.release(part);
+      promise.tryFailure(new ClosedChannelException());
+      // Not from within the writer's turn, which does not expect the connection to close under it.
+      channel.eventLoop().execute(this::cut);
+      return;
+    }
+    if (part instanceof HttpResponse answer) {
+      protect(answer.headers());
+      noteRefusal(answer.status().code());
+    }
+    context.write(part, promise);
+  }
+
+  /** The page's files bring a policy of their own. */
+  private static void protect(HttpHeaders headers) {
+    headers
+        .set("X-Content-Type-Options", "nosniff")
+        .set("Cross-Origin-Resource-Policy", "same-origin");
+    if (!headers.contains(POLICY)) {
+      headers.set(POLICY, "sandbox").set("Cache-Control", "no-store");
+      if (!headers.contains(HttpHeaderNames.CONTENT_TYPE)) {
+        headers.set(HttpHeaderNames.CONTENT_TYPE, "application/octet-stream");
+      }
+    }
+  }
+
+  private void noteRefusal(int status) {
+    if (status == 401 || status == 403) {
+      // Without the query, where somebody may have pasted a secret, and without control characters.
+      String shown = lastRequest.replaceFirst("(?s)[?#].*", "").replaceAll("[^ -~]", "?");
+      String who = person == null || status == 401 ? peer : person.name() + " at " + peer;
+      gate.trust().people().refused(shown + " from " + who + " with status " + status);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.unix.Errors.NativeIoException;
+import java.net.InetSocketAddress;
+
+/** The binding of a TCP port that strangers may connect to. */
+final class TcpPort {
+  /** Linux' numbers of errors on both processors that the gate runs on. */
+  private static final int ADDRESS_IN_USE = 98;
+
+  private static final int NO_SUCH_ADDRESS = 99;
+
+  private TcpPort() {}
+
+  /**
+   * Binds without accepting anyone.
+   *
+   * @param option the one that chooses the address, for the message
+   * @throws GateException if the port cannot be bound
+   */
+  static Channel bind(
+      InetSocketAddress listen,
+      String option,
+      ChannelHandler front,
+      EventLoopGroup accepting,
+      EventLoopGroup io) {
+    ChannelFuture binding =
+        new ServerBootstrap()
+            .group(accepting, io)
+            .channel(EpollServerSocketChannel.class)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .option(ChannelOption.SO_BACKLOG, 1024)
+            .option(ChannelOption.AUTO_READ, false)
+            .childOption(ChannelOption.AUTO_READ, false)
+            .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.clusterReadSizes())
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childHandler(front)
+            .bind(listen);
+    binding.awaitUninterruptibly();
+    if (!binding.isSuccess()) {
+      throw new GateException(why(listen, option, binding.cause()), binding.cause());
+    }
+    return binding.channel();
+  }
+
+  private static String why(InetSocketAddress listen, String option, Throwable cause) {
+    // The system's words are in the machine's language, its numbers are not.
+    int error = cause instanceof NativeIoException told ? -told.expectedErr() : 0;
+    if (error == ADDRESS_IN_USE) {
+      return "port "
+          + listen.getPort()
+          + " is already in use: stop what listens there (another node, dockerd in swarm mode?) or"
+          + " choose another with "
+          + option
+          + " ADDR:PORT";
+    }
+    if (error == NO_SUCH_ADDRESS) {
+      return "cannot listen on "
+          + listen.getHostString()
+          + ": this machine has no such address; choose one that it has with "
+          + option
+          + " ADDR:PORT";
+    }
+    return "cannot listen on "
+        + listen.getHostString()
+        + ":"
+        + listen.getPort()
+        + ": "
+        + cause.getMessage();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.SessionSummary;
+import dev.waggle.manager.core.session.SignIn;
+import dev.waggle.model.api.LinkRequest;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+
+/** Links to the console and their sessions. The manager that gets the request answers it. */
+@RestResource
+@Path(Paths.CONSOLE)
+public class SessionsResource {
+  private final ConsoleDesk desk;
+
+  @Inject
+  public SessionsResource(ConsoleDesk desk) {
+    this.desk = desk;
+  }
+
+  @POST
+  @Path("links")
+  public Response link(byte[] body) {
+    return Response.status(201)
+        .entity(desk.link(RequestBody.decode(body, LinkRequest.class)))
+        .build();
+  }
+
+  @POST
+  @Path("session")
+  public Response open(byte[] body) {
+    ConsoleDesk.Opened opened = desk.open(RequestBody.decode(body, SignIn.class));
+    return Response.status(201)
+        .header("Set-Cookie", opened.setCookie())
+        .entity(opened.session())
+        .build();
+  }
+
+  @GET
+  @Path("session")
+  public SessionSummary own() {
+    return desk.own();
+  }
+
+  /** The cookie stays: it is worthless now, and another tab may have replaced it already. */
+  @DELETE
+  @Path("session")
+  public Response signOut() {
+    desk.end(desk.own().id().value());
+    return Response.noContent().build();
+  }
+
+  @GET
+  @Path("sessions")
+  public List<SessionSummary> list() {
+    return desk.list();
+  }
+
+  @DELETE
+  @Path("sessions")
+  public Response endAll() {
+    desk.endAll();
+    return Response.noContent().build();
+  }
+
+  @DELETE
+  @Path("sessions/{id}")
+  public Response end(@PathParam("id") String id) {
+    desk.end(id);
+    return Response.noContent().build();
+  }
+}

@@ -1,0 +1,122 @@
+package dev.waggle.manager.adapter.security;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/**
+ * TLS of the console's listener. It shows a certificate and asks for none.
+ *
+ * @param certificatePem the first certificate of its chain
+ * @param fingerprint SHA-256 of that certificate, as browsers show it
+ */
+public record ConsoleTls(SSLContext context, String certificatePem, String fingerprint) {
+  private static final Map<String, String> SIGNATURES =
+      Map.of("EC", "SHA256withECDSA", "ECDSA", "SHA256withECDSA", "RSA", "SHA256withRSA");
+
+  /**
+   * With the operator's own certificate.
+   *
+   * @throws GeneralSecurityException if a text cannot be read, or the key is not the certificate's
+   */
+  public static ConsoleTls of(String chainPem, String keyPem) throws GeneralSecurityException {
+    List<X509Certificate> chain = Pem.certificates(chainPem);
+    PrivateKey key = Pem.privateKey(keyPem);
+    requirePair(key, chain.get(0));
+    return of(chain, key);
+  }
+
+  /**
+   * With the manager's own certificate and its names.
+   *
+   * @param before what it showed last. That stays if it is as good, because a browser remembers its
+   *     user's exception for one certificate only
+   * @throws GeneralSecurityException if the swarm's root has not signed the manager's certificate
+   */
+  public static ConsoleTls of(DoorTls named, Optional<String> before)
+      throws GeneralSecurityException {
+    NodeCertificate fresh = named.named();
+    X509Certificate first = fresh.chain().get(0);
+    NodeCertificate shown =
+        before.flatMap(pem -> twin(pem, first, named)).map(fresh::shownAs).orElse(fresh);
+    return of(shown.chain(), shown.key());
+  }
+
+  private static Optional<X509Certificate> twin(String pem, X509Certificate fresh, DoorTls named) {
+    try {
+      X509Certificate kept = Pem.certificates(pem).get(0);
+      boolean same =
+          Arrays.equals(kept.getPublicKey().getEncoded(), fresh.getPublicKey().getEncoded())
+              && kept.getNotAfter().toInstant().equals(fresh.getNotAfter().toInstant())
+              && List.copyOf(fresh.getSubjectAlternativeNames()).equals(names(kept))
+              && ClientCertificates.signer(kept, named.roots())
+                  .equals(ClientCertificates.signer(fresh, named.roots()));
+      return same ? Optional.of(kept) : Optional.empty();
+    } catch (GeneralSecurityException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<List<?>> names(X509Certificate certificate) throws GeneralSecurityException {
+    return List.copyOf(
+        Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of()));
+  }
+
+  private static void requirePair(PrivateKey key, X509Certificate certificate)
+      throws GeneralSecurityException {
+    String algorithm = SIGNATURES.get(key.getAlgorithm());
+    if (algorithm == null) {
+      throw new GeneralSecurityException(
+          "browsers need an ECDSA or RSA key, not " + key.getAlgorithm());
+    }
+    Signature signing = Signature.getInstance(algorithm);
+    signing.initSign(key);
+    byte[] signature = signing.sign();
+    boolean fits;
+    try {
+      Signature checking = Signature.getInstance(algorithm);
+      checking.initVerify(certificate.getPublicKey());
+      fits = checking.verify(signature);
+    } catch (GeneralSecurityException ofAnotherKind) {
+      fits = false;
+    }
+    if (!fits) {
+      throw new GeneralSecurityException("the key does not belong to the first certificate");
+    }
+  }
+
+  private static ConsoleTls of(List<X509Certificate> chain, PrivateKey key)
+      throws GeneralSecurityException {
+    char[] none = new char[0];
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    try {
+      store.load(null, none);
+    } catch (IOException e) {
+      throw new GeneralSecurityException("cannot create a key store in memory", e);
+    }
+    store.setKeyEntry("console", key, none, chain.toArray(Certificate[]::new));
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(store, none);
+    SSLContext context = SSLContext.getInstance(ReloadableTls.PROTOCOL);
+    context.init(keys.getKeyManagers(), new TrustManager[0], null);
+    byte[] digest = MessageDigest.getInstance("SHA-256").digest(chain.get(0).getEncoded());
+    return new ConsoleTls(
+        context,
+        Pem.certificate(chain.get(0)),
+        HexFormat.ofDelimiter(":").withUpperCase().formatHex(digest));
+  }
+}

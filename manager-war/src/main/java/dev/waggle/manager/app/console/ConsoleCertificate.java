@@ -1,0 +1,99 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.security.ConsoleTls;
+import dev.waggle.manager.adapter.security.DoorTls;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The certificate that the console's listener shows. Confined to whoever holds the port's lock. */
+public final class ConsoleCertificate {
+  /** The certificate of the swarm's CA that was last shown. It holds no secret. */
+  static final String FILE = "console.crt";
+
+  private final ConsoleOptions options;
+  private final Path kept;
+  private final Function<List<String>, Optional<DoorTls>> ofSwarm;
+  private Optional<Object> source = Optional.empty();
+  private Optional<ConsoleTls> current = Optional.empty();
+
+  /**
+   * Reads the operator's files at once, so that a wrong one stops the node's start.
+   *
+   * @param ofSwarm the manager's certificate with its own names and these; empty on a worker
+   * @throws IllegalArgumentException if the files cannot be used
+   */
+  public ConsoleCertificate(
+      ConsoleOptions options, Path directory, Function<List<String>, Optional<DoorTls>> ofSwarm) {
+    this.options = options;
+    this.kept = directory.resolve(FILE);
+    this.ofSwarm = ofSwarm;
+    if (options.own().isPresent()) {
+      refresh();
+    }
+  }
+
+  Optional<ConsoleTls> current() {
+    return current;
+  }
+
+  /**
+   * Follows a change of the files or of the manager's certificate.
+   *
+   * @throws IllegalArgumentException if the new one cannot be used; the one before stays
+   */
+  void refresh() {
+    if (options.own().isPresent()) {
+      fromFiles(options.own().get());
+    } else {
+      options
+          .listen()
+          .map(Addressing::host)
+          .map(List::of)
+          .flatMap(ofSwarm)
+          .ifPresent(this::fromSwarm);
+    }
+  }
+
+  private void fromFiles(ConsoleOptions.PemFiles files) {
+    try {
+      String chain = Files.readString(files.certificate(), StandardCharsets.ISO_8859_1);
+      String key = Files.readString(files.key(), StandardCharsets.ISO_8859_1);
+      Optional<Object> now = Optional.of(Secrets.proof(chain, key));
+      if (!now.equals(source)) {
+        current = Optional.of(ConsoleTls.of(chain, key));
+        source = now;
+      }
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot read " + e.getMessage() + ": check --console-cert and --console-key", e);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException(
+          "cannot use --console-cert %s with --console-key %s: %s"
+              .formatted(files.certificate(), files.key(), e.getMessage()),
+          e);
+    }
+  }
+
+  private void fromSwarm(DoorTls named) {
+    if (source.equals(Optional.of(named))) {
+      return;
+    }
+    Optional<String> before = KeptFile.read(kept);
+    try {
+      ConsoleTls next = ConsoleTls.of(named, before);
+      KeptFile.write(kept, next.certificatePem());
+      current = Optional.of(next);
+      source = Optional.of(named);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException(
+          "cannot create the console's certificate: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.manager.adapter.gate.Gate;
+import dev.waggle.manager.adapter.gate.listener.GateException;
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.security.ConsoleTls;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The console's listener, which is open only while there is a link or a session. Thread-safe. */
+public final class ConsolePort implements AutoCloseable {
+  /** The cluster port, and the port that the console got beside it. */
+  static final String FILE = "console.port";
+
+  private static final Logger LOG = System.getLogger(ConsolePort.class.getName());
+  private static final int ABOVE_CLUSTER_PORT = 5;
+  private static final int PORTS_TRIED = 100;
+  private static final int HIGHEST_PORT = 65_535;
+  private static final String LOOPBACK = "127.0.0.1";
+
+  /** It stays open for so many polls after the last session, so that the page gets its 401. */
+  static final int POLLS_TO_CLOSE = 10;
+
+  /**
+   * Where it listens.
+   *
+   * @param fingerprint of its certificate; empty without TLS
+   */
+  record Listening(InetSocketAddress address, Optional<String> fingerprint) {}
+
+  private final ConsoleOptions options;
+  private final Path kept;
+  private final Supplier<Gate> gate;
+  private final KnownSessions sessions;
+  private final ConsoleCertificate certificate;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(task -> Threads.daemon("waggle-console", task));
+  private volatile Optional<ConsoleTls> tls = Optional.empty();
+  private Optional<InetSocketAddress> bound = Optional.empty();
+  private int idlePolls;
+  private String trouble = "";
+  private boolean closed;
+
+  /** Opens nothing and begins no thread yet. */
+  public ConsolePort(
+      ConsoleOptions options,
+      Path directory,
+      Supplier<Gate> gate,
+      KnownSessions sessions,
+      ConsoleCertificate certificate) {
+    this.options = options;
+    this.kept = directory.resolve(FILE);
+    this.gate = gate;
+    this.sessions = sessions;
+    this.certificate = certificate;
+  }
+
+  /** Follows the sessions from now on. The server must answer already. */
+  public synchronized void start() {
+    if (!closed) {
+      thread.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  synchronized void poll() {
+    try {
+      if (sessions.all().findAny().isPresent()) {
+        open();
+        certificate.refresh();
+        tls = certificate.current();
+      } else if (bound.isPresent() && ++idlePolls >= POLLS_TO_CLOSE) {
+        gate.get().closeConsole();
+        bound = Optional.empty();
+        LOG.log(Level.INFO, "the console has no session left and has stopped listening");
+      }
+      trouble = "";
+    } catch (RuntimeException e) {
+      String now = String.valueOf(e.getMessage());
+      if (!now.equals(trouble) && !closed) {
+        LOG.log(Level.WARNING, "console: " + now);
+      }
+      trouble = now;
+    }
+  }
+
+  /**
+   * Opens the listener unless it is open.
+   *
+   * @throws RejectedException if it cannot be opened
+   */
+  synchronized Listening open() {
+    idlePolls = 0;
+    if (bound.isEmpty()) {
+      try {
+        bound =
+            Optional.of(options.listen().map(this::openWithTls).orElseGet(this::openOnLoopback));
+      } catch (GateException | IllegalArgumentException e) {
+        throw new RejectedException(
+            new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, String.valueOf(e.getMessage())));
+      }
+      LOG.log(
+          Level.INFO,
+          "the console listens on " + bound.get().getHostString() + ":" + bound.get().getPort());
+    }
+    return new Listening(bound.get(), tls.map(ConsoleTls::fingerprint));
+  }
+
+  private InetSocketAddress openWithTls(String listen) {
+    if (certificate.current().isEmpty()) {
+      certificate.refresh();
+    }
+    tls = Optional.of(certificate.current().orElseThrow(ConsolePort::notReady));
+    return gate.get()
+        .openConsole(
+            Addressing.socketAddress(listen), Optional.of(() -> tls.orElseThrow().context()));
+  }
+
+  /** The port of last time comes first: a page that is open knows no other, nor does its key. */
+  private InetSocketAddress openOnLoopback() {
+    int cluster = gate.get().clusterAddress().orElseThrow(ConsolePort::notReady).getPort();
+    int first = Math.min(cluster + ABOVE_CLUSTER_PORT, HIGHEST_PORT - PORTS_TRIED + 1);
+    String prefix = cluster + " ";
+    Optional<String> before = KeptFile.read(kept);
+    List<Integer> ports =
+        IntStream.range(first, first + PORTS_TRIED)
+            .boxed()
+            .sorted(Comparator.comparing(port -> !before.equals(Optional.of(prefix + port + "\n"))))
+            .toList();
+    for (int port : ports) {
+      Optional<InetSocketAddress> free = tryPort(port);
+      if (free.isPresent()) {
+        KeptFile.write(kept, prefix + port + "\n");
+        return free.get();
+      }
+    }
+    throw new IllegalArgumentException(
+        "no port from %d to %d is free on %s: start the node with --console ADDR:PORT"
+            .formatted(first, first + PORTS_TRIED - 1, LOOPBACK));
+  }
+
+  private Optional<InetSocketAddress> tryPort(int port) {
+    try {
+      return Optional.of(
+          gate.get().openConsole(new InetSocketAddress(LOOPBACK, port), Optional.empty()));
+    } catch (GateException taken) {
+      return Optional.empty();
+    }
+  }
+
+  private static RejectedException notReady() {
+    return new RejectedException(
+        Rejection.unavailable("this manager is starting: try again in a moment"));
+  }
+
+  /** Stops following the sessions. The gate closes the listener. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    thread.shutdownNow();
+  }
+}

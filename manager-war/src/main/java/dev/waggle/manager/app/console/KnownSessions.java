@@ -1,0 +1,160 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.People;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.session.LinkTerms;
+import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.ConsoleSession;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The valid links and sessions that this manager knows, without a quorum: those in its own copy of
+ * the state, and the local ones in its memory. Thread-safe; no call blocks.
+ */
+public final class KnownSessions implements People {
+  private static final Logger LOG = System.getLogger(KnownSessions.class.getName());
+  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** A session in memory. It counts only in the swarm in which it was made. */
+  private record Local(ConsoleSession session, Optional<ClusterId> swarm) {}
+
+  private final Supplier<Optional<ClusterState>> state;
+  private final String hostname;
+  private final InstantSource clock;
+  private final Map<ConsoleSessionId, Local> local = new ConcurrentHashMap<>();
+  private final AtomicLong refusals = new AtomicLong();
+  private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+
+  /**
+   * @param state as this manager has applied it; empty on a worker
+   */
+  public KnownSessions(
+      Supplier<Optional<ClusterState>> state, String hostname, InstantSource clock) {
+    this.state = state;
+    this.hostname = hostname;
+    this.clock = clock;
+  }
+
+  Stream<ConsoleSession> all() {
+    Instant now = clock.instant();
+    return state.get().stream()
+        .flatMap(known -> Stream.concat(known.consoleSessions().stream(), localIn(known)))
+        .filter(session -> session.isValidAt(now));
+  }
+
+  private Stream<ConsoleSession> localIn(ClusterState known) {
+    return local.values().stream()
+        .filter(one -> one.swarm().equals(swarm(known)))
+        .map(Local::session);
+  }
+
+  private static Optional<ClusterId> swarm(ClusterState known) {
+    return known.cluster().map(Cluster::id);
+  }
+
+  Optional<ConsoleSession> find(ConsoleSessionId id) {
+    return state
+        .get()
+        .flatMap(
+            known ->
+                known
+                    .consoleSessions()
+                    .get(id)
+                    .or(() -> localIn(known).filter(one -> one.id().equals(id)).findFirst()))
+        .filter(session -> session.isValidAt(clock.instant()));
+  }
+
+  boolean isLocal(ConsoleSessionId id) {
+    return local.containsKey(id);
+  }
+
+  /**
+   * Keeps a link in this manager's memory.
+   *
+   * @throws RejectedException if there are too many
+   */
+  synchronized ConsoleSession addLocal(
+      ConsoleSessionId id, LinkTerms terms, String codeHash, String by) {
+    local.keySet().removeIf(kept -> find(kept).isEmpty());
+    if (local.size() >= SessionCommands.MOST) {
+      throw new RejectedException(SessionCommands.full());
+    }
+    ConsoleSession link = terms.local().link(id, codeHash, by, clock.instant(), 0);
+    local.put(id, new Local(link, state.get().flatMap(KnownSessions::swarm)));
+    return link;
+  }
+
+  /** Opens a local link; empty if it is gone, or somebody else was first. */
+  synchronized Optional<ConsoleSession> openLocal(ConsoleSessionId id, String proofHash) {
+    Local link = local.get(id);
+    if (link == null || link.session().isOpened()) {
+      return Optional.empty();
+    }
+    ConsoleSession opened = link.session().withProofHash(Optional.of(proofHash));
+    local.put(id, new Local(opened, link.swarm()));
+    return Optional.of(opened);
+  }
+
+  synchronized void endLocal(Predicate<ConsoleSessionId> which) {
+    local.keySet().removeIf(which);
+  }
+
+  Caller.Person person(ConsoleSession session) {
+    return new Caller.Person(
+        session.name(), session.role(), session.id(), hostname, isLocal(session.id()));
+  }
+
+  String hostname() {
+    return hostname;
+  }
+
+  @Override
+  public Optional<Caller.Person> identify(String cookie, String key) {
+    Optional<String> proof = Optional.of(Secrets.proof(cookie, key));
+    return all().filter(session -> session.proofHash().equals(proof)).findFirst().map(this::person);
+  }
+
+  @Override
+  public boolean holds(Caller.Person person) {
+    return find(person.session())
+        .filter(
+            one ->
+                one.isOpened()
+                    && one.name().equals(person.name())
+                    && one.role().includes(person.role()))
+        .isPresent();
+  }
+
+  /** Logs one refusal in ten seconds, because a stranger can cause any number. */
+  @Override
+  public void refused(String what) {
+    long count = refusals.incrementAndGet();
+    long now = System.nanoTime();
+    long last = loggedNanos.get();
+    if (now - last >= QUIET_NANOS && loggedNanos.compareAndSet(last, now)) {
+      LOG.log(
+          Level.INFO, "the console refused " + what + " (refusals since the start: " + count + ")");
+    }
+  }
+
+  /** How many requests the console has refused since the node started. */
+  public long refusals() {
+    return refusals.get();
+  }
+}

@@ -1,0 +1,119 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.session.SessionChange;
+import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.state.Rejection;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** The way of a {@link SessionChange} to the leader, which may be this manager. Thread-safe. */
+public final class LeaderStore implements Consumer<SessionChange> {
+  /** Longer than an election. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private record Failure(String message) {}
+
+  private final CurrentManager manager;
+  private final PeerHttp peers;
+
+  public LeaderStore(CurrentManager manager, PeerHttp peers) {
+    this.manager = manager;
+    this.peers = peers;
+  }
+
+  /**
+   * Returns when the change is committed.
+   *
+   * @throws RejectedException with the leader's refusal, or one of {@link Undecided}
+   */
+  @Override
+  public void accept(SessionChange change) {
+    long start = System.nanoTime();
+    while (true) {
+      try {
+        store(change);
+        return;
+      } catch (RejectedException e) {
+        boolean late =
+            System.nanoTime() - start > TIMEOUT.toNanos() || Thread.currentThread().isInterrupted();
+        if (late || !Undecided.contains(e.rejection())) {
+          throw e;
+        }
+        LockSupport.parkNanos(PAUSE.toNanos());
+      }
+    }
+  }
+
+  private void store(SessionChange change) {
+    if (manager.thisNodeLeads()) {
+      manager.submit(SessionCommands.of(change));
+      manager.read(); // tells the other managers of the commit now, not with the next heartbeat
+      return;
+    }
+    ManagerAddress leader =
+        manager.elsewhere().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
+    byte[] body = EngineJson.api().toJsonBytes(new SessionChange.Sent(change));
+    HttpResponse<byte[]> answer;
+    try {
+      answer =
+          peers
+              .ask(
+                  leader.addr(),
+                  Paths.CONSOLE_CHANGES,
+                  TIMEOUT,
+                  HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofByteArray(body)))
+              .orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
+    } catch (IOException e) {
+      throw new RejectedException(Undecided.DEADLINE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RejectedException(Undecided.DEADLINE);
+    }
+    if (answer.statusCode() != 204) {
+      throw new RejectedException(refusal(answer.statusCode(), answer.body()));
+    }
+  }
+
+  /** The leader's refusal, of the kind that it had there. */
+  static Rejection refusal(int status, byte[] body) {
+    if (status >= 500) {
+      return Undecided.DEADLINE;
+    }
+    if (status == 404) {
+      return Rejection.failedPrecondition(
+          SessionCommands.FEATURE
+              + " needs a version that supports it on every manager: upgrade the leader");
+    }
+    String message;
+    try {
+      message = EngineJson.api().fromJson(body, Failure.class).message();
+    } catch (MalformedJsonException e) {
+      message = "the leader answered with status " + status;
+    }
+    String ofStore = Rejection.failedPrecondition("").message();
+    if (message.startsWith(ofStore)) {
+      return Rejection.failedPrecondition(message.substring(ofStore.length()));
+    }
+    return new Rejection.ByEngine(
+        switch (status) {
+          case 401 -> Rejection.EngineKind.UNAUTHORIZED;
+          case 409 -> Rejection.EngineKind.CONFLICT;
+          default -> Rejection.EngineKind.SYSTEM;
+        },
+        message);
+  }
+}

@@ -1,0 +1,269 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.manager.adapter.gate.access.People;
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.StateFormat;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.session.Asker;
+import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.LinkTerms;
+import dev.waggle.manager.core.session.SessionChange;
+import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.session.SessionSummary;
+import dev.waggle.manager.core.session.SignIn;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.LinkGrant;
+import dev.waggle.model.api.LinkRequest;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.ConsoleSession;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The desk of the manager that serves the console. It makes the secrets of links and sessions, and
+ * has the leader store their hashes. One for each request.
+ */
+public final class Reception implements ConsoleDesk {
+  /** For a committed change to reach this manager's state. */
+  private static final Duration TO_APPLY = Duration.ofSeconds(5);
+
+  private static final Duration PAUSE = Duration.ofMillis(5);
+  private static final String LOCAL =
+      "This link is view-only, and works on this manager until it stops, because ";
+
+  /**
+   * What all requests share.
+   *
+   * @param leader stores a change, or throws {@link RejectedException}
+   * @param state as this manager has applied it; throws on a node that is no manager
+   * @param self what this node is in its swarm
+   */
+  public record Parts(
+      KnownSessions sessions,
+      ConsolePort port,
+      Consumer<SessionChange> leader,
+      Supplier<ClusterState> state,
+      Supplier<LocalSwarm> self) {}
+
+  private final Parts parts;
+  private final KnownSessions sessions;
+  private final Asker asker;
+  private final Secrets secrets = new Secrets();
+
+  public Reception(Parts parts, Asker asker) {
+    this.parts = parts;
+    this.sessions = parts.sessions();
+    this.asker = asker;
+  }
+
+  @Override
+  public LinkGrant link(LinkRequest request) {
+    LinkTerms terms = LinkTerms.of(request).orThrow();
+    LocalSwarm self = parts.self().get();
+    requireNoWorker(self);
+    // Before the leader is asked: an older one does not know the request.
+    Optional<Rejection> older =
+        StateFormat.refusal(parts.state().get(), nodeId(), SessionCommands.FEATURE);
+    // Before anything is stored: a port that is taken must leave no link behind.
+    parts.port().open();
+    try {
+      if (older.isPresent()) {
+        throw new RejectedException(older.get());
+      }
+      String code = secrets.code();
+      ConsoleSessionId id = secrets.id();
+      parts.leader().accept(new SessionChange.Link(id, terms, Secrets.hash(code), asker));
+      return grant(applied(id, link -> true), code, Optional.empty());
+    } catch (RejectedException e) {
+      String why =
+          whyLocal(e.rejection()).filter(any -> asker.session().isEmpty()).orElseThrow(() -> e);
+      // With a code of its own, since the leader may yet store the first link.
+      String code = secrets.code();
+      return grant(
+          sessions.addLocal(secrets.id(), terms, Secrets.hash(code), asker.actor()),
+          code,
+          Optional.of(LOCAL + why));
+    }
+  }
+
+  private static Optional<String> whyLocal(Rejection refusal) {
+    if (Undecided.contains(refusal)) {
+      return Optional.of(
+          "no leader answers; start more than half of the managers, then ask for a new link");
+    }
+    return refusal instanceof Rejection.ByStore store
+            && store.code() == Rejection.StoreCode.FAILED_PRECONDITION
+        ? Optional.of(refusal.reason())
+        : Optional.empty();
+  }
+
+  private static void requireNoWorker(LocalSwarm self) {
+    if (self.state() == LocalSwarm.State.ACTIVE && !self.controlAvailable()) {
+      String managers =
+          self.managers().stream()
+              .map(manager -> Addressing.host(manager.addr()))
+              .distinct()
+              .collect(Collectors.joining(", "));
+      throw new RejectedException(
+          Rejection.unavailable(
+              "this node is a worker, and only managers serve the console: run \"bin/waggle console\" on a manager"
+                  + (managers.isEmpty() ? "" : " (" + managers + ")")));
+    }
+  }
+
+  private LinkGrant grant(ConsoleSession link, String code, Optional<String> warning) {
+    ConsolePort.Listening listening = parts.port().open();
+    InetSocketAddress bound = listening.address();
+    String host =
+        bound.getAddress().isAnyLocalAddress()
+            ? parts.self().get().address()
+            : bound.getHostString();
+    String origin =
+        (listening.fingerprint().isPresent() ? "https://" : "http://")
+            + (host.contains(":") ? "[" + host + "]" : host)
+            + ":"
+            + bound.getPort();
+    return new LinkGrant(
+        origin + "/ui/#" + code,
+        code,
+        link.name(),
+        link.role(),
+        link.expiresAt(),
+        link.createdAt().plus(link.lifetime()),
+        warning.isPresent(),
+        sessions.hostname(),
+        warning,
+        listening.fingerprint());
+  }
+
+  @Override
+  public Opened open(SignIn request) {
+    String codeHash = Secrets.hash(request.code());
+    // Checked here first, so that a stranger's guesses cost the leader nothing.
+    ConsoleSession link =
+        sessions
+            .all()
+            .filter(one -> !one.isOpened() && one.codeHash().equals(codeHash))
+            .findFirst()
+            .orElseThrow(Reception::noLink);
+    String cookie = secrets.half();
+    String key = secrets.half();
+    String proof = Secrets.proof(cookie, key);
+    ConsoleSession session;
+    if (sessions.isLocal(link.id())) {
+      session = sessions.openLocal(link.id(), proof).orElseThrow(Reception::noLink);
+    } else {
+      parts
+          .leader()
+          .accept(
+              new SessionChange.Open(
+                  link.id(), proof, sessions.person(link).actor().orElseThrow()));
+      session = applied(link.id(), ConsoleSession::isOpened);
+    }
+    boolean secure = request.secure() || parts.port().open().fingerprint().isPresent();
+    return new Opened(
+        summary(session).withKey(Optional.of(key)), setCookie(cookie, session, secure));
+  }
+
+  /** Named after this node: cookies know no ports, and a host may run several nodes. */
+  private String setCookie(String value, ConsoleSession session, boolean secure) {
+    return (secure ? People.SECURE_COOKIE : People.COOKIE)
+        + nodeId()
+        + "="
+        + value
+        + "; Max-Age="
+        + (session.lifetime().toSeconds() + 1)
+        + "; Path=/; HttpOnly; SameSite=Strict"
+        + (secure ? "; Secure" : "");
+  }
+
+  private static RejectedException noLink() {
+    return new RejectedException(SessionCommands.NO_LINK);
+  }
+
+  private String nodeId() {
+    return parts.self().get().nodeId().map(NodeId::value).orElse("");
+  }
+
+  @Override
+  public SessionSummary own() {
+    return asker
+        .session()
+        .flatMap(sessions::find)
+        .map(this::summary)
+        .orElseThrow(() -> new RejectedException(SessionCommands.NO_SESSION));
+  }
+
+  @Override
+  public List<SessionSummary> list() {
+    ClusterState state = parts.state().get();
+    return sessions
+        .all()
+        .sorted(Comparator.comparing(ConsoleSession::createdAt).reversed())
+        .map(session -> SessionSummary.of(session, state, sessions.hostname()))
+        .toList();
+  }
+
+  private SessionSummary summary(ConsoleSession session) {
+    return SessionSummary.of(session, parts.state().get(), sessions.hostname());
+  }
+
+  @Override
+  public void end(String id) {
+    ConsoleSessionId found =
+        list().stream()
+            .map(SessionSummary::id)
+            .filter(known -> known.value().equals(id))
+            .findFirst()
+            .orElseThrow(() -> new RejectedException(Rejection.notFound("session", id)));
+    if (sessions.isLocal(found)) {
+      sessions.endLocal(found::equals);
+    } else {
+      parts.leader().accept(new SessionChange.End(Optional.of(found), asker));
+      await(() -> sessions.find(found).isEmpty());
+    }
+  }
+
+  @Override
+  public void endAll() {
+    ClusterState before = parts.state().get();
+    List<ConsoleSessionId> stored =
+        before.consoleSessions().stream().map(ConsoleSession::id).toList();
+    // A swarm of an older format has none, and its leader may not know the request.
+    if (before.cluster().filter(one -> one.bookkeeping().format() >= Cluster.FORMAT).isPresent()) {
+      parts.leader().accept(new SessionChange.End(Optional.empty(), asker));
+    }
+    sessions.endLocal(any -> true);
+    await(() -> stored.stream().allMatch(id -> sessions.find(id).isEmpty()));
+  }
+
+  /** The caller's next request is checked against this manager's state, so that must be there. */
+  private ConsoleSession applied(ConsoleSessionId id, Predicate<ConsoleSession> done) {
+    await(() -> sessions.find(id).filter(done).isPresent());
+    return sessions
+        .find(id)
+        .filter(done)
+        .orElseThrow(() -> new RejectedException(Undecided.DEADLINE));
+  }
+
+  private static void await(BooleanSupplier applied) {
+    long start = System.nanoTime();
+    while (!applied.getAsBoolean() && System.nanoTime() - start < TO_APPLY.toNanos()) {
+      LockSupport.parkNanos(PAUSE.toNanos());
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.object.RemoteClient;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The random values of links and sessions, and the hashes that are kept of them. Thread-safe. */
+final class Secrets {
+  private static final String CODE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+  private static final String ID_LETTERS = "0123456789abcdefghijklmnopqrstuvwxyz";
+
+  private final SecureRandom random = new SecureRandom();
+
+  /** 160 bits, in eight groups of four letters. */
+  String code() {
+    return Stream.generate(() -> text(CODE_LETTERS, 4)).limit(8).collect(Collectors.joining("-"));
+  }
+
+  /** A cookie or a key: 256 bits. */
+  String half() {
+    byte[] bytes = new byte[32];
+    random.nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+
+  ConsoleSessionId id() {
+    return new ConsoleSessionId(text(ID_LETTERS, Ids.LENGTH));
+  }
+
+  private String text(String letters, int length) {
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i < length; i++) {
+      text.append(letters.charAt(random.nextInt(letters.length())));
+    }
+    return text.toString();
+  }
+
+  /**
+   * A plain SHA-256, since no value can be guessed. Hashes may be compared with {@code equals}: the
+   * time that takes tells nothing about the value.
+   */
+  static String hash(String secret) {
+    return RemoteClient.digest(secret.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static String proof(String cookie, String key) {
+    return hash(cookie + " " + key);
+  }
+}

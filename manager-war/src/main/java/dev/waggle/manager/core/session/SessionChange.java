@@ -1,0 +1,31 @@
+package dev.waggle.manager.core.session;
+
+import dev.waggle.model.id.ConsoleSessionId;
+import java.util.Optional;
+
+/**
+ * A change of the stored sessions, as the manager that serves the console sends it to the leader.
+ * That manager makes the secrets and sends only their hashes. Each change may be sent twice.
+ */
+public sealed interface SessionChange {
+  /** The body of the request. */
+  record Sent(SessionChange change) {}
+
+  /** A new link. */
+  record Link(ConsoleSessionId id, LinkTerms terms, String codeHash, Asker asker)
+      implements SessionChange {}
+
+  /**
+   * The opening of a link.
+   *
+   * @param actor the person, at the manager that serves them
+   */
+  record Open(ConsoleSessionId id, String proofHash, String actor) implements SessionChange {}
+
+  /**
+   * The end of sessions and links.
+   *
+   * @param id empty for all
+   */
+  record End(Optional<ConsoleSessionId> id, Asker asker) implements SessionChange {}
+}

@@ -1,0 +1,32 @@
+package dev.waggle.model.object;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** What a session of the console may do. Each role includes those before it. */
+public enum ConsoleRole {
+  VIEWER("viewer"),
+  OPERATOR("operator"),
+  ADMINISTRATOR("administrator");
+
+  private final String apiName;
+
+  ConsoleRole(String apiName) {
+    this.apiName = apiName;
+  }
+
+  /** The word of the API. */
+  public String apiName() {
+    return apiName;
+  }
+
+  /** Whether this role may do all that the other may. */
+  public boolean includes(ConsoleRole other) {
+    return compareTo(other) >= 0;
+  }
+
+  /** The constant of an API word; empty for a word that is not known. */
+  public static Optional<ConsoleRole> fromApi(String word) {
+    return Arrays.stream(values()).filter(role -> role.apiName.equals(word)).findFirst();
+  }
+}
