@@ -25,22 +25,26 @@ const COLUMNS = [
   {
     title: "Name",
     sort: "name",
-    cell: ({ Name, Health }) =>
-      mark(Health, html`<a href=${href(["nodes"], { q: Name })}>${titled(Name)}</a>`),
+    cell: ({ Name, Health, Labels }) =>
+      mark(
+        Health,
+        html`<a href=${href(["nodes"], { q: Name })}>${titled(Name)}</a>
+          <span class="muted small">${titled(Labels.join(", "))}</span>`,
+      ),
   },
   { title: "Role", sort: "role", size: "s", cell: ({ Role }) => capital(Role) },
   { title: "State", sort: "state", size: "s", cell: ({ State }) => State },
   {
-    title: "CPU reserved",
+    title: "CPU",
     sort: "cpu",
     size: "m",
     wide: true,
     cell: ({ Cpu }) => load("CPU", Cpu),
   },
   {
-    title: "Memory reserved",
+    title: "Memory",
     sort: "memory",
-    size: "l",
+    size: "m",
     wide: true,
     cell: ({ Memory }) => load("Memory", Memory),
   },
@@ -99,5 +103,8 @@ export function nodesPage(route) {
       columns: COLUMNS,
       detail: (node) => detail(node, source.data.Rows.length === 1),
       empty: { icon: "server", title: "No nodes" },
-    })}`;
+    })}
+    <p class="more muted small">
+      CPU and memory show what tasks have reserved, not what they use.
+    </p>`;
 }

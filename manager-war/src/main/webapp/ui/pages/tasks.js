@@ -3,10 +3,10 @@ import { html, nothing } from "../lit.js";
 import { view } from "../live.js";
 import { action, choice, filterBox } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
-import { mark, toneClass } from "../parts/mark.js";
+import { mark } from "../parts/mark.js";
 import { loaded } from "../parts/states.js";
 import { pager, table } from "../parts/table.js";
-import { capital, number, text, titled, visible } from "../parts/text.js";
+import { capital, count, text, titled, visible } from "../parts/text.js";
 import { ago, since } from "../parts/time.js";
 import { redraw } from "../redraw.js";
 import { href } from "../router.js";
@@ -69,7 +69,8 @@ const columns = (image) => [
     title: "Slot",
     sort: "slot",
     size: "xs",
-    cell: ({ Slot }) => html`<span class="count">${Slot || "–"}</span>`,
+    cell: ({ Slot }) =>
+      html`<span class="on-phone">Slot </span><span class="count">${Slot || "–"}</span>`,
   },
   {
     title: "State",
@@ -114,18 +115,22 @@ function diagnosis({ Health }, { Help, Refusals, MoreRefusals }) {
       ${Help.map((line) => html`<li>${text(line)}</li>`)}
     </ul>
   </div>`;
+  const nodesSaying = (/** @type {string} */ answer) =>
+    Refusals.filter(({ Text }) => Text === answer)
+      .map(({ Node }) => Node.Name)
+      .join(", ");
   const answers = html`<div>
-    <h2>Why no node takes them</h2>
-    <dl class="facts">
-      ${Refusals.map(
-        ({ Node, Text }) =>
-          html`<dt>${text(Node.Name)}</dt>
-            <dd>${text(Text)}</dd>`,
+    <h2>${mark(Health, "Why tasks are pending")}</h2>
+    <dl>
+      ${[...new Set(Refusals.map(({ Text }) => Text))].map(
+        (answer) =>
+          html`<dt>${text(nodesSaying(answer))}</dt>
+            <dd>${text(answer)}</dd>`,
       )}
     </dl>
-    ${MoreRefusals ? html`<p class="muted small">and ${number(MoreRefusals)} more</p>` : nothing}
+    ${MoreRefusals ? html`<p class="muted small">and ${count(MoreRefusals, "more node")}</p>` : nothing}
   </div>`;
-  return html`<section id="why" class="card stack ${toneClass(Health)}" aria-label="Pending tasks">
+  return html`<section id="why" class="card stack" aria-label="Pending tasks">
     ${Refusals.length ? answers : nothing} ${Help.length ? help : nothing}
     ${like ? html`<p>${action("What if a node joins?", () => whatIfAnother(like))}</p>` : nothing}
   </section>`;
