@@ -3,7 +3,7 @@
 // the rest, and a hidden tab has none.
 import { asRefusal, request, sessionEvents, url } from "./api.js";
 import { redraw } from "./redraw.js";
-import { place, route } from "./router.js";
+import { route } from "./router.js";
 import { signIn } from "./session.js";
 import { follow } from "./stream.js";
 
@@ -22,6 +22,8 @@ const HIDDEN_MS = 10_000;
 export const connection = {
   paused: false,
   lostAt: "",
+  /** When this tab last changed something. */
+  changedAt: 0,
   /** @type {import("./types.js").Frame | undefined} */
   frame: undefined,
 };
@@ -31,6 +33,7 @@ class Feed {
   /** @type {any} What came during a pause. */ held;
   /** @type {Source["error"]} */ error;
   earlier = false;
+  failures = 0;
   running = new AbortController();
   wake = () => {};
 
@@ -53,8 +56,7 @@ class Feed {
         this.take(await request("GET", this.address, undefined, { signal, headers }));
       } catch (error) {
         if (signal.aborted) return;
-        this.fail(asRefusal(error));
-        wait = RETRY_MS;
+        wait = this.fail(asRefusal(error));
       }
       await new Promise((resolve) => {
         this.wake = () => resolve(0);
@@ -65,23 +67,31 @@ class Feed {
 
   /** @param {any} answer */
   take(answer) {
+    this.failures = 0;
     if (this.every === "stream") {
       Object.assign(connection, { lostAt: "", frame: answer.Frame });
-      for (const feed of feeds.values()) if (feed.every) feed.wake();
+      for (const feed of feeds.values()) if (feed.address.includes("/view/")) feed.wake();
     }
     if (connection.paused && this.data && !this.earlier) this.held = answer;
     else Object.assign(this, { data: answer, held: undefined, error: undefined, earlier: false });
     redraw();
   }
 
-  /** What is on the page stays there, unless the manager says that it is wrong. @param {import("./api.js").Refusal} refusal */
+  /**
+   * What is on the page stays there, unless the manager says that it is wrong.
+   * @param {import("./api.js").Refusal} refusal
+   * @returns {number} when to ask again; 0 for never
+   */
   fail(refusal) {
-    if (refusal.status === 401) return;
     const passing = refusal.status === 0 || refusal.status >= 500;
-    if (passing && this.every === "stream") connection.lostAt ||= new Date().toISOString();
+    // A stream is also cut when its session ends: only the second failure is an outage.
+    if (refusal.status === 401 || (passing && ++this.failures === 1)) return RETRY_MS / 5;
+    if (this.every === "stream")
+      connection.lostAt = passing ? connection.lostAt || new Date().toISOString() : "";
     if (!passing || !this.data || this.earlier)
       Object.assign(this, { data: undefined, error: refusal });
     redraw();
+    return passing || this.every ? RETRY_MS : 0;
   }
 }
 
@@ -98,7 +108,7 @@ function ask(path, query, every) {
   const key = `${every} ${address}`;
   let feed = asked.get(key) ?? feeds.get(key);
   if (!feed) {
-    const family = `${place()} ${path} ${every} ${asked.size}`;
+    const family = `${route().page}/${route().id} ${path} ${every} ${asked.size}`;
     const before = [...feeds.values()].find((other) => other.family === family)?.data;
     feed = Object.assign(new Feed(address, family, every), { data: before, earlier: !!before });
     feed.run();
@@ -140,6 +150,7 @@ export function closeUnasked() {
 
 /** Polls now, for after a change. */
 export function refresh() {
+  connection.changedAt = Date.now();
   for (const feed of feeds.values()) feed.wake();
 }
 

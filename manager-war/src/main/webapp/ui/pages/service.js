@@ -47,7 +47,7 @@ export function servicePage(route) {
   const tab = tabs.find(({ path }) => path === route.tab);
   const source = view(
     `services/${encodeURIComponent(route.id)}`,
-    tab ? { limit: "1" } : listQuery(route, "state"),
+    tab ? {} : listQuery(route, "state"),
   );
   /** @type {Service | undefined} */
   const service = source.data?.Service;

@@ -18,20 +18,36 @@ import { whatIfAnother } from "./node-changes.js";
 /** @param {string} state */
 const stateName = (state) => capital(state === "waiting" ? "pending" : state);
 
-/** The one task whose slot is unfolded. */
+/** A row stands for a slot, so it stays when a new task fills the slot. @type {WeakMap<Task, string>} */
+const keys = new WeakMap();
+
+/** @param {Task} task */
+const key = (task) => keys.get(task) ?? task.ID;
+
+/** A slot may have several rows: during an update, and with its ended tasks. @param {Task[]} tasks */
+function nameRows(tasks) {
+  const seen = new Map();
+  for (const task of tasks) {
+    const slot = `${task.Service}.${task.Slot || task.Node}`;
+    seen.set(slot, (seen.get(slot) ?? 0) + 1);
+    keys.set(task, `${slot}/${seen.get(slot)}`);
+  }
+}
+
+/** The key of the one row that is unfolded. */
 let unfolded = "";
 
 /** @param {Task} task */
-function toggle({ ID, Name }) {
-  const open = unfolded === ID;
+function toggle(task) {
+  const open = unfolded === key(task);
   const press = () => {
-    unfolded = open ? "" : ID;
+    unfolded = open ? "" : key(task);
     redraw();
   };
   return html`<button
     type="button"
     class="button quiet"
-    aria-label="Details of ${visible(Name)}"
+    aria-label="Details of ${visible(task.Name)}"
     aria-expanded=${open}
     @click=${press}
   >
@@ -41,7 +57,7 @@ function toggle({ ID, Name }) {
 
 /** The whole reason, and every try of the slot that the managers still have. @param {Task} task */
 function tries(task) {
-  if (task.ID !== unfolded) return undefined;
+  if (key(task) !== unfolded) return undefined;
   const slot = task.Slot ? { slot: String(task.Slot) } : { node: task.Node };
   const line = (/** @type {Task} */ { ID, Health, State, Node, Since, Why }) =>
     html`<li>
@@ -191,13 +207,14 @@ const STATES = [
 
 /** @param {import("../live.js").Source} source */
 export function tasksTab(source) {
-  const { Service, Detail } = source.data;
+  const { Service, Detail, Rows } = source.data;
+  nameRows(Rows);
   return html`<div class="split">
     <div>
       <div class="toolbar">
         ${filterBox("Filter tasks")} ${choice("State", "state", STATES)} ${pager(source)}
       </div>
-      ${table({ label: "Tasks", source, columns: columns(Service.Image), detail: tries, empty: { icon: "boxes", title: "No tasks", text: "This service wants none at the moment." } })}
+      ${table({ label: "Tasks", source, columns: columns(Service.Image), key, detail: tries, empty: { icon: "boxes", title: "No tasks", text: "This service wants none at the moment." } })}
     </div>
     <div class="beside">${diagnosis(Service, Detail)} ${facts(Service, Detail)}</div>
   </div>`;

@@ -47,14 +47,13 @@ export function dialog() {
   );
 }
 
-/** Opens what was just drawn, with the focus where one goes on: the first field, or else the button. */
+/** Opens what was just drawn, with the focus on its first field, or else on its title: a second Enter must not confirm. */
 export function showDialogs() {
   for (const element of document.querySelectorAll("dialog")) {
     if (element.open) continue;
     element.showModal();
     const first =
-      element.querySelector(".field :is(input, select, textarea)") ??
-      element.querySelector("#confirm");
+      element.querySelector(".field :is(input, select, textarea)") ?? element.querySelector("h2");
     if (first instanceof HTMLElement) first.focus();
     if (first instanceof HTMLInputElement) first.select();
   }

@@ -140,6 +140,8 @@ class PlanDialog {
 
   /** Enter in a field shows the plan and goes to the button; it never confirms. @param {KeyboardEvent} event */
   entered(event) {
+    if (event.key === "Enter" && event.repeat && !(event.target instanceof HTMLTextAreaElement))
+      return event.preventDefault();
     if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
     if (this.current) redrawAndFocus("#confirm");

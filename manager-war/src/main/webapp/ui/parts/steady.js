@@ -7,6 +7,11 @@
  * @param {R[]} shown @param {R[]} newest @param {(row: R) => string} key
  */
 export function steady(shown, newest, key) {
+  // Rows that come behind all others move nothing.
+  const inPlace = shown.every(
+    (row, index) => index < newest.length && key(row) === key(newest[index]),
+  );
+  if (inPlace) return { rows: newest, gone: new Set(), news: "" };
   const byKey = new Map(newest.map((row) => [key(row), row]));
   const rows = shown.map((row) => byKey.get(key(row)) ?? row);
   const gone = new Set(shown.map(key).filter((name) => !byKey.has(name)));
@@ -14,6 +19,5 @@ export function steady(shown, newest, key) {
   const counts = [added && `${added} new`, gone.size && `${gone.size} gone`]
     .filter(Boolean)
     .join(", ");
-  const moved = rows.some((row, index) => row !== newest[index]);
-  return { rows, gone, news: counts || (moved ? "New order" : "") };
+  return { rows, gone, news: counts || "New order" };
 }

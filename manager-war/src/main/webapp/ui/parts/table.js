@@ -1,5 +1,6 @@
 // A window of a list that the manager has filtered and sorted, as real table rows.
 import { html, keyed, nothing, repeat } from "../lit.js";
+import { connection } from "../live.js";
 import { redraw } from "../redraw.js";
 import { go, place, route, setQuery } from "../router.js";
 import { button } from "./controls.js";
@@ -20,6 +21,8 @@ const drawn = new Map();
 
 /** @param {string} label */
 function inUse(label) {
+  // Who has just changed something wants to see it, wherever the dialog left the pointer.
+  if (Date.now() - connection.changedAt < 3000) return false;
   const list = document.querySelector(`.list[data-list="${CSS.escape(label)}"]`);
   const pointer = matchMedia("(hover: none) and (pointer: coarse)").matches
     ? ""
