@@ -30,6 +30,7 @@ public final class Paths {
   public static final String RAFT = V1 + "/raft";
   public static final String EPOCH = RAFT + "/epoch";
   public static final String PROBE = RAFT + "/probe";
+  public static final String SHOWN = RAFT + "/shown";
 
   // What a manager asks the leader about its own seat among the voters.
   public static final String SEAT = V1 + "/seat";
@@ -44,6 +45,8 @@ public final class Paths {
   public static final String CLIENTS = V1 + "/clients";
   public static final String OPENAPI = V1 + "/openapi";
   public static final String EXPLAIN = V1 + "/tasks/{id}/explain";
+  public static final String EXPLAIN_SERVICE = V1 + "/services/{id}/explain";
+  public static final String VIEW = V1 + "/view";
 
   // Writes that Docker does not have.
   public static final String APPLY = V1 + "/apply";

@@ -27,6 +27,7 @@ import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.node.SharedSocket;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -48,6 +49,7 @@ final class ManagerNode implements AutoCloseable {
   private final LocalHost host;
   private final RemoteClients clients;
   private final Reception.Parts console;
+  private final ViewSource views;
   private final Gate gate;
 
   /**
@@ -106,6 +108,8 @@ final class ManagerNode implements AutoCloseable {
                 membership::swarmId),
             secret);
     gate.callNodesOf(membership.current()::known);
+    this.views = membership.newViews();
+    gate.streamViewsOf(views);
   }
 
   /**
@@ -186,6 +190,10 @@ final class ManagerNode implements AutoCloseable {
         manager.group().map(RaftGroup::status),
         manager.known(),
         manager.shown());
+  }
+
+  ViewSource views() {
+    return views;
   }
 
   HistoryProjector history() {

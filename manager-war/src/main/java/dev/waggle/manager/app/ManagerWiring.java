@@ -22,6 +22,7 @@ import dev.waggle.manager.core.history.HistoryReader;
 import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
 import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.node.ServerStart;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
@@ -141,6 +142,12 @@ public class ManagerWiring {
   @Singleton
   HistoryReader history() {
     return node().history();
+  }
+
+  @Produces
+  @Singleton
+  ViewSource views() {
+    return node().views();
   }
 
   @Produces

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.access.Trust;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
+import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.listener.ClusterListener;
 import dev.waggle.manager.adapter.gate.listener.ConsoleListener;
@@ -16,6 +17,7 @@ import dev.waggle.manager.adapter.gate.upstream.DisconnectListeners;
 import dev.waggle.manager.adapter.gate.upstream.EnginePing;
 import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.node.SharedSocket;
 import io.netty.channel.MultithreadEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -45,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
+  private static final Duration VIEW_PERIOD = Duration.ofMillis(500);
   private static final int CONNECTIONS_PER_CALL = 4;
   private static final int IO_THREADS = 2;
   private static final Logger LOG = System.getLogger(Gate.class.getName());
@@ -55,6 +58,7 @@ public final class Gate implements AutoCloseable {
   private final GateContext context;
   private final ServerProbe serverProbe;
   private final NodeCalls calls;
+  private final ViewStreams views = new ViewStreams(VIEW_PERIOD);
   private volatile Optional<SharedSocket> socketForContainers = Optional.empty();
   private Optional<SocketListener> localListener = Optional.empty();
   private Optional<SocketListener> containersListener = Optional.empty();
@@ -106,7 +110,12 @@ public final class Gate implements AutoCloseable {
                 config.serverTls()),
             backends,
             Handlers.of(
-                config.events(), config.heartbeats(), limits, calls, () -> socketForContainers));
+                config.events(),
+                views,
+                config.heartbeats(),
+                limits,
+                calls,
+                () -> socketForContainers));
     serverProbe = new ServerProbe(config.serverPort(), secret);
   }
 
@@ -172,6 +181,11 @@ public final class Gate implements AutoCloseable {
    */
   public void callNodesOf(Supplier<Optional<ClusterState>> state) {
     calls.follow(state);
+  }
+
+  /** Lets clients follow these views. */
+  public void streamViewsOf(ViewSource source) {
+    views.follow(source);
   }
 
   private synchronized void forgetLocal() {
@@ -275,6 +289,7 @@ public final class Gate implements AutoCloseable {
     containers.ifPresent(SocketListener::close);
     closeConsole();
     closeCluster();
+    views.close();
     enginePing.close();
     context.backends().leaderChanges().close();
     accepting.shutdownGracefully(0, 2, TimeUnit.SECONDS);

@@ -22,6 +22,7 @@ import dev.waggle.manager.adapter.gate.engine.VolumePrune;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.events.HistoryEvents;
 import dev.waggle.manager.adapter.gate.events.MergedEvents;
+import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.HandlerTable;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
@@ -58,6 +59,7 @@ final class Handlers {
    */
   static HandlerTable of(
       EventSources events,
+      ViewStreams views,
       Heartbeats heartbeats,
       GateLimits limits,
       NodeCalls calls,
@@ -76,6 +78,7 @@ final class Handlers {
             // Events
             swarm("GET /events", MergedEvents.handler(events)),
             swarm("GET " + Paths.V1 + "/events", HistoryEvents.handler(events)),
+            swarm("GET " + Paths.VIEW + "/*", views),
 
             // The host's networks and the swarm's as one list
             swarm("POST /services/create", new TopNetworks()),

@@ -4,9 +4,11 @@ import dev.waggle.manager.adapter.rest.console.ApplyResource;
 import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
 import dev.waggle.manager.adapter.rest.console.SecretReplaceResource;
+import dev.waggle.manager.adapter.rest.console.ServiceExplainResource;
 import dev.waggle.manager.adapter.rest.console.ServiceUpdateResource;
 import dev.waggle.manager.adapter.rest.console.SessionChangesResource;
 import dev.waggle.manager.adapter.rest.console.SessionsResource;
+import dev.waggle.manager.adapter.rest.console.ViewResource;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
@@ -23,6 +25,9 @@ public class EngineApiApplication extends Application {
         SystemResource.class,
         SwarmResource.class,
         ExplainResource.class,
+        ServiceExplainResource.class,
+        ViewResource.class,
+        ShownResource.class,
         NetworksResource.class,
         NodesResource.class,
         ServicesResource.class,

@@ -169,7 +169,7 @@ public final class CurrentManager
         .isPresent();
   }
 
-  private ManagerRuntime manager() {
+  ManagerRuntime manager() {
     return part.orElseThrow(() -> new RejectedException(Rejection.unavailable(whyNot())));
   }
 

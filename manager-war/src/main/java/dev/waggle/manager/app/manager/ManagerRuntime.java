@@ -14,10 +14,13 @@ import dev.waggle.manager.core.raft.Leadership;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.view.survey.Authors;
+import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +60,11 @@ public final class ManagerRuntime implements AutoCloseable {
   private final RaftGroup group;
   private final RoleManager roles;
   private volatile Leadership leadership = new Leadership.NoLeader();
+
+  /** When the last leader ceased to be one, or this manager started. */
+  private volatile Instant leaderLostAt = Instant.now();
+
+  private volatile Authors authors = Authors.NONE;
 
   private ManagerRuntime(NodeId self, Watcher watcher, String raftId, Opening opening) {
     this.self = self;
@@ -129,6 +137,27 @@ public final class ManagerRuntime implements AutoCloseable {
         damaged);
   }
 
+  /** The managers as this one sees them. */
+  Facts.Managers managers() {
+    RaftStatus status = group.status();
+    Optional<NodeId> leader = leader();
+    return new Facts.Managers(
+        self,
+        leader,
+        leaderLostAt,
+        status.voters().stream().map(ManagerRuntime::nodeOf).collect(Collectors.toSet()),
+        status.voters().stream()
+            .filter(status.reachable()::contains)
+            .map(ManagerRuntime::nodeOf)
+            .collect(Collectors.toSet()),
+        leader.isPresent() ? "" : whyNoLeader());
+  }
+
+  /** Who changed each service last. */
+  Authors authors() {
+    return authors;
+  }
+
   /** What decides while this node leads, and talks to the agents then. */
   ControlLoop control() {
     return control;
@@ -197,12 +226,14 @@ public final class ManagerRuntime implements AutoCloseable {
   private final class Listener implements ReplicatedState.Listener {
     @Override
     public void applied(Applied entry) {
+      authors = authors.after(entry);
       control.applied(entry);
       watcher.applied(entry);
     }
 
     @Override
     public void restored(ClusterState restored) {
+      authors = Authors.NONE;
       control.restored(restored);
       watcher.restored(restored);
       watcher.leadershipChanged();
@@ -210,6 +241,9 @@ public final class ManagerRuntime implements AutoCloseable {
 
     @Override
     public void leadership(Leadership now) {
+      if (leader().isPresent()) {
+        leaderLostAt = Instant.now();
+      }
       if (now instanceof Leadership.Leading leading) {
         LOG.log(Level.INFO, "this manager leads in term " + leading.term());
         control.leading(leading.term());

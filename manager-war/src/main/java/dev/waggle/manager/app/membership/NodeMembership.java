@@ -10,9 +10,11 @@ import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.app.manager.LiveViews;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.AgentDirectory;
@@ -177,6 +179,11 @@ public final class NodeMembership implements AutoCloseable {
   /** The manager's part, if this node is one. */
   public CurrentManager current() {
     return runtime.current();
+  }
+
+  /** Creates the source of the console's views. */
+  public ViewSource newViews() {
+    return new LiveViews(runtime.current(), runtime.peers());
   }
 
   /** The swarm's events that this node has seen. */

@@ -58,7 +58,8 @@ public final class NodeChecks {
                   new Refused(
                       node,
                       cause(filter),
-                      () -> filter.hint(view, demand).orElseGet(() -> filter.detail(view, demand))));
+                      () ->
+                          filter.hint(view, demand).orElseGet(() -> filter.detail(view, demand))));
     };
   }
 

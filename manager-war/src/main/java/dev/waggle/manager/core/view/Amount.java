@@ -21,6 +21,7 @@ public record Amount(long reserved, long total, String text) {
   }
 
   static long reserved(NodeHealth node, NodeChecks checks, ToLongFunction<Resources> part) {
-    return part.applyAsLong(node.node().description().resources()) - part.applyAsLong(checks.free(node.node()));
+    return part.applyAsLong(node.node().description().resources())
+        - part.applyAsLong(checks.free(node.node()));
   }
 }

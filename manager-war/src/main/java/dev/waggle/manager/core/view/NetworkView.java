@@ -21,14 +21,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One network; the rows are who is attached: services, then tasks, then standalone containers. */
-public record NetworkView(long index, Frame frame, NetworksView.Row network, Window window, List<Row> rows) implements ViewAnswer {
+public record NetworkView(
+    long index, Frame frame, NetworksView.Row network, Window window, List<Row> rows)
+    implements ViewAnswer {
   /**
    * One that is attached.
    *
    * @param kind service, task or container
    * @param address of a service its virtual IP
    */
-  public record Row(String id, String kind, String name, Optional<String> service, Optional<String> node, Optional<String> address) {}
+  public record Row(
+      String id,
+      String kind,
+      String name,
+      Optional<String> service,
+      Optional<String> node,
+      Optional<String> address) {}
 
   static NetworkView of(Survey survey, ViewQuery query) {
     NetworkId id = References.network(survey.state(), query.id()).orThrow().id();
@@ -39,16 +47,35 @@ public record NetworkView(long index, Frame frame, NetworksView.Row network, Win
             .orElseThrow(() -> new RejectedException(Rejection.notFound("network", query.id())));
     List<Row> all = new ArrayList<>();
     for (Service service : use.services()) {
-      all.add(new Row(service.key(), "service", service.name(), Optional.of(service.name()), Optional.empty(), service.endpoint().vipOn(id).map(Ipv4::withoutLength)));
+      all.add(
+          new Row(
+              service.key(),
+              "service",
+              service.name(),
+              Optional.of(service.name()),
+              Optional.empty(),
+              service.endpoint().vipOn(id).map(Ipv4::withoutLength)));
     }
     all.sort(Comparator.comparing(Row::name));
     for (ServiceHealth service : survey.services()) {
-      service.attempts().forEach(attempt -> task(survey, id, service, attempt.task()).ifPresent(all::add));
+      service
+          .attempts()
+          .forEach(attempt -> task(survey, id, service, attempt.task()).ifPresent(all::add));
     }
     survey.nodes().forEach(node -> containers(id, node).forEach(all::add));
     Window.Page<Row> page =
-        Window.cut(query, all, row -> query.finds(row.id(), row.name(), row.node().orElse(""), row.address().orElse("")), (one, other) -> 0);
-    return new NetworkView(survey.index(), survey.frame(), NetworksView.row(survey.state(), use), page.window(), page.rows(row -> row));
+        Window.cut(
+            query,
+            all,
+            row ->
+                query.finds(row.id(), row.name(), row.node().orElse(""), row.address().orElse("")),
+            (one, other) -> 0);
+    return new NetworkView(
+        survey.index(),
+        survey.frame(),
+        NetworksView.row(survey.state(), use),
+        page.window(),
+        page.rows(row -> row));
   }
 
   private static Optional<Row> task(Survey survey, NetworkId id, ServiceHealth service, Task task) {

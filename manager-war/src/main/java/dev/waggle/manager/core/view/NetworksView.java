@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** The swarm's networks, and its published ports. */
-public record NetworksView(long index, Frame frame, List<OpenPort> ports, int morePorts, Window window, List<Row> rows) implements ViewAnswer {
+public record NetworksView(
+    long index, Frame frame, List<OpenPort> ports, int morePorts, Window window, List<Row> rows)
+    implements ViewAnswer {
   private static final int PORTS = 100;
 
   /**
@@ -62,17 +64,27 @@ public record NetworksView(long index, Frame frame, List<OpenPort> ports, int mo
                 query.admits(use.health())
                     && query.admitsStack(use.stack())
                     && query.finds(use.network().key(), use.name())
-                    && service.map(one -> ServiceDetail.isAmong(one.service(), use.services())).orElse(true),
-            query.sort().equals("used") ? Comparator.comparingDouble(NetworkUse::fullness).reversed() : Comparator.comparing(NetworkUse::name));
+                    && service
+                        .map(one -> ServiceDetail.isAmong(one.service(), use.services()))
+                        .orElse(true),
+            query.sort().equals("used")
+                ? Comparator.comparingDouble(NetworkUse::fullness).reversed()
+                : Comparator.comparing(NetworkUse::name));
     List<Published> ports =
         survey.services().stream()
-            .flatMap(one -> one.service().endpoint().portsOrEmpty().stream().map(port -> new Published(one, port)))
+            .flatMap(
+                one ->
+                    one.service().endpoint().portsOrEmpty().stream()
+                        .map(port -> new Published(one, port)))
             .sorted(Comparator.comparingLong(one -> one.port().publishedPortOrZero()))
             .toList();
     return new NetworksView(
         survey.index(),
         survey.frame(),
-        ports.stream().limit(PORTS).map(one -> OpenPort.of(survey, one.service(), one.port())).toList(),
+        ports.stream()
+            .limit(PORTS)
+            .map(one -> OpenPort.of(survey, one.service(), one.port()))
+            .toList(),
         Math.max(0, ports.size() - PORTS),
         page.window(),
         page.rows(use -> row(survey.state(), use)));
@@ -86,7 +98,9 @@ public record NetworksView(long index, Frame frame, List<OpenPort> ports, int mo
         use.name(),
         use.stack(),
         use.health(),
-        Overlay.isAskedBy(network) ? OverlayLabels.DRIVER : Texts.cut(spec.driverConfiguration().flatMap(Driver::name).orElse("")),
+        Overlay.isAskedBy(network)
+            ? OverlayLabels.DRIVER
+            : Texts.cut(spec.driverConfiguration().flatMap(Driver::name).orElse("")),
         use.overlay().map(overlay -> overlay.subnet().toString()).stream().toList(),
         use.used(),
         use.size(),

@@ -20,7 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The nodes, with what is reserved on each. */
-public record NodesView(long index, Frame frame, String summary, Window window, List<Row> rows) implements ViewAnswer {
+public record NodesView(long index, Frame frame, String summary, Window window, List<Row> rows)
+    implements ViewAnswer {
   private static final int LABELS = 8;
 
   /**
@@ -61,15 +62,24 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
                     && only.map(node.node().id()::equals).orElse(true)
                     && service.map(one -> survey.runsOn(one, node.node().id())).orElse(true),
             order(survey, query.sort()));
-    return new NodesView(survey.index(), survey.frame(), summary(survey), page.window(), page.rows(node -> row(survey, node)));
+    return new NodesView(
+        survey.index(),
+        survey.frame(),
+        summary(survey),
+        page.window(),
+        page.rows(node -> row(survey, node)));
   }
 
   private static Comparator<NodeHealth> order(Survey survey, String key) {
     return switch (key) {
       case "state" -> Comparator.comparing(NodeHealth::health);
       case "role" -> Comparator.comparing(NodeHealth::role);
-      case "cpu" -> Comparator.comparingLong(node -> -Amount.reserved(node, survey.checks(), Resources::nanoCpusOrZero));
-      case "memory" -> Comparator.comparingLong(node -> -Amount.reserved(node, survey.checks(), Resources::memoryBytesOrZero));
+      case "cpu" ->
+          Comparator.comparingLong(
+              node -> -Amount.reserved(node, survey.checks(), Resources::nanoCpusOrZero));
+      case "memory" ->
+          Comparator.comparingLong(
+              node -> -Amount.reserved(node, survey.checks(), Resources::memoryBytesOrZero));
       case "tasks" -> Comparator.comparingInt(node -> -survey.placedOn(node.node().id()).size());
       default -> Comparator.comparing(NodeHealth::name);
     };
@@ -78,7 +88,8 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
   /** "5 nodes, 1 Down". */
   private static String summary(Survey survey) {
     Map<String, Long> counts =
-        survey.nodes().stream().collect(Collectors.groupingBy(NodeHealth::state, TreeMap::new, Collectors.counting()));
+        survey.nodes().stream()
+            .collect(Collectors.groupingBy(NodeHealth::state, TreeMap::new, Collectors.counting()));
     return Units.count(survey.nodes().size(), "node")
         + counts.entrySet().stream()
             .filter(count -> !count.getKey().equals(NodeHealth.READY))
@@ -102,9 +113,15 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
         Amount.cpu(judged, survey.checks()),
         Amount.memory(judged, survey.checks()),
         survey.placedOn(node.id()).size(),
-        survey.facts().managers().filter(any -> !node.hostname().isEmpty()).map(any -> node.bookkeeping().trust().isPresent() ? "current" : "older"),
+        survey
+            .facts()
+            .managers()
+            .filter(any -> !node.hostname().isEmpty())
+            .map(any -> node.bookkeeping().trust().isPresent() ? "current" : "older"),
         node.description().engine().engineVersion().map(Texts::cut),
-        platform.os().map(os -> Texts.cut(os + platform.architecture().map(kind -> "/" + kind).orElse(""))),
+        platform
+            .os()
+            .map(os -> Texts.cut(os + platform.architecture().map(kind -> "/" + kind).orElse(""))),
         Texts.names(judged.labels(), LABELS),
         judged.why(survey),
         judged.since());

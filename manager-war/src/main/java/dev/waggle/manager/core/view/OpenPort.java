@@ -14,15 +14,30 @@ import dev.waggle.model.spec.PublishMode;
  * @param published 0 if each task gets a port of its host's choice
  * @param open names of nodes
  */
-public record OpenPort(long published, long target, String protocol, String mode, String service, Some open, String text) {
+public record OpenPort(
+    long published,
+    long target,
+    String protocol,
+    String mode,
+    String service,
+    Some open,
+    String text) {
   static OpenPort of(Survey survey, ServiceHealth service, PortConfig port) {
     boolean inMesh = port.publishModeOrDefault() == PublishMode.INGRESS;
     Some open =
         inMesh
             ? survey.meshNodes()
-            : Some.of(service.attempts().stream().filter(Attempt::isRunning).flatMap(one -> one.task().nodeId().stream()).distinct().map(survey::nameOf));
+            : Some.of(
+                service.attempts().stream()
+                    .filter(Attempt::isRunning)
+                    .flatMap(one -> one.task().nodeId().stream())
+                    .distinct()
+                    .map(survey::nameOf));
     int all = survey.nodes().size();
-    String where = open.total() == all && all > 1 ? "all " + all + " nodes" : open.total() + " of " + Units.count(all, "node");
+    String where =
+        open.total() == all && all > 1
+            ? "all " + all + " nodes"
+            : open.total() + " of " + Units.count(all, "node");
     return new OpenPort(
         port.publishedPortOrZero(),
         port.targetPortOrZero(),
@@ -32,12 +47,17 @@ public record OpenPort(long published, long target, String protocol, String mode
         open,
         open.total() == 0
             ? "Not open on any node"
-            : "Open on " + (open.total() == 1 ? open.names().get(0) : where) + (inMesh && service.running() == 0 ? ", but no task runs" : ""));
+            : "Open on "
+                + (open.total() == 1 ? open.names().get(0) : where)
+                + (inMesh && service.running() == 0 ? ", but no task runs" : ""));
   }
 
   /** "8080→80/tcp". */
   static String brief(PortConfig port) {
     return (port.publishedPortOrZero() == 0 ? "*" : Long.toString(port.publishedPortOrZero()))
-        + "→" + port.targetPortOrZero() + "/" + port.protocolOrDefault().apiName();
+        + "→"
+        + port.targetPortOrZero()
+        + "/"
+        + port.protocolOrDefault().apiName();
   }
 }

@@ -7,7 +7,13 @@ import java.util.List;
 
 /** What is wrong now, worst first, above the rows of {@link TopologyView}. */
 public record OverviewView(
-    long index, Frame frame, List<Problem> problems, int moreProblems, List<String> services, Window window, List<TopologyView.Row> rows)
+    long index,
+    Frame frame,
+    List<Problem> problems,
+    int moreProblems,
+    List<String> services,
+    Window window,
+    List<TopologyView.Row> rows)
     implements ViewAnswer {
   private static final int PROBLEMS = 20;
 
@@ -15,6 +21,13 @@ public record OverviewView(
     TopologyView topology = TopologyView.of(survey, query);
     List<Problem.Found> all = Problem.all(survey);
     List<Problem> shown = all.stream().limit(PROBLEMS).map(found -> found.worded().get()).toList();
-    return new OverviewView(survey.index(), survey.frame(), shown, all.size() - shown.size(), topology.services(), topology.window(), topology.rows());
+    return new OverviewView(
+        survey.index(),
+        survey.frame(),
+        shown,
+        all.size() - shown.size(),
+        topology.services(),
+        topology.window(),
+        topology.rows());
   }
 }

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** The secrets or the configs, and who uses them. Their bytes are never here. */
-public record PayloadsView(long index, Frame frame, Window window, List<Row> rows) implements ViewAnswer {
+public record PayloadsView(long index, Frame frame, Window window, List<Row> rows)
+    implements ViewAnswer {
   private static final int LABELS = 8;
 
   /**
@@ -24,7 +25,17 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
    * @param bytes the size of a config
    */
   public record Row(
-      String id, String name, long version, Optional<String> stack, Health health, List<String> labels, Some usedBy, String text, Optional<Long> bytes, Instant created, Instant changed) {}
+      String id,
+      String name,
+      long version,
+      Optional<String> stack,
+      Health health,
+      List<String> labels,
+      Some usedBy,
+      String text,
+      Optional<Long> bytes,
+      Instant created,
+      Instant changed) {}
 
   static PayloadsView of(Survey survey, ViewQuery query, List<PayloadUse> all) {
     Optional<ServiceHealth> service = query.service().map(survey::service);
@@ -36,11 +47,15 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
                 query.admits(use.health())
                     && query.admitsStack(use.stack())
                     && query.finds(use.id(), use.name())
-                    && service.map(one -> ServiceDetail.isAmong(one.service(), use.services())).orElse(true),
+                    && service
+                        .map(one -> ServiceDetail.isAmong(one.service(), use.services()))
+                        .orElse(true),
             query.sort().equals("created")
-                ? Comparator.<PayloadUse, Instant>comparing(use -> use.meta().createdAt()).reversed()
+                ? Comparator.<PayloadUse, Instant>comparing(use -> use.meta().createdAt())
+                    .reversed()
                 : Comparator.comparing(PayloadUse::name));
-    return new PayloadsView(survey.index(), survey.frame(), page.window(), page.rows(PayloadsView::row));
+    return new PayloadsView(
+        survey.index(), survey.frame(), page.window(), page.rows(PayloadsView::row));
   }
 
   private static Row row(PayloadUse use) {

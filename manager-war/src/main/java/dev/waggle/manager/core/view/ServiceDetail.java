@@ -60,7 +60,11 @@ public record ServiceDetail(
     Optional<Waiting> waiting = judged.waiting();
     List<NodeRefusal> refusals =
         waiting.stream()
-            .flatMap(why -> why.refusals().stream().limit(REFUSALS).map(one -> new NodeRefusal(Ref.of(one.node()), why.answer(one))))
+            .flatMap(
+                why ->
+                    why.refusals().stream()
+                        .limit(REFUSALS)
+                        .map(one -> new NodeRefusal(Ref.of(one.node()), why.answer(one))))
             .toList();
     return new ServiceDetail(
         judged.summary(),
@@ -70,13 +74,24 @@ public record ServiceDetail(
         Texts.cut(container.imageOrEmpty()),
         service.createdAt(),
         facts(service.spec()),
-        Texts.names(container.env().orElse(List.of()).stream().map(variable -> variable.split("=", 2)[0]), MOST),
+        Texts.names(
+            container.env().orElse(List.of()).stream().map(variable -> variable.split("=", 2)[0]),
+            MOST),
         Texts.names(service.spec().labelsOrEmpty().keySet().stream(), MOST),
-        refs(survey.networks().stream().filter(one -> isAmong(service, one.services())).map(one -> new Ref(one.network().key(), one.name()))),
+        refs(
+            survey.networks().stream()
+                .filter(one -> isAmong(service, one.services()))
+                .map(one -> new Ref(one.network().key(), one.name()))),
         payloads(service, survey.secrets()),
         payloads(service, survey.configs()),
-        service.endpoint().portsOrEmpty().stream().limit(PORTS).map(port -> OpenPort.of(survey, judged, port)).toList(),
-        service.previousSpec().map(previous -> changes(service.spec(), previous)).orElse(List.of()));
+        service.endpoint().portsOrEmpty().stream()
+            .limit(PORTS)
+            .map(port -> OpenPort.of(survey, judged, port))
+            .toList(),
+        service
+            .previousSpec()
+            .map(previous -> changes(service.spec(), previous))
+            .orElse(List.of()));
   }
 
   static boolean isAmong(Service service, List<Service> services) {
@@ -84,7 +99,10 @@ public record ServiceDetail(
   }
 
   private static List<Ref> payloads(Service service, List<PayloadUse> all) {
-    return refs(all.stream().filter(one -> isAmong(service, one.services())).map(one -> new Ref(one.id(), one.name())));
+    return refs(
+        all.stream()
+            .filter(one -> isAmong(service, one.services()))
+            .map(one -> new Ref(one.id(), one.name())));
   }
 
   private static List<Ref> refs(Stream<Ref> all) {
@@ -93,7 +111,10 @@ public record ServiceDetail(
 
   /** In the history's words, which hold no value that a viewer must not read. */
   private static List<String> changes(ServiceSpec now, ServiceSpec previous) {
-    return Stream.of(SpecWords.service(now, previous).split(", ")).filter(word -> !word.isEmpty()).map(Texts::cut).toList();
+    return Stream.of(SpecWords.service(now, previous).split(", "))
+        .filter(word -> !word.isEmpty())
+        .map(Texts::cut)
+        .toList();
   }
 
   private static List<Fact> facts(ServiceSpec spec) {
@@ -101,11 +122,26 @@ public record ServiceDetail(
     Optional<Limit> limits = task.resources().flatMap(ResourceRequirements::limits);
     Placement placement = task.placementOrDefault();
     return Stream.of(
-            new Fact("Reserved", resources(task.reservations().nanoCpusOrZero(), task.reservations().memoryBytesOrZero())),
-            new Fact("Limits", resources(limits.flatMap(Limit::nanoCpus).orElse(0L), limits.flatMap(Limit::memoryBytes).orElse(0L))),
+            new Fact(
+                "Reserved",
+                resources(
+                    task.reservations().nanoCpusOrZero(), task.reservations().memoryBytesOrZero())),
+            new Fact(
+                "Limits",
+                resources(
+                    limits.flatMap(Limit::nanoCpus).orElse(0L),
+                    limits.flatMap(Limit::memoryBytes).orElse(0L))),
             new Fact("Constraints", String.join(", ", placement.constraintsOrEmpty())),
-            new Fact("Replicas per node", placement.maxReplicasOrZero() == 0 ? "" : "at most " + placement.maxReplicasOrZero()),
-            new Fact("Mounts", task.containerOrEmpty().mountsOrEmpty().stream().flatMap(mount -> mount.target().stream()).collect(Collectors.joining(", "))),
+            new Fact(
+                "Replicas per node",
+                placement.maxReplicasOrZero() == 0
+                    ? ""
+                    : "at most " + placement.maxReplicasOrZero()),
+            new Fact(
+                "Mounts",
+                task.containerOrEmpty().mountsOrEmpty().stream()
+                    .flatMap(mount -> mount.target().stream())
+                    .collect(Collectors.joining(", "))),
             new Fact("Restarts", restarts(task.restartOrDefault())),
             new Fact("Updates", spec.isJob() ? "" : updates(spec.updateOrDefault())))
         .filter(fact -> !fact.text().isEmpty())
@@ -120,8 +156,11 @@ public record ServiceDetail(
 
   private static String restarts(RestartPolicy policy) {
     String how =
-        ", after " + Units.time(policy.delayOrDefault())
-            + (policy.maxAttemptsOrZero() == 0 ? "" : ", at most " + Units.count(policy.maxAttemptsOrZero(), "time"));
+        ", after "
+            + Units.time(policy.delayOrDefault())
+            + (policy.maxAttemptsOrZero() == 0
+                ? ""
+                : ", at most " + Units.count(policy.maxAttemptsOrZero(), "time"));
     return switch (policy.conditionOrDefault()) {
       case NONE -> "never";
       case ON_FAILURE -> "on failure" + how;
@@ -130,7 +169,9 @@ public record ServiceDetail(
   }
 
   private static String updates(UpdateConfig config) {
-    return (config.parallelismOrZero() == 0 ? "all at once" : config.parallelismOrZero() + " at a time")
+    return (config.parallelismOrZero() == 0
+            ? "all at once"
+            : config.parallelismOrZero() + " at a time")
         + (config.delayOrZero().isZero() ? "" : ", " + Units.time(config.delayOrZero()) + " apart")
         + ", "
         + config.orderOrDefault().apiName()

@@ -50,12 +50,22 @@ public record ServiceReport(
                 node ->
                     check
                         .apply(node)
-                        .map(refused -> new NodeAnswer(Ref.of(node), false, Waiting.answer(survey, spec.taskTemplate().reservations(), refused)))
+                        .map(
+                            refused ->
+                                new NodeAnswer(
+                                    Ref.of(node),
+                                    false,
+                                    Waiting.answer(
+                                        survey, spec.taskTemplate().reservations(), refused)))
                         .orElseGet(() -> new NodeAnswer(Ref.of(node), true, "has room for a task")))
             .toList();
     List<Attempt> notable =
         service.attempts().stream()
-            .filter(attempt -> attempt.isCurrent() && (!attempt.health().isAsWanted() || !SlotChain.mishaps(survey.state(), attempt).isEmpty()))
+            .filter(
+                attempt ->
+                    attempt.isCurrent()
+                        && (!attempt.health().isAsWanted()
+                            || !SlotChain.mishaps(survey.state(), attempt).isEmpty()))
             .sorted(Comparator.comparing(Attempt::health))
             .toList();
     return new ServiceReport(
@@ -67,7 +77,10 @@ public record ServiceReport(
         service.waiting().map(Waiting::help).orElse(List.of()),
         nodes,
         survey.nodes().size() - nodes.size(),
-        notable.stream().limit(SLOTS).map(attempt -> TasksView.row(survey, service, attempt)).toList(),
+        notable.stream()
+            .limit(SLOTS)
+            .map(attempt -> TasksView.row(survey, service, attempt))
+            .toList(),
         Math.max(0, notable.size() - SLOTS));
   }
 }

@@ -6,11 +6,23 @@ import dev.waggle.manager.core.view.survey.Survey;
 import java.util.List;
 
 /** One service; the rows are its tasks. */
-public record ServiceView(long index, Frame frame, ServicesView.Row service, ServiceDetail detail, Window window, List<TasksView.Row> rows)
+public record ServiceView(
+    long index,
+    Frame frame,
+    ServicesView.Row service,
+    ServiceDetail detail,
+    Window window,
+    List<TasksView.Row> rows)
     implements ViewAnswer {
   static ServiceView of(Survey survey, ViewQuery query) {
     ServiceHealth service = survey.service(query.id());
     TasksView tasks = TasksView.of(survey, query, List.of(service));
-    return new ServiceView(survey.index(), survey.frame(), ServicesView.row(survey, service), ServiceDetail.of(survey, service), tasks.window(), tasks.rows());
+    return new ServiceView(
+        survey.index(),
+        survey.frame(),
+        ServicesView.row(survey, service),
+        ServiceDetail.of(survey, service),
+        tasks.window(),
+        tasks.rows());
   }
 }

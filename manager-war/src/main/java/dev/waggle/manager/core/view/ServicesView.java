@@ -22,7 +22,9 @@ import java.util.Optional;
  *
  * @param stacks names to filter by
  */
-public record ServicesView(long index, Frame frame, List<String> stacks, Window window, List<Row> rows) implements ViewAnswer {
+public record ServicesView(
+    long index, Frame frame, List<String> stacks, Window window, List<Row> rows)
+    implements ViewAnswer {
   private static final int STACKS = 100;
   private static final int PORTS = 4;
 
@@ -76,7 +78,8 @@ public record ServicesView(long index, Frame frame, List<String> stacks, Window 
       case "state" -> Comparator.comparing(ServiceHealth::health);
       case "running" -> Comparator.comparingLong(ServiceHealth::running).reversed();
       case "image" -> Comparator.comparing(ServiceHealth::image);
-      case "changed" -> Comparator.<ServiceHealth, Instant>comparing(one -> one.service().updatedAt()).reversed();
+      case "changed" ->
+          Comparator.<ServiceHealth, Instant>comparing(one -> one.service().updatedAt()).reversed();
       default -> Comparator.comparing(ServiceHealth::name);
     };
   }
@@ -109,6 +112,8 @@ public record ServicesView(long index, Frame frame, List<String> stacks, Window 
     if (!image.equals(Texts.image(now.taskTemplateOrEmpty()))) {
       return image;
     }
-    return previous.isReplicated() && previous.replicas() != now.replicas() ? Units.count(previous.replicas(), "replica") : "the previous definition";
+    return previous.isReplicated() && previous.replicas() != now.replicas()
+        ? Units.count(previous.replicas(), "replica")
+        : "the previous definition";
   }
 }

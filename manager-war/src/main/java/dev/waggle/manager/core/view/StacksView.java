@@ -16,7 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The stacks: all that has the label that {@code docker stack deploy} sets. */
-public record StacksView(long index, Frame frame, Window window, List<Row> rows) implements ViewAnswer {
+public record StacksView(long index, Frame frame, Window window, List<Row> rows)
+    implements ViewAnswer {
   /**
    * One stack.
    *
@@ -24,21 +25,40 @@ public record StacksView(long index, Frame frame, Window window, List<Row> rows)
    * @param unused its networks, secrets and configs that no service uses
    */
   public record Row(
-      String id, String name, Health health, String text, long running, long wanted, Some services, Some networks, Some secrets, Some configs, Some unused, Instant changed) {}
+      String id,
+      String name,
+      Health health,
+      String text,
+      long running,
+      long wanted,
+      Some services,
+      Some networks,
+      Some secrets,
+      Some configs,
+      Some unused,
+      Instant changed) {}
 
   static StacksView of(Survey survey, ViewQuery query) {
     Window.Page<StackHealth> page =
         Window.cut(
             query,
             survey.stacks(),
-            stack -> query.admits(stack.health()) && query.admitsStack(Optional.of(stack.name())) && query.finds("", stack.name()),
-            query.sort().equals("state") ? Comparator.comparing(StackHealth::health) : Comparator.comparing(StackHealth::name));
-    return new StacksView(survey.index(), survey.frame(), page.window(), page.rows(StacksView::row));
+            stack ->
+                query.admits(stack.health())
+                    && query.admitsStack(Optional.of(stack.name()))
+                    && query.finds("", stack.name()),
+            query.sort().equals("state")
+                ? Comparator.comparing(StackHealth::health)
+                : Comparator.comparing(StackHealth::name));
+    return new StacksView(
+        survey.index(), survey.frame(), page.window(), page.rows(StacksView::row));
   }
 
   private static Row row(StackHealth stack) {
-    List<ServiceHealth> lasting = stack.services().stream().filter(one -> !one.service().spec().isJob()).toList();
-    List<PayloadUse> payloads = Stream.concat(stack.secrets().stream(), stack.configs().stream()).toList();
+    List<ServiceHealth> lasting =
+        stack.services().stream().filter(one -> !one.service().spec().isJob()).toList();
+    List<PayloadUse> payloads =
+        Stream.concat(stack.secrets().stream(), stack.configs().stream()).toList();
     return new Row(
         stack.name(),
         stack.name(),
@@ -52,7 +72,9 @@ public record StacksView(long index, Frame frame, Window window, List<Row> rows)
         Some.of(stack.configs().stream().map(PayloadUse::name)),
         Some.of(
             Stream.concat(
-                stack.networks().stream().filter(one -> one.services().isEmpty()).map(NetworkUse::name),
+                stack.networks().stream()
+                    .filter(one -> one.services().isEmpty())
+                    .map(NetworkUse::name),
                 payloads.stream().filter(one -> one.services().isEmpty()).map(PayloadUse::name))),
         Stream.of(
                 stack.services().stream().map(one -> one.service().updatedAt()),

@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The tasks that stand for their slots; the earlier ones, too, if the query asks. */
-public record TasksView(long index, Frame frame, Window window, List<Row> rows) implements ViewAnswer {
+public record TasksView(long index, Frame frame, Window window, List<Row> rows)
+    implements ViewAnswer {
   /**
    * One task.
    *
@@ -42,7 +43,10 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows) 
       Optional<String> chain) {}
 
   static TasksView of(Survey survey, ViewQuery query) {
-    return of(survey, query, query.service().map(name -> List.of(survey.service(name))).orElseGet(survey::services));
+    return of(
+        survey,
+        query,
+        query.service().map(name -> List.of(survey.service(name))).orElseGet(survey::services));
   }
 
   static TasksView of(Survey survey, ViewQuery query, List<ServiceHealth> services) {
@@ -56,17 +60,24 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows) 
       }
     }
     Window.Page<Survey.Placed> page =
-        Window.cut(query, all, one -> matches(survey, query, node, one), order(survey, query.sort()));
-    return new TasksView(survey.index(), survey.frame(), page.window(), page.rows(one -> row(survey, one.service(), one.attempt())));
+        Window.cut(
+            query, all, one -> matches(survey, query, node, one), order(survey, query.sort()));
+    return new TasksView(
+        survey.index(),
+        survey.frame(),
+        page.window(),
+        page.rows(one -> row(survey, one.service(), one.attempt())));
   }
 
-  private static boolean matches(Survey survey, ViewQuery query, Optional<NodeId> node, Survey.Placed one) {
+  private static boolean matches(
+      Survey survey, ViewQuery query, Optional<NodeId> node, Survey.Placed one) {
     Task task = one.attempt().task();
     return query.admits(one.attempt().health())
         && (node.isEmpty() || node.equals(task.nodeId()))
         && (query.slot().isEmpty() || query.slot().get() == task.slot())
         && (query.stack().isEmpty() || query.admitsStack(one.service().stack()))
-        && (query.text().isEmpty() || query.finds(task.key(), name(survey, one.service(), task), nodeName(survey, task)));
+        && (query.text().isEmpty()
+            || query.finds(task.key(), name(survey, one.service(), task), nodeName(survey, task)));
   }
 
   private static Comparator<Survey.Placed> order(Survey survey, String key) {
@@ -74,10 +85,16 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows) 
       case "state" -> Comparator.comparing(one -> one.attempt().health());
       case "node" -> {
         Map<Optional<NodeId>, String> names = new HashMap<>();
-        yield Comparator.comparing(one -> names.computeIfAbsent(one.attempt().task().nodeId(), id -> nodeName(survey, one.attempt().task())));
+        yield Comparator.comparing(
+            one ->
+                names.computeIfAbsent(
+                    one.attempt().task().nodeId(), id -> nodeName(survey, one.attempt().task())));
       }
-      case "since" -> Comparator.<Survey.Placed, Instant>comparing(one -> one.attempt().since()).reversed();
-      default -> Comparator.<Survey.Placed, String>comparing(one -> one.service().name()).thenComparingLong(one -> one.attempt().task().slot());
+      case "since" ->
+          Comparator.<Survey.Placed, Instant>comparing(one -> one.attempt().since()).reversed();
+      default ->
+          Comparator.<Survey.Placed, String>comparing(one -> one.service().name())
+              .thenComparingLong(one -> one.attempt().task().slot());
     };
   }
 
@@ -86,7 +103,11 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows) 
   }
 
   static String name(Survey survey, ServiceHealth service, Task task) {
-    return service.name() + "." + (Place.isOnNodes(service.service()) ? nodeName(survey, task) : Long.toString(task.slot()));
+    return service.name()
+        + "."
+        + (Place.isOnNodes(service.service())
+            ? nodeName(survey, task)
+            : Long.toString(task.slot()));
   }
 
   static Row row(Survey survey, ServiceHealth service, Attempt attempt) {

@@ -18,7 +18,9 @@ import java.util.function.Predicate;
  *
  * @param services names to choose from
  */
-public record TopologyView(long index, Frame frame, List<String> services, Window window, List<Row> rows) implements ViewAnswer {
+public record TopologyView(
+    long index, Frame frame, List<String> services, Window window, List<Row> rows)
+    implements ViewAnswer {
   private static final int CHOICES = 200;
 
   /** The rows of a page share these, so that few nodes show all, and many stay small. */
@@ -28,7 +30,17 @@ public record TopologyView(long index, Frame frame, List<String> services, Windo
   private static final int MOST_CHIPS = 40;
 
   /** One node. */
-  public record Row(String id, String name, Health health, String role, String state, Amount cpu, Amount memory, int tasks, List<Chip> chips, int moreChips) {}
+  public record Row(
+      String id,
+      String name,
+      Health health,
+      String role,
+      String state,
+      Amount cpu,
+      Amount memory,
+      int tasks,
+      List<Chip> chips,
+      int moreChips) {}
 
   /**
    * The tasks of one service on a node.
@@ -41,14 +53,22 @@ public record TopologyView(long index, Frame frame, List<String> services, Windo
     Optional<ServiceHealth> named = query.service().map(survey::service);
     Optional<NodeId> only = query.node().map(survey::node);
     Predicate<ServiceHealth> chosen =
-        service -> named.filter(service::equals).isPresent() || (query.stack().isPresent() && query.admitsStack(service.stack()));
+        service ->
+            named.filter(service::equals).isPresent()
+                || (query.stack().isPresent() && query.admitsStack(service.stack()));
     Window.Page<NodeHealth> page =
         Window.cut(
             query,
             survey.nodes(),
-            node -> query.finds(node) && query.admits(node.health()) && only.map(node.node().id()::equals).orElse(true),
-            query.sort().equals("name") ? Comparator.comparing(NodeHealth::name) : Comparator.comparing(NodeHealth::health));
-    int most = Math.max(FEWEST_CHIPS, Math.min(MOST_CHIPS, CHIPS / Math.max(1, page.elements().size())));
+            node ->
+                query.finds(node)
+                    && query.admits(node.health())
+                    && only.map(node.node().id()::equals).orElse(true),
+            query.sort().equals("name")
+                ? Comparator.comparing(NodeHealth::name)
+                : Comparator.comparing(NodeHealth::health));
+    int most =
+        Math.max(FEWEST_CHIPS, Math.min(MOST_CHIPS, CHIPS / Math.max(1, page.elements().size())));
     return new TopologyView(
         survey.index(),
         survey.frame(),
@@ -77,11 +97,19 @@ public record TopologyView(long index, Frame frame, List<String> services, Windo
       ServiceHealth service = placed.service();
       chips.merge(
           service.name(),
-          new Chip(service.name(), 1, placed.attempt().health(), chosen.test(service) ? Optional.of(true) : Optional.empty()),
-          (one, other) -> new Chip(one.name(), one.count() + 1, one.health().orWorse(other.health()), one.chosen()));
+          new Chip(
+              service.name(),
+              1,
+              placed.attempt().health(),
+              chosen.test(service) ? Optional.of(true) : Optional.empty()),
+          (one, other) ->
+              new Chip(
+                  one.name(), one.count() + 1, one.health().orWorse(other.health()), one.chosen()));
     }
     return chips.values().stream()
-        .sorted(Comparator.<Chip, Boolean>comparing(chip -> chip.chosen().isEmpty()).thenComparing(chip -> !chip.health().isProblem()))
+        .sorted(
+            Comparator.<Chip, Boolean>comparing(chip -> chip.chosen().isEmpty())
+                .thenComparing(chip -> !chip.health().isProblem()))
         .toList();
   }
 }

@@ -89,7 +89,10 @@ public record ViewQuery(
             (name, values) -> {
               if (!PARAMETERS.contains(name)) {
                 throw refused(
-                    "unknown parameter " + Texts.cut(name) + ": use " + String.join(", ", PARAMETERS));
+                    "unknown parameter "
+                        + Texts.cut(name)
+                        + ": use "
+                        + String.join(", ", PARAMETERS));
               }
               for (String value : values) {
                 if (value.length() > LONGEST_VALUE) {
@@ -120,7 +123,8 @@ public record ViewQuery(
     return states;
   }
 
-  private static Optional<Integer> number(Map<String, String> said, String name, int least, int most) {
+  private static Optional<Integer> number(
+      Map<String, String> said, String name, int least, int most) {
     return Optional.ofNullable(said.get(name))
         .map(
             text -> {

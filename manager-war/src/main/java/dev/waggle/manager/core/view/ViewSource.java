@@ -11,10 +11,12 @@ public interface ViewSource {
    */
   Moment now();
 
-  /** One state with its facts. */
-  @FunctionalInterface
+  /** One state with its facts. Safe for several threads. */
   interface Moment {
     /** As {@link Views#answer}. */
     ViewAnswer answer(ViewQuery query);
+
+    /** As {@link Views#explain}. */
+    ServiceReport explain(String service);
   }
 }

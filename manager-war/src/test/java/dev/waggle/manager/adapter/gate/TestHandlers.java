@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.gate.access.Routes;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
+import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.HandlerChain;
 import dev.waggle.manager.adapter.gate.handler.HandlerTable;
@@ -18,6 +19,7 @@ import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,7 @@ public final class TestHandlers {
     HandlerTable table =
         Handlers.of(
             new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
+            new ViewStreams(Duration.ofSeconds(1)),
             (node, session, beat, answer) -> {},
             GateLimits.DEFAULTS,
             new NodeCalls(1),

@@ -101,7 +101,12 @@ public record ApiRequest(
     return changed.toString();
   }
 
-  private Map<String, List<String>> parameters() {
+  /**
+   * All parameters of the query.
+   *
+   * @throws Refusal if it cannot be decoded
+   */
+  public Map<String, List<String>> parameters() {
     try {
       return new QueryStringDecoder(target).parameters();
     } catch (IllegalArgumentException e) {

@@ -34,6 +34,7 @@ public final class OpenApi {
     HostOperations.addTo(api);
     WriteOperations.addTo(api);
     SessionOperations.addTo(api);
+    ViewOperations.addTo(api);
     WaggleOperations.addTo(api);
     String newest = ApiVersion.HIGHEST.text();
     Map<String, Object> error =

@@ -17,6 +17,7 @@ import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.dispatch.RenewRequest;
 import dev.waggle.dispatch.RootAnswer;
 import dev.waggle.manager.core.cluster.SettingsChange;
+import dev.waggle.manager.core.dispatch.ShownAnswer;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryRow;
@@ -146,6 +147,8 @@ final class WaggleOperations {
     api.get(Paths.PROBE, "probeMachine", "Checks whether this manager can reach a machine.")
         .text("address", "Host and port.")
         .answers(ProbeAnswer.class);
+    api.get(Paths.SHOWN, "showRemarks", "Tells what the leader knows of nodes beyond the state.")
+        .answers(ShownAnswer.class);
   }
 
   /** Their messages have the log's form, which is no part of the API. */

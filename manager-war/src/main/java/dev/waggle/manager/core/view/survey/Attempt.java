@@ -56,7 +56,8 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
    *
    * @param needed whether the service still counts on the slot if no task is wanted in it
    */
-  static List<Attempt> ofSlot(ClusterState state, Service service, List<Task> tasks, BooleanSupplier needed) {
+  static List<Attempt> ofSlot(
+      ClusterState state, Service service, List<Task> tasks, BooleanSupplier needed) {
     List<Task> sorted = tasks.size() == 1 ? tasks : tasks.stream().sorted(NEWEST_FIRST).toList();
     List<Attempt> attempts = new ArrayList<>(sorted.size());
     for (int i = 0; i < sorted.size(); i++) {
@@ -65,7 +66,10 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
       Phase phase =
           DesiredState.isOfThisRun(service, task) && DesiredState.isWanted(task)
               ? wanted(state, task, before)
-              : unwanted(state, task, i == 0 && DesiredState.isOfThisRun(service, task) && needed.getAsBoolean());
+              : unwanted(
+                  state,
+                  task,
+                  i == 0 && DesiredState.isOfThisRun(service, task) && needed.getAsBoolean());
       attempts.add(new Attempt(task, phase, before));
     }
     return attempts;
@@ -97,7 +101,9 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
 
   private static Phase unwanted(ClusterState state, Task task, boolean last) {
     if (!task.state().isTerminal()) {
-      return isLost(state, task) || task.state().isBefore(TaskState.ASSIGNED) ? Phase.OVER : Phase.STOPS;
+      return isLost(state, task) || task.state().isBefore(TaskState.ASSIGNED)
+          ? Phase.OVER
+          : Phase.STOPS;
     }
     if (!last || task.desiredState() == TaskState.REMOVE) {
       return Phase.OVER;
@@ -131,7 +137,10 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
 
   /** Whether a node that answers has it, and it has not ended. */
   boolean isPlaced() {
-    return isCurrent() && phase != Phase.LOST && !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal();
+    return isCurrent()
+        && phase != Phase.LOST
+        && !task.state().isBefore(TaskState.ASSIGNED)
+        && !task.state().isTerminal();
   }
 
   /** Also one that is told to stop and has not yet. */

@@ -29,14 +29,17 @@ public final class Authors {
   /** With what the entry tells. An automatic rollback is nobody's change. */
   public Authors after(Applied entry) {
     Table<ServiceId, String> next = byService;
+    boolean changed = false;
     for (ClusterEvent event : entry.events()) {
-      if (event.ref().kind() == ObjectKind.SERVICE && !spec(event.before()).equals(spec(event.after()))) {
+      if (event.ref().kind() == ObjectKind.SERVICE
+          && !spec(event.before()).equals(spec(event.after()))) {
         ServiceId id = new ServiceId(event.ref().key());
         Optional<String> by = event.by().filter(any -> event.after().isPresent());
         next = by.isPresent() ? next.with(id, by.get()) : next.without(id);
+        changed = true;
       }
     }
-    return new Authors(next);
+    return changed ? new Authors(next) : this;
   }
 
   private static Optional<ServiceSpec> spec(Optional<StoredObject> service) {

@@ -20,7 +20,7 @@ public record Facts(Optional<Managers> managers, Map<NodeId, ShownStatus> shown,
   /**
    * The managers as one of them sees them.
    *
-   * @param since when this manager last got or lost a leader
+   * @param since when this manager last lost a leader, or started
    * @param answering those of the voters that it reaches, itself included
    * @param advice what to do if there is no leader, in sentences
    */

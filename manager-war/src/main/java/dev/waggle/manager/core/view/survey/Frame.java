@@ -26,7 +26,15 @@ public record Frame(
    * @param tasks that stand for a slot now
    * @param problems what is bad or warned of
    */
-  public record Counts(int services, long tasks, int nodes, int stacks, int networks, int secrets, int configs, long problems) {}
+  public record Counts(
+      int services,
+      long tasks,
+      int nodes,
+      int stacks,
+      int networks,
+      int secrets,
+      int configs,
+      long problems) {}
 
   /**
    * Since when this manager knows of no leader, and what to do.
@@ -34,23 +42,29 @@ public record Frame(
    * @param needed managers for a quorum
    * @param start the managers that do not answer
    */
-  public record NoLeader(Instant since, int answering, int managers, int needed, List<String> start, String text) {}
+  public record NoLeader(
+      Instant since, int answering, int managers, int needed, List<String> start, String text) {}
 
   static Frame of(Survey survey) {
     Optional<Facts.Managers> managers = survey.facts().managers();
-    Optional<NoLeader> leaderless = managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(survey, all));
+    Optional<NoLeader> leaderless =
+        managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(survey, all));
     List<Problem.Found> problems = Problem.all(survey);
     return new Frame(
         survey.state().cluster().flatMap(swarm -> swarm.spec().name()).orElse(""),
         managers.map(all -> survey.nameOf(all.self())),
         managers.flatMap(Facts.Managers::leader).map(survey::nameOf),
-        leaderless.isPresent() ? Health.BAD : problems.stream().map(Problem.Found::health).findFirst().orElse(Health.OK),
+        leaderless.isPresent()
+            ? Health.BAD
+            : problems.stream().map(Problem.Found::health).findFirst().orElse(Health.OK),
         Stream.of(Optional.of(services(survey)), nodes(survey), managers.map(Frame::managers))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" ")),
         new Counts(
             survey.services().size(),
-            survey.services().stream().mapToLong(one -> one.attempts().size() - one.in(Attempt.Phase.OVER).size()).sum(),
+            survey.services().stream()
+                .mapToLong(one -> one.attempts().size() - one.in(Attempt.Phase.OVER).size())
+                .sum(),
             survey.nodes().size(),
             survey.stacks().size(),
             survey.networks().size(),
@@ -75,7 +89,8 @@ public record Frame(
   }
 
   private static Optional<String> nodes(Survey survey) {
-    List<NodeHealth> troubled = survey.nodes().stream().filter(node -> node.health().isProblem()).toList();
+    List<NodeHealth> troubled =
+        survey.nodes().stream().filter(node -> node.health().isProblem()).toList();
     long down = troubled.stream().filter(NodeHealth::isDown).count();
     int all = survey.nodes().size();
     if (troubled.isEmpty()) {
@@ -92,19 +107,28 @@ public record Frame(
       return "The swarm has no leader.";
     }
     int spare = managers.answering().size() - managers.quorum();
-    String who = managers.answering().size() == managers.voters().size() ? Units.count(managers.voters().size(), "manager") : answering(managers);
-    return who + ": " + (spare <= 0 ? "none" : spare == 1 ? "one" : Integer.toString(spare)) + " may fail.";
+    String who =
+        managers.answering().size() == managers.voters().size()
+            ? Units.count(managers.voters().size(), "manager")
+            : answering(managers);
+    return who
+        + ": "
+        + (spare <= 0 ? "none" : spare == 1 ? "one" : Integer.toString(spare))
+        + " may fail.";
   }
 
   private static String answering(Facts.Managers managers) {
-    return Units.of(managers.answering().size(), managers.voters().size(), "manager", "answers", "answer");
+    return Units.of(
+        managers.answering().size(), managers.voters().size(), "manager", "answers", "answer");
   }
 
   private static NoLeader noLeader(Survey survey, Facts.Managers managers) {
     boolean hasQuorum = managers.answering().size() >= managers.quorum();
     String text =
         answering(managers)
-            + (hasQuorum ? ", which is enough to elect a leader." : ", and a quorum needs " + managers.quorum() + ".")
+            + (hasQuorum
+                ? ", which is enough to elect a leader."
+                : ", and a quorum needs " + managers.quorum() + ".")
             + " Running tasks keep running. "
             + managers.advice();
     return new NoLeader(
@@ -112,7 +136,11 @@ public record Frame(
         managers.answering().size(),
         managers.voters().size(),
         managers.quorum(),
-        managers.voters().stream().filter(voter -> !managers.answering().contains(voter)).map(survey::nameOf).sorted().toList(),
+        managers.voters().stream()
+            .filter(voter -> !managers.answering().contains(voter))
+            .map(survey::nameOf)
+            .sorted()
+            .toList(),
         text.strip());
   }
 }

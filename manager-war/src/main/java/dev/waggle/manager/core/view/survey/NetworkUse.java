@@ -23,17 +23,23 @@ import java.util.stream.Stream;
  * @param used addresses that are handed out, with the whole slices of nodes
  * @param size addresses that can be handed out; 0 where each engine does that
  */
-public record NetworkUse(Network network, Optional<Overlay> overlay, List<Service> services, long used, long size) {
+public record NetworkUse(
+    Network network, Optional<Overlay> overlay, List<Service> services, long used, long size) {
   private static final double NEARLY_FULL = 0.9;
 
   /** By name; without the hosts' own bridge and host, unless a service is on them. */
   static List<NetworkUse> all(ClusterState state) {
     Map<String, List<Service>> users = new HashMap<>();
     for (Service service : state.services()) {
-      targets(service).forEach(id -> users.computeIfAbsent(id, first -> new ArrayList<>()).add(service));
+      targets(service)
+          .forEach(id -> users.computeIfAbsent(id, first -> new ArrayList<>()).add(service));
     }
     return state.networks().stream()
-        .filter(network -> !PredefinedNetworks.isPredefined(network) || network.spec().isIngress() || users.containsKey(network.key()))
+        .filter(
+            network ->
+                !PredefinedNetworks.isPredefined(network)
+                    || network.spec().isIngress()
+                    || users.containsKey(network.key()))
         .sorted(Comparator.comparing(Network::name))
         .map(network -> of(state, network, users.getOrDefault(network.key(), List.of())))
         .toList();
@@ -53,7 +59,13 @@ public record NetworkUse(Network network, Optional<Overlay> overlay, List<Servic
     if (network.spec().isAttachable()) {
       used +=
           state.nodes().stream()
-              .flatMap(node -> node.bookkeeping().network().flatMap(part -> part.shareOf(network.id())).stream())
+              .flatMap(
+                  node ->
+                      node
+                          .bookkeeping()
+                          .network()
+                          .flatMap(part -> part.shareOf(network.id()))
+                          .stream())
               .mapToLong(Subnet::size)
               .filter(size -> size > 1)
               .sum();
@@ -90,7 +102,9 @@ public record NetworkUse(Network network, Optional<Overlay> overlay, List<Servic
     if (fullness() >= NEARLY_FULL || (lacksSubnet() && !services.isEmpty())) {
       return Health.WARN;
     }
-    return services.isEmpty() && !network.spec().isIngress() && !network.spec().isAttachable() ? Health.IDLE : Health.OK;
+    return services.isEmpty() && !network.spec().isIngress() && !network.spec().isAttachable()
+        ? Health.IDLE
+        : Health.OK;
   }
 
   public String text() {

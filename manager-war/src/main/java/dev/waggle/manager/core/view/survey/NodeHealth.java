@@ -26,7 +26,13 @@ import java.util.stream.Stream;
  * @param remark what the leader says of it
  */
 public record NodeHealth(
-    Node node, String name, Health health, String role, String state, Optional<Boolean> reachable, Optional<String> remark) {
+    Node node,
+    String name,
+    Health health,
+    String role,
+    String state,
+    Optional<Boolean> reachable,
+    Optional<String> remark) {
   public static final String READY = "Ready";
   private static final String UNREACHABLE = "Unreachable";
 
@@ -34,14 +40,20 @@ public record NodeHealth(
     Optional<ShownStatus> shown = Optional.ofNullable(facts.shown().get(node.id()));
     NodeStatus status = shown.map(over -> over.over(node.status())).orElse(node.status());
     Optional<Boolean> reachable =
-        facts.managers().filter(all -> all.voters().contains(node.id())).map(all -> all.answering().contains(node.id()));
-    boolean leads = facts.managers().flatMap(Facts.Managers::leader).filter(node.id()::equals).isPresent();
+        facts
+            .managers()
+            .filter(all -> all.voters().contains(node.id()))
+            .map(all -> all.answering().contains(node.id()));
+    boolean leads =
+        facts.managers().flatMap(Facts.Managers::leader).filter(node.id()::equals).isPresent();
     boolean silent = !reachable.orElse(true);
     Availability availability = node.spec().availabilityOrDefault();
     Health health;
     if (status.state() == NodeState.DOWN) {
       // It was taken out on purpose, and the quorum does not miss it.
-      boolean retired = availability == Availability.DRAIN || status.message().filter(NodeStanding.LEFT::equals).isPresent();
+      boolean retired =
+          availability == Availability.DRAIN
+              || status.message().filter(NodeStanding.LEFT::equals).isPresent();
       health = retired && node.role() == Role.WORKER ? Health.IDLE : Health.BAD;
     } else if (status.state() != NodeState.READY || silent || shown.isPresent()) {
       health = Health.WARN;
@@ -55,12 +67,17 @@ public record NodeHealth(
         leads ? "leader" : node.role().apiName(),
         word(status.state(), silent, availability),
         reachable,
-        status.message().filter(text -> !text.isEmpty()).filter(any -> shown.isPresent() || status.state() != NodeState.READY).map(Texts::cut));
+        status
+            .message()
+            .filter(text -> !text.isEmpty())
+            .filter(any -> shown.isPresent() || status.state() != NodeState.READY)
+            .map(Texts::cut));
   }
 
   private static String word(NodeState state, boolean silent, Availability availability) {
     if (state != NodeState.READY) {
-      return state.apiName().substring(0, 1).toUpperCase(Locale.ROOT) + state.apiName().substring(1);
+      return state.apiName().substring(0, 1).toUpperCase(Locale.ROOT)
+          + state.apiName().substring(1);
     }
     if (silent) {
       return UNREACHABLE;
@@ -87,7 +104,8 @@ public record NodeHealth(
     if (state.equals(UNREACHABLE)) {
       sentences.add("This manager does not answer the other managers");
     } else if (isDown() || health.isProblem()) {
-      sentences.add(state + remark.map(text -> (state.equals(READY) ? ", but " : ": ") + text).orElse(""));
+      sentences.add(
+          state + remark.map(text -> (state.equals(READY) ? ", but " : ": ") + text).orElse(""));
     }
     if (node.bookkeeping().certificateEndedMillis().isPresent()) {
       sentences.add("Its certificate has expired");
@@ -95,7 +113,8 @@ public record NodeHealth(
     if (isDown()) {
       moved(survey).ifPresent(sentences::add);
     }
-    return Optional.of(sentences.stream().map(Texts::sentence).collect(Collectors.joining(" "))).filter(text -> !text.isEmpty());
+    return Optional.of(sentences.stream().map(Texts::sentence).collect(Collectors.joining(" ")))
+        .filter(text -> !text.isEmpty());
   }
 
   /** The tasks of a Down node keep their last state, so they tell what ran there. */
@@ -103,8 +122,11 @@ public record NodeHealth(
     long had = 0;
     long elsewhere = 0;
     for (Task task : survey.state().tasksOn(node.id())) {
-      Optional<ServiceHealth> service = survey.serviceOf(task).filter(one -> one.service().spec().isReplicated());
-      if (service.isPresent() && !task.state().isTerminal() && task.desiredState() != TaskState.REMOVE) {
+      Optional<ServiceHealth> service =
+          survey.serviceOf(task).filter(one -> one.service().spec().isReplicated());
+      if (service.isPresent()
+          && !task.state().isTerminal()
+          && task.desiredState() != TaskState.REMOVE) {
         had++;
         elsewhere += service.get().runsInSlotOf(task) ? 1 : 0;
       }
@@ -113,11 +135,16 @@ public record NodeHealth(
       return Optional.empty();
     }
     String verb = elsewhere == 1 || had == 1 ? " runs elsewhere" : " run elsewhere";
-    return Optional.of((elsewhere == had ? "Its " : elsewhere + " of its ") + Units.count(had, "task") + verb);
+    return Optional.of(
+        (elsewhere == had ? "Its " : elsewhere + " of its ") + Units.count(had, "task") + verb);
   }
 
   public Stream<String> labels() {
     return node.spec().labelsOrEmpty().entrySet().stream()
-        .map(label -> label.getValue().isEmpty() ? label.getKey() : label.getKey() + "=" + label.getValue());
+        .map(
+            label ->
+                label.getValue().isEmpty()
+                    ? label.getKey()
+                    : label.getKey() + "=" + label.getValue());
   }
 }

@@ -18,20 +18,44 @@ import java.util.stream.Stream;
  * @param bytes of a config
  */
 public record PayloadUse(
-    String id, String name, Meta meta, Optional<String> stack, Set<String> labels, Optional<Long> bytes, List<Service> services) {
+    String id,
+    String name,
+    Meta meta,
+    Optional<String> stack,
+    Set<String> labels,
+    Optional<Long> bytes,
+    List<Service> services) {
   static List<PayloadUse> secrets(ClusterState state) {
-    return byName(state.secrets().stream().map(secret -> of(secret.key(), secret.meta(), secret.spec(), Optional.empty(), state.servicesUsing(secret.id()))));
+    return byName(
+        state.secrets().stream()
+            .map(
+                secret ->
+                    of(
+                        secret.key(),
+                        secret.meta(),
+                        secret.spec(),
+                        Optional.empty(),
+                        state.servicesUsing(secret.id()))));
   }
 
   static List<PayloadUse> configs(ClusterState state) {
     return byName(
         state.configs().stream()
-            .map(config -> of(config.key(), config.meta(), config.spec(), config.spec().data().map(data -> (long) data.size()), state.servicesUsing(config.id()))));
+            .map(
+                config ->
+                    of(
+                        config.key(),
+                        config.meta(),
+                        config.spec(),
+                        config.spec().data().map(data -> (long) data.size()),
+                        state.servicesUsing(config.id()))));
   }
 
-  private static PayloadUse of(String id, Meta meta, PayloadSpec spec, Optional<Long> bytes, List<Service> services) {
+  private static PayloadUse of(
+      String id, Meta meta, PayloadSpec spec, Optional<Long> bytes, List<Service> services) {
     Map<String, String> labels = spec.labelsOrEmpty();
-    return new PayloadUse(id, spec.nameOrEmpty(), meta, Texts.stack(labels), labels.keySet(), bytes, services);
+    return new PayloadUse(
+        id, spec.nameOrEmpty(), meta, Texts.stack(labels), labels.keySet(), bytes, services);
   }
 
   private static List<PayloadUse> byName(Stream<PayloadUse> all) {

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  *
  * @param kind service, node or network
  */
-public record Problem(String id, String kind, String name, Health health, String text, Optional<Instant> since) {
+public record Problem(
+    String id, String kind, String name, Health health, String text, Optional<Instant> since) {
   /** One that is not worded yet: most are only counted. */
   public record Found(Health health, Supplier<Problem> worded) {}
 
@@ -21,8 +22,10 @@ public record Problem(String id, String kind, String name, Health health, String
   public static List<Found> all(Survey survey) {
     return Stream.of(
             survey.nodes().stream().map(node -> new Found(node.health(), () -> of(survey, node))),
-            survey.services().stream().map(service -> new Found(service.health(), () -> of(service))),
-            survey.networks().stream().map(network -> new Found(network.health(), () -> of(network))))
+            survey.services().stream()
+                .map(service -> new Found(service.health(), () -> of(service))),
+            survey.networks().stream()
+                .map(network -> new Found(network.health(), () -> of(network))))
         .flatMap(Function.identity())
         .filter(found -> !found.health().isAsWanted())
         .sorted(Comparator.comparing(Found::health))
@@ -30,14 +33,32 @@ public record Problem(String id, String kind, String name, Health health, String
   }
 
   private static Problem of(Survey survey, NodeHealth node) {
-    return new Problem(node.node().key(), "node", node.name(), node.health(), node.why(survey).orElse(""), node.since());
+    return new Problem(
+        node.node().key(),
+        "node",
+        node.name(),
+        node.health(),
+        node.why(survey).orElse(""),
+        node.since());
   }
 
   private static Problem of(ServiceHealth service) {
-    return new Problem(service.service().key(), "service", service.name(), service.health(), service.why().orElse(""), service.troubledSince());
+    return new Problem(
+        service.service().key(),
+        "service",
+        service.name(),
+        service.health(),
+        service.why().orElse(""),
+        service.troubledSince());
   }
 
   private static Problem of(NetworkUse network) {
-    return new Problem(network.network().key(), "network", network.name(), network.health(), network.why().orElse(""), Optional.empty());
+    return new Problem(
+        network.network().key(),
+        "network",
+        network.name(),
+        network.health(),
+        network.why().orElse(""),
+        Optional.empty());
   }
 }

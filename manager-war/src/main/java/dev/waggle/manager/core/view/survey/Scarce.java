@@ -34,7 +34,12 @@ enum Scarce {
   /** "290 MB of memory free, 512 MB needed"; empty if there is enough. */
   Optional<String> lack(Resources free, Resources needed) {
     return of(needed) > of(free)
-        ? Optional.of(free(free) + (this == MEMORY ? " of memory" : "") + " free, " + text(of(needed), RoundingMode.UP) + " needed")
+        ? Optional.of(
+            free(free)
+                + (this == MEMORY ? " of memory" : "")
+                + " free, "
+                + text(of(needed), RoundingMode.UP)
+                + " needed")
         : Optional.empty();
   }
 

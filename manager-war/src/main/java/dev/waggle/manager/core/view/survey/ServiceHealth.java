@@ -141,7 +141,9 @@ public final class ServiceHealth {
 
   /** "3 of 5". */
   public String count() {
-    return service.spec().isJob() ? done() + " of " + wanted + " done" : running() + " of " + wanted;
+    return service.spec().isJob()
+        ? done() + " of " + wanted + " done"
+        : running() + " of " + wanted;
   }
 
   /** "3 of 5 tasks run". */

@@ -26,11 +26,16 @@ final class ServiceReasons {
     return Optional.of(
         Stream.of(
                 reasons.paused(),
-                reasons.tasks(Attempt.Phase.GAVE_UP, "failed and is not restarted", "failed and are not restarted"),
+                reasons.tasks(
+                    Attempt.Phase.GAVE_UP,
+                    "failed and is not restarted",
+                    "failed and are not restarted"),
                 reasons.tasks(Attempt.Phase.WAITS, "waits", "wait"),
-                reasons.tasks(Attempt.Phase.RETRIES, "failed and starts again", "failed and start again"),
+                reasons.tasks(
+                    Attempt.Phase.RETRIES, "failed and starts again", "failed and start again"),
                 reasons.tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
-                reasons.tasks(Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"))
+                reasons.tasks(
+                    Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"))
             .flatMap(Optional::stream)
             .limit(SENTENCES)
             .map(Texts::sentence)
@@ -71,17 +76,24 @@ final class ServiceReasons {
     }
     if (service.isUpdating()) {
       return UpdateProgress.of(survey.state(), service)
-          .map(update -> (service.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
+          .map(
+              update ->
+                  (service.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
     }
     long missing = service.wanted() - service.running() - service.done();
     if (missing > 0) {
-      return Optional.of(Units.of(missing, service.wanted(), "task", "is starting", "are starting"));
+      return Optional.of(
+          Units.of(missing, service.wanted(), "task", "is starting", "are starting"));
     }
     if (missing < 0) {
-      return Optional.of(Units.count(-missing, "task") + (missing == -1 ? " is" : " are") + " stopping");
+      return Optional.of(
+          Units.count(-missing, "task") + (missing == -1 ? " is" : " are") + " stopping");
     }
     return service.wanted() == 0 && service.service().spec().isGlobal()
         ? Optional.of("No active node meets its placement rules")
-        : tasks(Attempt.Phase.DONE, "has completed and is not restarted", "have completed and are not restarted");
+        : tasks(
+            Attempt.Phase.DONE,
+            "has completed and is not restarted",
+            "have completed and are not restarted");
   }
 }

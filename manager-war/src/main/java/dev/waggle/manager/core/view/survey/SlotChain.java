@@ -16,11 +16,14 @@ public final class SlotChain {
 
   /** The tasks right before this one that failed or lost their node, newest first. */
   public static List<Task> mishaps(ClusterState state, Attempt attempt) {
-    return attempt.before().stream().takeWhile(task -> Attempt.hasFailed(task) || lostItsNode(state, task)).toList();
+    return attempt.before().stream()
+        .takeWhile(task -> Attempt.hasFailed(task) || lostItsNode(state, task))
+        .toList();
   }
 
   private static boolean lostItsNode(ClusterState state, Task task) {
-    return task.state() == TaskState.ORPHANED || (!task.state().isTerminal() && Attempt.isLost(state, task));
+    return task.state() == TaskState.ORPHANED
+        || (!task.state().isTerminal() && Attempt.isLost(state, task));
   }
 
   /** "Try 3: failed on host2 (out of memory) → host4 went Down → host3"; empty after no mishap. */
@@ -40,7 +43,12 @@ public final class SlotChain {
   private static String step(Survey survey, Task task) {
     String node = task.nodeId().map(survey::nameOf).orElse("no node");
     return Attempt.hasFailed(task)
-        ? task.state().apiName() + " on " + node + Texts.error(survey.state(), task).map(error -> " (" + Texts.cut(error, ERROR) + ")").orElse("")
+        ? task.state().apiName()
+            + " on "
+            + node
+            + Texts.error(survey.state(), task)
+                .map(error -> " (" + Texts.cut(error, ERROR) + ")")
+                .orElse("")
         : node + " went Down";
   }
 }

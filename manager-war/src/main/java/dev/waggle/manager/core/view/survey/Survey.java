@@ -130,7 +130,10 @@ public final class Survey {
   }
 
   private List<ServiceHealth> judgeServices() {
-    return state.services().stream().sorted(Comparator.comparing(Service::name)).map(this::of).toList();
+    return state.services().stream()
+        .sorted(Comparator.comparing(Service::name))
+        .map(this::of)
+        .toList();
   }
 
   private Map<NodeId, List<Placed>> place() {
@@ -138,7 +141,14 @@ public final class Survey {
     for (ServiceHealth service : services()) {
       for (Attempt attempt : service.attempts()) {
         if (attempt.isPlaced()) {
-          attempt.task().nodeId().ifPresent(node -> byNode.computeIfAbsent(node, first -> new ArrayList<>()).add(new Placed(service, attempt)));
+          attempt
+              .task()
+              .nodeId()
+              .ifPresent(
+                  node ->
+                      byNode
+                          .computeIfAbsent(node, first -> new ArrayList<>())
+                          .add(new Placed(service, attempt)));
         }
       }
     }
@@ -149,7 +159,13 @@ public final class Survey {
     return Some.of(
         nodes().stream()
             .filter(node -> !node.isDown())
-            .filter(node -> node.node().bookkeeping().network().filter(part -> part.reported().carries()).isPresent())
+            .filter(
+                node ->
+                    node.node()
+                        .bookkeeping()
+                        .network()
+                        .filter(part -> part.reported().carries())
+                        .isPresent())
             .map(NodeHealth::name));
   }
 

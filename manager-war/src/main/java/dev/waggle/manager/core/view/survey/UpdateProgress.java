@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param state as Docker names it
  * @param done slots whose task of the wanted spec runs
  */
-public record UpdateProgress(String state, long done, long total, String text, Optional<Instant> since) {
+public record UpdateProgress(
+    String state, long done, long total, String text, Optional<Instant> since) {
   /** Empty without an update, and after one that went well. */
   public static Optional<UpdateProgress> of(ClusterState state, ServiceHealth service) {
     return service

@@ -76,7 +76,8 @@ public final class Waiting {
    * no answer to "where is the most free", so it does not count as short of them.
    */
   private NodeChecks.Cause cause(NodeChecks.Refused refused) {
-    return refused.cause() == NodeChecks.Cause.RESOURCES && unmet(refused.node()).findAny().isPresent()
+    return refused.cause() == NodeChecks.Cause.RESOURCES
+            && unmet(refused.node()).findAny().isPresent()
         ? NodeChecks.Cause.CONSTRAINTS
         : refused.cause();
   }
@@ -91,7 +92,8 @@ public final class Waiting {
   }
 
   private final Once<List<Constraint>> constraints =
-      new Once<>(() -> ConstraintParser.parseAll(placement().constraintsOrEmpty()).orElse(List.of()));
+      new Once<>(
+          () -> ConstraintParser.parseAll(placement().constraintsOrEmpty()).orElse(List.of()));
 
   private Placement placement() {
     return spec.map(known -> known.taskTemplate().placementOrDefault()).orElse(Placement.ANYWHERE);
@@ -113,7 +115,10 @@ public final class Waiting {
   private String firstAnswers() {
     int more = refusals.size() - NODES_IN_A_ROW;
     return Texts.cut(
-            refusals.values().stream().limit(NODES_IN_A_ROW).map(this::named).collect(Collectors.joining(" · ")))
+            refusals.values().stream()
+                .limit(NODES_IN_A_ROW)
+                .map(this::named)
+                .collect(Collectors.joining(" · ")))
         + (more > 0 ? " · " + Units.count(more, "more node") : "");
   }
 
@@ -147,18 +152,30 @@ public final class Waiting {
     if (task.nodeId().isPresent()) {
       return named(closest);
     }
-    String others = refusals.values().stream().anyMatch(this::isRuledOut) ? "eligible node" : "node";
+    String others =
+        refusals.values().stream().anyMatch(this::isRuledOut) ? "eligible node" : "node";
     return switch (cause(closest)) {
-      case UNAVAILABLE -> isOnlyMatch(closest) ? "only " + named(closest).replaceFirst(": ", " meets the constraints, and it is ") : "no node is Ready and active";
+      case UNAVAILABLE ->
+          isOnlyMatch(closest)
+              ? "only " + named(closest).replaceFirst(": ", " meets the constraints, and it is ")
+              : "no node is Ready and active";
       case RESOURCES ->
           scarce(closest)
               .map(
                   scarce ->
                       "no %s has %s free; the most is %s on %s"
-                          .formatted(others, scarce.need(needed), scarce.free(free(closest)), Texts.name(closest.node())))
+                          .formatted(
+                              others,
+                              scarce.need(needed),
+                              scarce.free(free(closest)),
+                              Texts.name(closest.node())))
               .orElseGet(() -> "no " + others + " has enough free; " + named(closest));
       case CONSTRAINTS -> "no node meets " + Texts.cut(unmetByAll());
-      case MAX_REPLICAS -> "each " + others + " has the limit of " + Units.count(placement().maxReplicasOrZero(), "replica");
+      case MAX_REPLICAS ->
+          "each "
+              + others
+              + " has the limit of "
+              + Units.count(placement().maxReplicasOrZero(), "replica");
       case HOST_PORT -> "its host port is taken on each " + others;
       case PLATFORM, OTHER -> named(closest);
     };
@@ -166,13 +183,20 @@ public final class Waiting {
 
   private boolean isOnlyMatch(NodeChecks.Refused refused) {
     return !constraints.get().isEmpty()
-        && refusals.values().stream().filter(one -> unmet(one.node()).findAny().isEmpty()).toList().equals(List.of(refused));
+        && refusals.values().stream()
+            .filter(one -> unmet(one.node()).findAny().isEmpty())
+            .toList()
+            .equals(List.of(refused));
   }
 
   private String unmetByAll() {
     List<Constraint> nowhere =
         constraints.get().stream()
-            .filter(one -> refusals.values().stream().noneMatch(refused -> ConstraintMatcher.matches(refused.node(), List.of(one))))
+            .filter(
+                one ->
+                    refusals.values().stream()
+                        .noneMatch(
+                            refused -> ConstraintMatcher.matches(refused.node(), List.of(one))))
             .toList();
     return (nowhere.isEmpty() ? constraints.get() : nowhere)
         .stream().map(Constraint::toString).collect(Collectors.joining(" and "));
@@ -182,7 +206,8 @@ public final class Waiting {
   private NodeChecks.Refused closest() {
     return refusals.values().stream()
         .min(
-            Comparator.<NodeChecks.Refused, Boolean>comparing(one -> unmet(one.node()).findAny().isPresent())
+            Comparator.<NodeChecks.Refused, Boolean>comparing(
+                    one -> unmet(one.node()).findAny().isPresent())
                 .thenComparing(one -> one.cause() == NodeChecks.Cause.UNAVAILABLE)
                 .thenComparingDouble(this::shortfall))
         .orElseThrow();
@@ -191,11 +216,15 @@ public final class Waiting {
   private double shortfall(NodeChecks.Refused refused) {
     return refused.cause() != NodeChecks.Cause.RESOURCES
         ? Double.MAX_VALUE
-        : Stream.of(Scarce.values()).mapToDouble(scarce -> scarce.shortfall(free(refused), needed)).sum();
+        : Stream.of(Scarce.values())
+            .mapToDouble(scarce -> scarce.shortfall(free(refused), needed))
+            .sum();
   }
 
   private Optional<Scarce> scarce(NodeChecks.Refused refused) {
-    return Stream.of(Scarce.values()).filter(scarce -> scarce.lack(free(refused), needed).isPresent()).findFirst();
+    return Stream.of(Scarce.values())
+        .filter(scarce -> scarce.lack(free(refused), needed).isPresent())
+        .findFirst();
   }
 
   private Resources free(NodeChecks.Refused refused) {
@@ -216,19 +245,37 @@ public final class Waiting {
               Stream.concat(
                   Stream.of(Scarce.values())
                       .flatMap(scarce -> scarce.less(free(closest), needed).stream())
-                      .map(less -> "Reserve %s for %s: then a task fits on %s.".formatted(less, service.name(), name)),
-                  Stream.of(task.nodeId().isPresent() ? "Move other tasks off " + name + "." : moreNodes()));
-          case CONSTRAINTS -> Stream.of("Label or add a node so that it meets " + Texts.cut(unmetByAll()) + ".", "Change the constraints of " + service.name() + ".");
+                      .map(
+                          less ->
+                              "Reserve %s for %s: then a task fits on %s."
+                                  .formatted(less, service.name(), name)),
+                  Stream.of(
+                      task.nodeId().isPresent()
+                          ? "Move other tasks off " + name + "."
+                          : moreNodes()));
+          case CONSTRAINTS ->
+              Stream.of(
+                  "Label or add a node so that it meets " + Texts.cut(unmetByAll()) + ".",
+                  "Change the constraints of " + service.name() + ".");
           case MAX_REPLICAS -> Stream.of("Raise --replicas-max-per-node.", "Add a node.");
           case HOST_PORT -> Stream.of("Publish the port in ingress mode.", "Add a node.");
-          case PLATFORM -> Stream.of("Use an image for the nodes' platform, or add a node of the image's.");
+          case PLATFORM ->
+              Stream.of("Use an image for the nodes' platform, or add a node of the image's.");
           case OTHER -> Stream.of();
         };
     Stream<String> back =
         refusals.values().stream()
-            .filter(one -> one.cause() == NodeChecks.Cause.UNAVAILABLE && unmet(one.node()).findAny().isEmpty() && wouldHold(one.node()))
+            .filter(
+                one ->
+                    one.cause() == NodeChecks.Cause.UNAVAILABLE
+                        && unmet(one.node()).findAny().isEmpty()
+                        && wouldHold(one.node()))
             .limit(NODES_IN_A_ROW)
-            .map(one -> one.node().spec().availabilityOrDefault() == Availability.ACTIVE ? "Bring " + Texts.name(one.node()) + " back." : "Set " + Texts.name(one.node()) + " to active.");
+            .map(
+                one ->
+                    one.node().spec().availabilityOrDefault() == Availability.ACTIVE
+                        ? "Bring " + Texts.name(one.node()) + " back."
+                        : "Set " + Texts.name(one.node()) + " to active.");
     return Stream.concat(back, own).toList();
   }
 

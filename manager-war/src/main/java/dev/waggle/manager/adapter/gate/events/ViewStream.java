@@ -1,0 +1,168 @@
+package dev.waggle.manager.adapter.gate.events;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.handler.Responder;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.core.view.ViewAnswer;
+import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.view.ViewSource;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's stream of a view. {@link ViewStreams}' thread decides what to send, the client's
+ * event loop writes it. At most one event is on its way.
+ */
+final class ViewStream implements Responder {
+  /** In periods: 8 s and 30 s at two rounds a second. */
+  private static final int SILENCE = 16;
+
+  private static final int STALL = 60;
+  private static final byte[] COMMENT = ": alive\n\n".getBytes(StandardCharsets.UTF_8);
+
+  /** An answer as it is sent, shared by all streams of its query. */
+  static final class Event {
+    private final byte[] bytes;
+    private final int content;
+
+    private Event(String text) {
+      bytes = text.getBytes(StandardCharsets.UTF_8);
+      content = text.indexOf(',');
+    }
+
+    static Event of(ViewAnswer answer) {
+      return new Event("event: all\ndata: " + EngineJson.api().toJson(answer) + "\n\n");
+    }
+
+    /** The index comes first, and moves with every entry of the log: it is no news by itself. */
+    boolean showsTheSameAs(Event other) {
+      return Arrays.equals(
+          bytes, content, bytes.length, other.bytes, other.content, other.bytes.length);
+    }
+  }
+
+  private final ViewStreams all;
+  private final ViewQuery query;
+  private final EventOutlet out;
+  private final long periodNanos;
+  private volatile boolean writing;
+
+  // Confined to the thread of the streams.
+  private ViewSource.@Nullable Moment seen;
+  private @Nullable Event sent;
+  private long wroteNanos;
+
+  /** Confined to the event loop. */
+  private boolean stopped;
+
+  ViewStream(ViewStreams all, ViewQuery query, EventOutlet out, Duration period) {
+    this.all = all;
+    this.query = query;
+    this.out = out;
+    this.periodNanos = period.toNanos();
+  }
+
+  @Override
+  public void start() {
+    if (!all.add(this)) {
+      out.fail(
+          503,
+          ViewStreams.PLACES
+              + " streams of views are open on this manager: close a tab, or use another manager");
+    }
+  }
+
+  @Override
+  public void stop() {
+    stopped = true;
+    all.remove(this);
+  }
+
+  ViewQuery query() {
+    return query;
+  }
+
+  boolean isNew() {
+    return sent == null;
+  }
+
+  /** Whether the client has taken the last event. One that stalls for long loses its place. */
+  boolean takesMore() {
+    if (writing) {
+      // It would keep an old state in memory.
+      seen = null;
+      if (hasWaited(STALL)) {
+        all.remove(this);
+        onLoop(out.client()::close);
+      }
+      return false;
+    }
+    return true;
+  }
+
+  boolean hasSeen(ViewSource.Moment moment) {
+    return moment.equals(seen);
+  }
+
+  void offer(ViewSource.Moment moment, Event event) {
+    seen = moment;
+    if (sent != null && sent.showsTheSameAs(event)) {
+      keepAlive();
+    } else {
+      sent = event;
+      write(event.bytes);
+    }
+  }
+
+  void keepAlive() {
+    if (hasWaited(SILENCE)) {
+      write(COMMENT);
+    }
+  }
+
+  /** An error of HTTP before the first event; after it, a last event. */
+  void fail(int status, String message) {
+    all.remove(this);
+    onLoop(
+        () -> {
+          if (out.client().hasAnswerStarted()) {
+            String members = DockerAnswer.error(status, message).body().substring(1);
+            out.line("event: error\ndata: {\"Status\":" + status + "," + members);
+            out.end();
+          } else {
+            out.fail(status, message);
+          }
+        });
+  }
+
+  private boolean hasWaited(int periods) {
+    return System.nanoTime() - wroteNanos >= periods * periodNanos;
+  }
+
+  private void write(byte[] bytes) {
+    writing = true;
+    wroteNanos = System.nanoTime();
+    onLoop(
+        () -> {
+          if (!out.client().hasAnswerStarted()) {
+            out.begin(ViewStreams.EVENT_STREAM);
+          }
+          out.client()
+              .write(Unpooled.wrappedBuffer(bytes))
+              .addListener(done -> writing = !done.isSuccess());
+          out.client().flush();
+        });
+  }
+
+  private void onLoop(Runnable action) {
+    out.later(
+        () -> {
+          if (!stopped) {
+            action.run();
+          }
+        });
+  }
+}

@@ -1,0 +1,187 @@
+package dev.waggle.manager.adapter.gate.events;
+
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.view.ViewSource;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.concurrent.DefaultEventExecutor;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * All streams of views. One thread computes them in rounds, each round from one state, and a query
+ * that several streams share once. So no event loop computes, and a reader that is slow gets the
+ * newest answer when it reads again, and none of those in between.
+ */
+public final class ViewStreams implements Handler, AutoCloseable {
+  static final int PLACES = 100;
+  static final String EVENT_STREAM = "text/event-stream";
+
+  private static final Logger LOG = System.getLogger(ViewStreams.class.getName());
+
+  private final Set<ViewStream> streams = ConcurrentHashMap.newKeySet();
+  private final Semaphore places = new Semaphore(PLACES);
+  private final EventExecutor thread =
+      new DefaultEventExecutor(new DefaultThreadFactory("gate-views", true));
+  private final AtomicBoolean greeting = new AtomicBoolean();
+  private final Duration period;
+  private volatile ViewSource source =
+      () -> {
+        throw new RejectedException(Rejection.unavailable(LocalSwarm.IN_NO_SWARM));
+      };
+  private volatile boolean used;
+
+  /** Confined to the thread. */
+  private boolean scheduled;
+
+  /**
+   * Begins no thread before the first stream.
+   *
+   * @param period between two rounds
+   */
+  public ViewStreams(Duration period) {
+    this.period = period;
+  }
+
+  public void follow(ViewSource views) {
+    source = views;
+  }
+
+  @Override
+  public boolean applies(ApiRequest request) {
+    return request.head().headers().getAll(HttpHeaderNames.ACCEPT).stream()
+        .anyMatch(accept -> accept.toLowerCase(Locale.ROOT).contains(EVENT_STREAM));
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    ViewQuery query;
+    try {
+      query = ViewQuery.parse(request.name(), request.parameters());
+    } catch (RejectedException e) {
+      throw new Refusal(status(e.rejection()), e.rejection().message());
+    }
+    return NextHop.takenOver(
+        client -> new ViewStream(this, query, new EventOutlet(client, request), period));
+  }
+
+  /** False if all places are taken. */
+  boolean add(ViewStream stream) {
+    if (!places.tryAcquire()) {
+      return false;
+    }
+    used = true;
+    streams.add(stream);
+    // One task for all newcomers: clients that come and go must not pile tasks up.
+    if (greeting.compareAndSet(false, true)) {
+      thread.execute(this::greet);
+    }
+    return true;
+  }
+
+  void remove(ViewStream stream) {
+    if (streams.remove(stream)) {
+      places.release();
+    }
+  }
+
+  private void greet() {
+    greeting.set(false);
+    serve(streams.stream().filter(ViewStream::isNew).toList());
+    schedule();
+  }
+
+  private void round() {
+    scheduled = false;
+    serve(streams.stream().filter(ViewStream::takesMore).toList());
+    schedule();
+  }
+
+  private void schedule() {
+    if (!scheduled && !streams.isEmpty()) {
+      scheduled = true;
+      thread.schedule(this::round, period.toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void serve(List<ViewStream> ready) {
+    if (ready.isEmpty()) {
+      return;
+    }
+    ViewSource.Moment moment;
+    try {
+      moment = source.now();
+    } catch (RuntimeException e) {
+      fail(ready, e);
+      return;
+    }
+    Map<ViewQuery, List<ViewStream>> behind = new HashMap<>();
+    for (ViewStream stream : ready) {
+      if (stream.hasSeen(moment)) {
+        stream.keepAlive();
+      } else {
+        behind.computeIfAbsent(stream.query(), first -> new ArrayList<>()).add(stream);
+      }
+    }
+    behind.forEach((query, alike) -> answer(moment, query, alike));
+  }
+
+  private static void answer(ViewSource.Moment moment, ViewQuery query, List<ViewStream> alike) {
+    try {
+      ViewStream.Event event = ViewStream.Event.of(moment.answer(query));
+      alike.forEach(stream -> stream.offer(moment, event));
+    } catch (RuntimeException e) {
+      fail(alike, e);
+    }
+  }
+
+  private static void fail(List<ViewStream> those, RuntimeException e) {
+    if (e instanceof RejectedException refused) {
+      those.forEach(
+          stream -> stream.fail(status(refused.rejection()), refused.rejection().message()));
+    } else {
+      LOG.log(Level.ERROR, "cannot compute a view", e);
+      those.forEach(stream -> stream.fail(500, "cannot compute the view: see this manager's log"));
+    }
+  }
+
+  private static int status(Rejection rejection) {
+    if (!(rejection instanceof Rejection.ByEngine refused)) {
+      return 500;
+    }
+    return switch (refused.kind()) {
+      case BAD_PARAMETER -> 400;
+      case NOT_FOUND -> 404;
+      case UNAVAILABLE -> 503;
+      default -> 500;
+    };
+  }
+
+  @Override
+  public void close() {
+    // To shut it down would start its thread first.
+    if (used) {
+      thread.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+    }
+  }
+}

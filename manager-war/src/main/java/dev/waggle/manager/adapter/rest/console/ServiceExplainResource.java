@@ -1,0 +1,32 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.view.ServiceReport;
+import dev.waggle.manager.core.view.ViewSource;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+
+/** Why a service does not run as wanted, and what would help. */
+@RestResource
+@Path(Paths.EXPLAIN_SERVICE)
+public class ServiceExplainResource {
+  private final Proposals proposals;
+  private final ViewSource views;
+
+  @Inject
+  public ServiceExplainResource(Proposals proposals, ViewSource views) {
+    this.proposals = proposals;
+    this.views = views;
+  }
+
+  @GET
+  public ServiceReport explain(@PathParam("id") String id) {
+    // After this read, this manager's state has every write that was acknowledged.
+    proposals.read();
+    return views.now().explain(id);
+  }
+}

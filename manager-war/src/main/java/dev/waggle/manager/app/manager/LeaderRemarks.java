@@ -1,0 +1,119 @@
+package dev.waggle.manager.app.manager;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.core.dispatch.ShownAnswer;
+import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.Threads;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+
+/**
+ * What only the leader knows of nodes, such as that an engine does not answer, for the views of a
+ * manager that follows it. The leader is asked once a second, as long as somebody reads views.
+ */
+final class LeaderRemarks {
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+  private static final Duration VALID = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofSeconds(2);
+
+  /** A leader that hangs must not hold up the views: they are needed most then. */
+  private static final Duration FIRST_WAIT = Duration.ofMillis(300);
+
+  /** Asks a leader; empty if it does not tell. Blocks. */
+  interface Asking {
+    Optional<Map<NodeId, ShownStatus>> ask(ManagerAddress leader);
+  }
+
+  private record Told(ManagerAddress leader, long atNanos, Map<NodeId, ShownStatus> nodes) {}
+
+  private final Asking asking;
+  private final LongSupplier nanos;
+
+  /** Its thread ends by itself when nobody asks. */
+  private final Executor thread =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          5,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          task -> Threads.daemon("waggle-remarks", task));
+
+  private volatile Optional<Told> told = Optional.empty();
+  private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
+  private long askedNanos;
+
+  LeaderRemarks(Asking asking, LongSupplier nanos) {
+    this.asking = asking;
+    this.nanos = nanos;
+    this.askedNanos = nanos.getAsLong() - PERIOD.toNanos();
+  }
+
+  static Asking over(PeerHttp peers) {
+    return leader -> {
+      try {
+        return peers
+            .ask(leader.addr(), Paths.SHOWN, LIMIT, HttpRequest.newBuilder())
+            .filter(answer -> answer.statusCode() == 200)
+            .map(answer -> EngineJson.api().fromJson(answer.body(), ShownAnswer.class).nodes());
+      } catch (IOException | MalformedJsonException e) {
+        return Optional.empty();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return Optional.empty();
+      }
+    };
+  }
+
+  /** What this leader told last; nothing if it is of an older version, or has been silent long. */
+  Map<NodeId, ShownStatus> of(ManagerAddress leader) {
+    Optional<CompletableFuture<?>> asked = askIfDue(leader);
+    if (asked.isPresent() && valid(leader).isEmpty()) {
+      try {
+        asked.get().get(FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (ExecutionException | TimeoutException e) {
+        // The nodes are shown as they are written until it answers.
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    return valid(leader).map(Told::nodes).orElse(Map.of());
+  }
+
+  private Optional<Told> valid(ManagerAddress leader) {
+    return told.filter(
+        last ->
+            last.leader().equals(leader) && nanos.getAsLong() - last.atNanos() < VALID.toNanos());
+  }
+
+  private synchronized Optional<CompletableFuture<?>> askIfDue(ManagerAddress leader) {
+    long now = nanos.getAsLong();
+    if (!question.isDone() || now - askedNanos < PERIOD.toNanos()) {
+      return Optional.empty();
+    }
+    askedNanos = now;
+    question =
+        CompletableFuture.runAsync(
+            () ->
+                asking
+                    .ask(leader)
+                    .ifPresent(nodes -> told = Optional.of(new Told(leader, now, nodes))),
+            thread);
+    return Optional.of(question);
+  }
+}

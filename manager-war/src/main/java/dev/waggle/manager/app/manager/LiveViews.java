@@ -1,0 +1,77 @@
+package dev.waggle.manager.app.manager;
+
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.view.ServiceReport;
+import dev.waggle.manager.core.view.ViewAnswer;
+import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.view.ViewSource;
+import dev.waggle.manager.core.view.Views;
+import dev.waggle.manager.core.view.survey.Facts;
+import dev.waggle.model.id.NodeId;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.Optional;
+
+/** The views of this manager's own state, computed once for all who ask at one index. */
+public final class LiveViews implements ViewSource {
+  private final CurrentManager current;
+  private final LeaderRemarks remarks;
+
+  /** Weak, so that no old state stays in memory for a console that was closed. */
+  private WeakReference<Shared> last = new WeakReference<>(null);
+
+  public LiveViews(CurrentManager current, PeerHttp peers) {
+    this.current = current;
+    this.remarks = new LeaderRemarks(LeaderRemarks.over(peers), System::nanoTime);
+  }
+
+  @Override
+  public Moment now() {
+    Map<NodeId, ShownStatus> shown =
+        current
+            .elsewhere()
+            .map(remarks::of)
+            .orElseGet(() -> current.thisNodeLeads() ? current.shown() : Map.of());
+    ManagerRuntime manager = current.manager();
+    ClusterState state = manager.state();
+    if (state.cluster().isEmpty()) {
+      throw new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
+    }
+    return shared(state, new Facts(Optional.of(manager.managers()), shown, manager.authors()));
+  }
+
+  private synchronized Moment shared(ClusterState state, Facts facts) {
+    Shared known = last.get();
+    if (known == null || !known.state.equals(state) || !known.facts.equals(facts)) {
+      known = new Shared(state, facts);
+      last = new WeakReference<>(known);
+    }
+    return known;
+  }
+
+  private static final class Shared implements Moment {
+    private final ClusterState state;
+    private final Facts facts;
+    private final Views views;
+
+    Shared(ClusterState state, Facts facts) {
+      this.state = state;
+      this.facts = facts;
+      this.views = new Views(state, facts);
+    }
+
+    @Override
+    public synchronized ViewAnswer answer(ViewQuery query) {
+      return views.answer(query);
+    }
+
+    @Override
+    public synchronized ServiceReport explain(String service) {
+      return views.explain(service);
+    }
+  }
+}
