@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 public record NetworkView(
     long index, Frame frame, NetworksView.Row network, Window window, List<Row> rows)
     implements ViewAnswer {
+  private static final List<String> KINDS = List.of("service", "task", "container");
+
   /**
    * One that is attached.
    *
@@ -69,7 +71,7 @@ public record NetworkView(
             all,
             row ->
                 query.finds(row.id(), row.name(), row.node().orElse(""), row.address().orElse("")),
-            (one, other) -> 0);
+            Comparator.comparingInt(row -> KINDS.indexOf(row.kind())));
     return new NetworkView(
         survey.index(),
         survey.frame(),

@@ -13,7 +13,7 @@ public enum ViewKind {
   NODES("nodes", NodesView.class, 100, "name", "state", "role", "cpu", "memory", "tasks"),
   STACKS("stacks", StacksView.class, 100, "name", "state"),
   NETWORKS("networks", NetworksView.class, 100, "name", "used"),
-  NETWORK("networks/{id}", NetworkView.class, 100, "name"),
+  NETWORK("networks/{id}", NetworkView.class, 100, "kind"),
   SECRETS("secrets", PayloadsView.class, 100, "name", "created"),
   CONFIGS("configs", PayloadsView.class, 100, "name", "created"),
   SEARCH("search", SearchView.class, 20);

@@ -1,15 +1,21 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Meta;
+import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.PayloadSpec;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * A secret or a config, without its bytes, and the services that use it.
@@ -27,39 +33,36 @@ public record PayloadUse(
     List<Service> services) {
   static List<PayloadUse> secrets(ClusterState state) {
     return byName(
-        state.secrets().stream()
-            .map(
-                secret ->
-                    of(
-                        secret.key(),
-                        secret.meta(),
-                        secret.spec(),
-                        Optional.empty(),
-                        state.servicesUsing(secret.id()))));
+        state.secrets().values(),
+        secret -> state.servicesUsing(secret.id()),
+        (secret, users) -> of(secret.key(), secret.meta(), secret.spec(), Optional.empty(), users));
   }
 
   static List<PayloadUse> configs(ClusterState state) {
     return byName(
-        state.configs().stream()
-            .map(
-                config ->
-                    of(
-                        config.key(),
-                        config.meta(),
-                        config.spec(),
-                        config.spec().data().map(data -> (long) data.size()),
-                        state.servicesUsing(config.id()))));
+        state.configs().values(),
+        config -> state.servicesUsing(config.id()),
+        (config, users) -> of(config.key(), config.meta(), config.spec(), config.spec().data().map(data -> (long) data.size()), users));
   }
 
-  private static PayloadUse of(
-      String id, Meta meta, PayloadSpec spec, Optional<Long> bytes, List<Service> services) {
+  /** One that was replaced is not listed, and its users count for the one that has its name. */
+  private static <T extends PayloadObject<T>> List<PayloadUse> byName(
+      Collection<T> all, Function<T, List<Service>> using, BiFunction<T, List<Service>, PayloadUse> use) {
+    Map<String, Map<ServiceId, Service>> users = new HashMap<>();
+    for (T one : all) {
+      Map<ServiceId, Service> ofName = users.computeIfAbsent(one.name(), first -> new TreeMap<>());
+      using.apply(one).forEach(service -> ofName.put(service.id(), service));
+    }
+    return all.stream()
+        .filter(one -> !one.isSuperseded())
+        .map(one -> use.apply(one, List.copyOf(users.getOrDefault(one.name(), Map.of()).values())))
+        .sorted(Comparator.comparing(PayloadUse::name))
+        .toList();
+  }
+
+  private static PayloadUse of(String id, Meta meta, PayloadSpec spec, Optional<Long> bytes, List<Service> services) {
     Map<String, String> labels = spec.labelsOrEmpty();
-    return new PayloadUse(
-        id, spec.nameOrEmpty(), meta, Texts.stack(labels), labels.keySet(), bytes, services);
-  }
-
-  private static List<PayloadUse> byName(Stream<PayloadUse> all) {
-    return all.sorted(Comparator.comparing(PayloadUse::name)).toList();
+    return new PayloadUse(id, spec.nameOrEmpty(), meta, Texts.stack(labels), labels.keySet(), bytes, services);
   }
 
   public Health health() {
