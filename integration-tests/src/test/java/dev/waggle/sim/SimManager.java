@@ -288,7 +288,7 @@ final class SimManager {
     }
   }
 
-  private DecisionContext context() {
+  DecisionContext context() {
     long clusterNow = clock.millis();
     return new DecisionContext() {
       @Override

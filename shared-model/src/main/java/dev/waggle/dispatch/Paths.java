@@ -68,5 +68,9 @@ public final class Paths {
   /** Where a manager has the leader store a change of the sessions. */
   public static final String CONSOLE_CHANGES = CONSOLE + "/changes";
 
+  // What would happen.
+  public static final String PLAN = V1 + "/plan";
+  public static final String WHAT_IF = V1 + "/what-if";
+
   private Paths() {}
 }

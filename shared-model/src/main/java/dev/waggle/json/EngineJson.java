@@ -76,6 +76,11 @@ public final class EngineJson {
     return LOG;
   }
 
+  /** The API's name of a record component of a spec: {@code nanoCpus} is {@code NanoCPUs}. */
+  public static String fieldName(String component) {
+    return FieldNames.upperCamel(component);
+  }
+
   /** JSON text of a record, or of a list or map of such; maps may hold null. */
   public String toJson(Object value) {
     return new String(toJsonBytes(value), StandardCharsets.UTF_8);

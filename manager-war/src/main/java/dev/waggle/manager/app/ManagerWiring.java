@@ -8,6 +8,7 @@ import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.observe.ManagerMonitor;
 import dev.waggle.manager.adapter.rest.EngineHeaders;
 import dev.waggle.manager.adapter.security.Roots;
+import dev.waggle.manager.app.manager.Forecasts;
 import dev.waggle.manager.app.manager.RequestProposals;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientDesk;
@@ -18,11 +19,12 @@ import dev.waggle.manager.core.cluster.RootMaker;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.forecast.Forecaster;
 import dev.waggle.manager.core.history.HistoryReader;
 import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
-import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.manager.core.view.ViewSource;
+import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.node.ServerStart;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
@@ -154,6 +156,12 @@ public class ManagerWiring {
   @Singleton
   ManagerView managerView() {
     return node().current();
+  }
+
+  @Produces
+  @Singleton
+  Forecaster forecaster() {
+    return new Forecasts(node().current());
   }
 
   @Produces

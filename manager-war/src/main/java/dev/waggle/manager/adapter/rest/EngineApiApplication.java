@@ -3,12 +3,14 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.adapter.rest.console.ApplyResource;
 import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
+import dev.waggle.manager.adapter.rest.console.PlanResource;
 import dev.waggle.manager.adapter.rest.console.SecretReplaceResource;
 import dev.waggle.manager.adapter.rest.console.ServiceExplainResource;
 import dev.waggle.manager.adapter.rest.console.ServiceUpdateResource;
 import dev.waggle.manager.adapter.rest.console.SessionChangesResource;
 import dev.waggle.manager.adapter.rest.console.SessionsResource;
 import dev.waggle.manager.adapter.rest.console.ViewResource;
+import dev.waggle.manager.adapter.rest.console.WhatIfResource;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
@@ -38,6 +40,8 @@ public class EngineApiApplication extends Application {
         SettingsResource.class,
         ClientsResource.class,
         ApplyResource.class,
+        PlanResource.class,
+        WhatIfResource.class,
         ServiceUpdateResource.class,
         NodeUpdateResource.class,
         SecretReplaceResource.class,

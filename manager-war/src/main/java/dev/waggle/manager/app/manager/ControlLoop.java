@@ -44,6 +44,8 @@ import java.util.function.LongSupplier;
  * bounded by its callers: request threads, each with one event, and the log.
  */
 final class ControlLoop implements AutoCloseable {
+  static final ControlLimits LIMITS = ControlLimits.forHeap(Runtime.getRuntime().maxMemory());
+
   private static final Logger LOG = System.getLogger(ControlLoop.class.getName());
   private static final long MAX_WAIT_MILLIS = 1_000;
   private static final int BATCH = 1_024;
@@ -72,6 +74,7 @@ final class ControlLoop implements AutoCloseable {
   private long againAtMillis;
   private volatile SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
   private volatile long highestEpoch;
+  private volatile long lastTurnMillis;
   private volatile boolean closed;
 
   /**
@@ -96,12 +99,12 @@ final class ControlLoop implements AutoCloseable {
     this.peers = peers;
     this.nanoTime = nanoTime;
     this.clock = new ClusterClock(nanoTime);
-    this.leader =
-        Leader.of(
-            self,
-            ControlLimits.forHeap(Runtime.getRuntime().maxMemory()),
-            change -> EngineJson.log().cborLength(change, Change.class));
+    this.leader = Leader.of(self, LIMITS, ControlLoop::entryBytes);
     this.thread = Threads.daemon("waggle-control", this::run);
+  }
+
+  static long entryBytes(Change change) {
+    return EngineJson.log().cborLength(change, Change.class);
   }
 
   void start() {
@@ -116,6 +119,11 @@ final class ControlLoop implements AutoCloseable {
   /** How nodes are to be shown where that differs from what is written; as of the last turn. */
   SortedMap<NodeId, ShownStatus> shown() {
     return shown;
+  }
+
+  /** With the cluster time of the last turn, which an idle log does not tell; for any thread. */
+  LeaderContext lastTurn() {
+    return LeaderContext.now(lastTurnMillis, self);
   }
 
   /** The highest epoch that an agent has reported to hold, as of the last turn; 0 if none. */
@@ -215,6 +223,7 @@ final class ControlLoop implements AutoCloseable {
     }
     shown = leader.shown();
     highestEpoch = leader.highestEpoch();
+    lastTurnMillis = clock.millis();
   }
 
   private void propose(Proposal proposal) {

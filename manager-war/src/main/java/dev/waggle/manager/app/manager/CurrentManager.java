@@ -317,7 +317,7 @@ public final class CurrentManager
             control -> control.stream(node, session, stream, answer), () -> answer.accept(false));
   }
 
-  private Optional<ControlLoop> leading() {
+  Optional<ControlLoop> leading() {
     return part.filter(ManagerRuntime::leads).map(ManagerRuntime::control);
   }
 

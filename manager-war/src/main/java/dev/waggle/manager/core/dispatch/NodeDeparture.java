@@ -9,7 +9,7 @@ import dev.waggle.model.object.NodeState;
 import java.util.OptionalLong;
 
 /** Writes that a node is away: by its own word, or by the leader's judgement. */
-final class NodeDeparture {
+public final class NodeDeparture {
   private NodeDeparture() {}
 
   /**
@@ -29,7 +29,8 @@ final class NodeDeparture {
     write(draft, node, NodeState.DISCONNECTED, NodeStanding.STARTING, context);
   }
 
-  static void down(Draft draft, NodeId node, String reason, DecisionContext context) {
+  /** One that is Down already stays as it is. */
+  public static void down(Draft draft, NodeId node, String reason, DecisionContext context) {
     write(draft, node, NodeState.DOWN, reason, context);
   }
 

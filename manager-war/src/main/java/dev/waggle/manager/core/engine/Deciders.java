@@ -15,8 +15,12 @@ import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.session.SessionExpiry;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.RollingUpdater;
+import dev.waggle.model.id.NodeId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The one place that says who decides after whom. Each sees what those before it added. */
 public final class Deciders {
@@ -24,21 +28,28 @@ public final class Deciders {
 
   /** From who is there, to what should exist, to where it runs, to what may be forgotten. */
   public static List<Decider> inOrder(Dispatcher dispatcher) {
+    List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
+    all.addAll(ofTasks(new ConstraintEnforcer(), dispatcher::takesTasks, dispatcher::isSettled));
+    all.add(new PayloadReaper());
+    all.add(new SessionExpiry());
+    return List.copyOf(all);
+  }
+
+  /** Those that decide about tasks, which are all that a {@link Forecast} plays. */
+  static List<Decider> ofTasks(
+      ConstraintEnforcer enforcer,
+      Predicate<NodeId> takesTasks,
+      Predicate<ClusterState> isSettled) {
     return List.of(
-        dispatcher,
-        new Promotion(),
-        new RootRotator(),
         new Orphaning(),
-        new ConstraintEnforcer(),
+        enforcer,
         new ReplicatedOrchestrator(),
         new GlobalOrchestrator(),
         new ReplicatedJobOrchestrator(),
         new RollingUpdater(),
         new DelayedStart(),
         new Allocator(),
-        new Scheduler(dispatcher::takesTasks, dispatcher::isSettled),
-        new TaskReaper(),
-        new PayloadReaper(),
-        new SessionExpiry());
+        new Scheduler(takesTasks, isSettled),
+        new TaskReaper());
   }
 }

@@ -65,6 +65,11 @@ final class Round {
     return cut(whole.withDecidedAt(context.wallClock()), commanded);
   }
 
+  /** What the commands that were taken have written. */
+  Draft draft() {
+    return draft;
+  }
+
   /** Commands of this round, to be answered when its last transaction is applied. */
   List<Waiting<?>> decided() {
     return List.copyOf(decided);

@@ -26,6 +26,8 @@ import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Function;
 
 /**
  * Evicts tasks whose node no longer meets their placement constraints or has become too small for
@@ -38,9 +40,28 @@ public final class ConstraintEnforcer implements Decider {
       Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
           .thenComparing(Task::id);
 
+  private final Function<Draft, SortedSet<NodeId>> nodes;
+
+  /** One that checks a node whenever it or one of its tasks changes. */
+  public ConstraintEnforcer() {
+    this(Draft::dirtyNodes);
+  }
+
+  private ConstraintEnforcer(Function<Draft, SortedSet<NodeId>> nodes) {
+    this.nodes = nodes;
+  }
+
+  /**
+   * One that checks a node only when the node itself changes, which spares a forecast most of its
+   * work in a large swarm. The scheduler never binds more than fits.
+   */
+  public static ConstraintEnforcer ofChangedNodes() {
+    return new ConstraintEnforcer(Draft::changedNodes);
+  }
+
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    for (NodeId id : draft.dirtyNodes()) {
+    for (NodeId id : nodes.apply(draft)) {
       activeNode(draft.state(), id).ifPresent(node -> enforce(draft, context, node));
     }
     for (ServiceId id : draft.dirtyServices()) {

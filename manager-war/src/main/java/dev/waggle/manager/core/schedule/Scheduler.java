@@ -10,6 +10,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,9 @@ public final class Scheduler implements Decider {
       }
     }
     if (settled) {
-      groups.values().forEach(round::place);
+      groups.values().stream()
+          .sorted(Comparator.comparing(group -> group.get(0), WaitingTask.FIRST_OF_GROUP))
+          .forEach(round::place);
     }
     round.end(all, settled);
   }

@@ -5,6 +5,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,16 @@ import java.util.Optional;
  */
 record WaitingTask(
     Task task, int position, long createdAtMillis, long slot, Turn turn, Origin origin) {
+
+  /**
+   * The order of groups, by their first tasks. Between equals the service decides and not the
+   * task's random id, so that a forecast can tell where the tasks of a drained node go.
+   */
+  static final Comparator<WaitingTask> FIRST_OF_GROUP =
+      Comparator.comparing((WaitingTask first) -> !first.isOwed())
+          .thenComparingLong(WaitingTask::createdAtMillis)
+          .thenComparingLong(WaitingTask::slot)
+          .thenComparing(first -> first.origin.service.map(ServiceId::value).orElse(""));
 
   /** What is to be done with it. */
   enum Turn {

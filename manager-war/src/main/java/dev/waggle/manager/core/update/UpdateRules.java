@@ -15,14 +15,14 @@ import dev.waggle.model.spec.UpdateOrder;
  *     last one is watched
  * @param maxFailureRatio share of the slots that may fail before {@code failureAction} is taken
  */
-record UpdateRules(
+public record UpdateRules(
     long parallelism,
     long delayMillis,
     long monitorMillis,
     FailureAction failureAction,
     double maxFailureRatio,
     UpdateOrder order) {
-  static UpdateRules of(Service service) {
+  public static UpdateRules of(Service service) {
     UpdateConfig config =
         UpdateStatuses.isRollingBack(service)
             ? service.spec().rollbackOrDefault()
@@ -37,7 +37,7 @@ record UpdateRules(
         config.orderOrDefault());
   }
 
-  boolean isStartFirst() {
+  public boolean isStartFirst() {
     return order == UpdateOrder.START_FIRST;
   }
 }

@@ -35,6 +35,7 @@ public final class OpenApi {
     WriteOperations.addTo(api);
     SessionOperations.addTo(api);
     ViewOperations.addTo(api);
+    PlanOperations.addTo(api);
     WaggleOperations.addTo(api);
     String newest = ApiVersion.HIGHEST.text();
     Map<String, Object> error =

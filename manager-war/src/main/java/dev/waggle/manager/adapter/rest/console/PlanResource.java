@@ -1,0 +1,36 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.Requests;
+import dev.waggle.manager.core.cluster.ManagerView;
+import dev.waggle.manager.core.forecast.Forecaster;
+import dev.waggle.manager.core.forecast.Plan;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
+
+/**
+ * What {@code apply} would do. It has a path of its own and is no flag of the real request: an
+ * older leader would ignore the flag, and carry the request out.
+ */
+@RestResource
+@Path(Paths.PLAN)
+public class PlanResource {
+  private final Forecaster forecaster;
+  private final ManagerView managers;
+
+  @Inject
+  public PlanResource(Forecaster forecaster, ManagerView managers) {
+    this.forecaster = forecaster;
+    this.managers = managers;
+  }
+
+  @POST
+  public Plan plan(@Context SecurityContext caller, byte[] body) {
+    return forecaster.plan(
+        Requests.parse(body, managers::log, caller.isUserInRole("administrator")).command());
+  }
+}

@@ -1,0 +1,28 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.forecast.Forecaster;
+import dev.waggle.manager.core.forecast.Plan;
+import dev.waggle.manager.core.forecast.WhatIf;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+
+/** What would follow if nodes failed or joined. */
+@RestResource
+@Path(Paths.WHAT_IF)
+public class WhatIfResource {
+  private final Forecaster forecaster;
+
+  @Inject
+  public WhatIfResource(Forecaster forecaster) {
+    this.forecaster = forecaster;
+  }
+
+  @POST
+  public Plan whatIf(byte[] body) {
+    return forecaster.whatIf(RequestBody.decode(body, WhatIf.class));
+  }
+}

@@ -1,0 +1,27 @@
+package dev.waggle.manager.adapter.rest.openapi;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.core.forecast.Plan;
+import dev.waggle.manager.core.forecast.WhatIf;
+
+/** The questions about the future. */
+final class PlanOperations {
+  private PlanOperations() {}
+
+  static void addTo(OpenApi api) {
+    api.section(
+        "Plans",
+        "What would happen. Nothing is changed. The leader makes one plan at a time, lets four"
+            + " wait, and answers others with 503.");
+    api.post(
+            Paths.PLAN,
+            "planRequests",
+            "Tells what `apply` would do with these requests, or refuses them as it would.")
+        .takes(Operation.JSON, WriteOperations.REQUESTS)
+        .mayAnswer(403, "Only an administrator may plan more than the operators' updates.")
+        .answers(Plan.class);
+    api.post(Paths.WHAT_IF, "whatIf", "Tells what would follow if nodes failed or joined.")
+        .takes(WhatIf.class)
+        .answers(Plan.class);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.manager.app.manager;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.engine.Forecast;
+import dev.waggle.manager.core.forecast.Forecaster;
+import dev.waggle.manager.core.forecast.Plan;
+import dev.waggle.manager.core.forecast.WhatIf;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.NodeState;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.SortedMap;
+
+/**
+ * The leader's forecasts. They run on the request's thread, and read nothing of the control loop
+ * but what it publishes after each turn.
+ */
+public final class Forecasts implements Forecaster {
+  /** Processor time for one forecast. */
+  private static final Duration BUDGET = Duration.ofSeconds(2);
+
+  private static final int MOST_WAITING = 4;
+
+  private final CurrentManager manager;
+  private final OneAtATime turns =
+      new OneAtATime(
+          MOST_WAITING,
+          Rejection.unavailable("the leader is busy with other plans: try again in a moment"));
+
+  public Forecasts(CurrentManager manager) {
+    this.manager = manager;
+  }
+
+  @Override
+  public Plan plan(Command<?> command) {
+    return turns.run(() -> forecast().plan(command));
+  }
+
+  @Override
+  public Plan whatIf(WhatIf question) {
+    return turns.run(() -> forecast().whatIf(question, manager.log()));
+  }
+
+  private Forecast forecast() {
+    ClusterState state = manager.read();
+    ControlLoop control =
+        manager.leading().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
+    SortedMap<NodeId, ShownStatus> shown = control.shown();
+    long began = processorNanos();
+    return new Forecast(
+        state,
+        new Forecast.Surroundings(
+            control.lastTurn(),
+            node -> takesTasks(shown, node),
+            ControlLoop.LIMITS,
+            ControlLoop::entryBytes,
+            EngineJson::fieldName,
+            () -> (processorNanos() - began) / (double) BUDGET.toNanos()));
+  }
+
+  private static boolean takesTasks(SortedMap<NodeId, ShownStatus> shown, NodeId node) {
+    ShownStatus status = shown.get(node);
+    return status == null || status.state() == NodeState.READY;
+  }
+
+  /** A busy machine makes a plan slower, not shorter; where the JVM cannot tell, elapsed time. */
+  private static long processorNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long used = threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : -1;
+    return used < 0 ? System.nanoTime() : used;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.waggle.manager.app.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.manager.core.state.Rejection;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class OneAtATimeTest {
+  private final OneAtATime turns = new OneAtATime(2, Rejection.unavailable("busy"));
+
+  @Test
+  void one_runs_two_wait_and_the_next_is_refused() {
+    CompletableFuture<String> release = new CompletableFuture<>();
+    AtomicInteger begun = new AtomicInteger();
+    Supplier<String> work =
+        () -> {
+          begun.incrementAndGet();
+          return release.join();
+        };
+    ExecutorService callers = Executors.newCachedThreadPool();
+    try {
+      List<CompletableFuture<String>> answers =
+          Stream.generate(() -> CompletableFuture.supplyAsync(() -> turns.run(work), callers))
+              .limit(3)
+              .toList();
+      await().until(() -> turns.waiting() == 2 && begun.get() > 0);
+
+      assertThat(begun).hasValue(1);
+      assertThatThrownBy(() -> turns.run(() -> "more")).hasMessage("busy");
+      release.complete("done");
+      assertThat(answers).extracting(CompletableFuture::join).containsOnly("done");
+    } finally {
+      release.complete("done");
+      callers.shutdown();
+    }
+  }
+
+  @Test
+  void work_that_fails_frees_its_place() {
+    for (int i = 0; i < 4; i++) {
+      assertThatThrownBy(() -> turns.run(() -> Optional.empty().orElseThrow()))
+          .isInstanceOf(NoSuchElementException.class);
+    }
+  }
+}
