@@ -42,13 +42,25 @@ function problem({ Kind, Name, Health, Text, Since }) {
   </li>`;
 }
 
+/** Three or more nodes with the same trouble are one problem. @param {Problem[]} all @returns {Problem[]} */
+function folded(all) {
+  return all.flatMap((one) => {
+    const alike = all.filter(({ Kind, Text }) => Kind === "node" && Text === one.Text);
+    if (alike.length < 3) return [one];
+    const Text = `${alike.map(({ Name }) => Name).join(", ")}: ${one.Text}`;
+    return one === alike[0]
+      ? [{ ...one, Kind: "swarm", Name: count(alike.length, "node"), Text }]
+      : [];
+  });
+}
+
 /** @param {{Frame: import("../types.js").Frame, Problems: Problem[], MoreProblems: number}} overview */
 function problems({ Frame, Problems, MoreProblems }) {
   if (Problems.length) {
     return html`<section class="section">
-      <h2>Needs attention</h2>
+      <h2>${Frame.Counts.Problems ? "Needs attention" : "In progress"}</h2>
       <ul id="problems" class="list">
-        ${repeat(Problems, ({ ID }) => ID, problem)}
+        ${repeat(folded(Problems), ({ ID }) => ID, problem)}
       </ul>
       ${MoreProblems ? html`<p class="more"><a href=${href(["services"], { state: "trouble" })}>${number(MoreProblems)} more</a></p>` : nothing}
     </section>`;
@@ -76,6 +88,8 @@ function chip({ Name, Count, Health, Chosen = false }) {
 
 /** @param {import("../types.js").NodeLoad & {Chips: Chip[], MoreChips: number}} node */
 function box({ Name, Health, Role, State, Cpu, Memory, Tasks, Chips, MoreChips }) {
+  // The manager puts the chosen service first, which would move it away under the pointer.
+  const byName = Chips.toSorted((a, b) => a.Name.localeCompare(b.Name));
   return html`<li class="node card">
     <div class="node-head">
       <h3>
@@ -92,7 +106,7 @@ function box({ Name, Health, Role, State, Cpu, Memory, Tasks, Chips, MoreChips }
       <dd>${load("Memory", Memory)}</dd>
     </dl>
     <div class="chips">
-      ${Chips.length ? repeat(Chips, (service) => service.Name, chip) : html`<span class="muted small">No tasks</span>`}
+      ${Chips.length ? repeat(byName, (service) => service.Name, chip) : html`<span class="muted small">No tasks</span>`}
       ${MoreChips ? html`<a class="chip" href=${href(["services"], { node: Name })}>${number(MoreChips)} more</a>` : nothing}
     </div>
   </li>`;

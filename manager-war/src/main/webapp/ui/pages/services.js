@@ -4,7 +4,7 @@ import { view } from "../live.js";
 import { action, choice, filterBox, pageHead } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
 import { pager, table } from "../parts/table.js";
-import { titled, visible } from "../parts/text.js";
+import { text, titled, visible } from "../parts/text.js";
 import { ago } from "../parts/time.js";
 import { SERVICE_ACTIONS } from "../registry.js";
 import { href, listQuery } from "../router.js";
@@ -33,9 +33,9 @@ function actions(service) {
 /** @param {Service} service */
 function status({ Why, Update, Ports }) {
   const news = Why ?? Update?.Text;
-  if (news) return titled(news);
+  if (news) return html`<span class="reason">${titled(news)}</span>`;
   return Ports.length
-    ? html`<span class="muted">${titled(`Publishes ${Ports.join(", ")}`)}</span>`
+    ? html`<span class="reason muted">${titled(`Publishes ${Ports.join(", ")}`)}</span>`
     : nothing;
 }
 
@@ -60,7 +60,8 @@ const COLUMNS = [
     sort: "image",
     size: "m",
     wide: true,
-    cell: ({ Image }) => html`<span class="mono muted">${titled(Image)}</span>`,
+    cell: ({ Image }) =>
+      html`<span class="mono muted" title=${visible(Image)}>${text(Image.split("/").pop())}</span>`,
   },
   {
     title: "Changed",

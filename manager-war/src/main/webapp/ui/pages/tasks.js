@@ -113,15 +113,19 @@ const columns = (image) => [
     title: "Why",
     cell: ({ Why, Chain, Image }) => {
       const why = Why ?? Chain ?? (Image === image ? "" : `Still ${Image}`);
-      return why ? html`<span class="muted">${titled(why)}</span>` : nothing;
+      return why ? html`<span class="reason muted">${titled(why)}</span>` : nothing;
     },
   },
   { title: "Details", actions: true, size: "xxs", cell: toggle },
 ];
 
 /** @param {import("../types.js").Service} service @param {{Help: string[], Refusals: {Node: Ref, Text: string}[], MoreRefusals: number}} detail */
-function diagnosis({ Health }, { Help, Refusals, MoreRefusals }) {
-  if (!Help.length && !Refusals.length) return nothing;
+function diagnosis({ Health, Why }, { Help, Refusals, MoreRefusals }) {
+  if (Health !== "bad" && Health !== "warn") return nothing;
+  const reason = html`<div>
+    <h2>${mark(Health, "What is wrong")}</h2>
+    <p>${text(Why)}</p>
+  </div>`;
   const like = Refusals.find(({ Node }) =>
     Help.some((help) => help.endsWith(`like ${Node.Name}.`)),
   )?.Node;
@@ -146,8 +150,8 @@ function diagnosis({ Health }, { Help, Refusals, MoreRefusals }) {
     </dl>
     ${MoreRefusals ? html`<p class="muted small">and ${count(MoreRefusals, "more node")}</p>` : nothing}
   </div>`;
-  return html`<section id="why" class="card stack" aria-label="Pending tasks">
-    ${Refusals.length ? answers : nothing} ${Help.length ? help : nothing}
+  return html`<section id="why" class="card stack" aria-label="Diagnosis">
+    ${Refusals.length ? answers : reason} ${Help.length ? help : nothing}
     ${like ? html`<p>${action("What if a node joins?", () => whatIfAnother(like))}</p>` : nothing}
   </section>`;
 }
@@ -161,7 +165,7 @@ function facts(service, detail) {
         >`
       : "";
   const names = (/** @type {string[]} */ all) =>
-    all.length ? html`<span class="mono">${text(all.join(", "))}</span>` : "";
+    all.length ? all.map((name) => html`<p class="clip">${titled(name)}</p>`) : "";
   const all = [
     [
       "Image",
@@ -178,7 +182,12 @@ function facts(service, detail) {
     ["Secrets", links("secrets", detail.Secrets)],
     ["Configs", links("configs", detail.Configs)],
     ["Environment", names(detail.Environment)],
-    ["Labels", names(detail.Labels)],
+    [
+      "Labels",
+      names(
+        detail.Labels.filter((/** @type {string} */ name) => !name.startsWith("com.docker.stack.")),
+      ),
+    ],
     [
       "Changed",
       html`${ago(service.Changed)}${service.ChangedBy ? html` by ${text(service.ChangedBy)}` : nothing}`,
