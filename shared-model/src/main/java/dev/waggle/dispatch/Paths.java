@@ -41,6 +41,7 @@ public final class Paths {
 
   // What operators ask.
   public static final String HISTORY = V1 + "/history";
+  public static final String PAST = V1 + "/past";
   public static final String SETTINGS = V1 + "/settings";
   public static final String CLIENTS = V1 + "/clients";
   public static final String OPENAPI = V1 + "/openapi";

@@ -1,5 +1,11 @@
 package dev.waggle.manager.adapter.history;
 
+import java.util.Collections;
+import dev.waggle.manager.core.history.HistoryReach;
+import dev.waggle.manager.core.history.HistoryRow;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.function.Supplier;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
@@ -39,6 +45,8 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   /** A batch that fails so often is left out: it may be what is wrong. */
   private static final int ATTEMPTS = 10;
 
+  private final HistorySettings settings;
+  private final LongReads longReads = new LongReads();
   private final HistoryFile file;
   private final InstantSource clock;
   private final Pruning pruning;
@@ -70,6 +78,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
       InstantSource clock,
       LongSupplier nanoTime,
       Duration firstPause) {
+    this.settings = settings;
     this.pruning = new Pruning(settings, clock, nanoTime);
     this.shared =
         settings
@@ -131,6 +140,43 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
         .orElseGet(() -> own.page(query));
   }
 
+  @Override
+  public <T> Verdict<T> backwards(HistoryQuery query, Function<Iterator<HistoryRow>, T> reader) {
+    return longRead(
+        reader,
+        own ->
+            own.swarmOf(query)
+                .map(
+                    swarm ->
+                        shared
+                            .flatMap(all -> all.read(open -> reader.apply(new Backwards(open, swarm, query))))
+                            .orElseGet(() -> reader.apply(new Backwards(own, swarm, query)))));
+  }
+
+  @Override
+  public <T> Verdict<T> backwardsFrom(long index, Function<Iterator<HistoryRow>, T> reader) {
+    return longRead(reader, own -> newestFeed.map(feed -> reader.apply(Backwards.from(own, feed.line(), index))));
+  }
+
+  private <T> Verdict<T> longRead(Function<Iterator<HistoryRow>, T> reader, Function<HistoryDatabase, Optional<T>> reading) {
+    Supplier<T> ofNothing = () -> reader.apply(Collections.emptyIterator());
+    return isUnused()
+        ? Verdict.accepted(ofNothing.get())
+        : longReads.run(() -> read(own -> Verdict.accepted(reading.apply(own).orElseGet(ofNothing)), HistoryProjector::unreadable));
+  }
+
+  @Override
+  public Verdict<HistoryReach> reach() {
+    Optional<HistoryLine> line = newestFeed.map(HistoryFeed::line);
+    return line.isEmpty()
+        ? Verdict.accepted(reach(Optional.empty()))
+        : read(own -> Verdict.accepted(reach(Backwards.beginning(own, line.get()))), HistoryProjector::unreadable);
+  }
+
+  private HistoryReach reach(Optional<Instant> since) {
+    return new HistoryReach(since, settings.maxRows(), settings.maxAge().toDays());
+  }
+
   /** Reads when all that was applied is written; blocks some seconds at most. */
   <T> T read(Function<HistoryDatabase, T> reading, Function<String, T> unreadable) {
     start();
@@ -158,7 +204,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     }
   }
 
-  private static Verdict<HistoryPage> unreadable(String why) {
+  private static <T> Verdict<T> unreadable(String why) {
     return Verdict.refused(
         Rejection.unavailable("the history of this node cannot be read: " + why));
   }

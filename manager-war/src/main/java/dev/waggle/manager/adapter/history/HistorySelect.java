@@ -28,8 +28,7 @@ final class HistorySelect {
 
   static HistoryPage page(EntityManager em, String swarm, HistoryQuery query) {
     HistorySelect select = new HistorySelect(swarm);
-    select.and("h.at >= :since", "since", query.since().map(HistoryEntity::micros));
-    select.and("h.at <= :until", "until", query.until().map(HistoryEntity::micros));
+    select.during(query);
     select.about(query);
     query.before().ifPresent(select::before);
     return select.page(em, query.limit());
@@ -63,9 +62,14 @@ final class HistorySelect {
   /** The first rows of these entries, oldest first. */
   static List<HistoryRow> within(
       EntityManager em, HistoryLine line, EntryRange entries, int limit) {
-    HistorySelect select = of(line);
-    select.and("h.key.index >= :first", "first", Optional.of(entries.first()));
-    select.and("h.key.index <= :last", "last", Optional.of(entries.last()));
+    return of(line, entries).rows(em, OLDEST_FIRST, limit);
+  }
+
+  /** The same of those that the query's times and objects select. */
+  static List<HistoryRow> within(EntityManager em, HistoryLine line, EntryRange entries, HistoryQuery query, int limit) {
+    HistorySelect select = of(line, entries);
+    select.during(query);
+    select.about(query);
     return select.rows(em, OLDEST_FIRST, limit);
   }
 
@@ -87,6 +91,18 @@ final class HistorySelect {
     select.and("h.key.epoch = :epoch", "epoch", Optional.of(line.epoch().count()));
     select.and("h.key.nonce = :nonce", "nonce", Optional.of(line.epoch().nonce()));
     return select;
+  }
+
+  private static HistorySelect of(HistoryLine line, EntryRange entries) {
+    HistorySelect select = of(line);
+    select.and("h.key.index >= :first", "first", Optional.of(entries.first()));
+    select.and("h.key.index <= :last", "last", Optional.of(entries.last()));
+    return select;
+  }
+
+  private void during(HistoryQuery query) {
+    and("h.at >= :since", "since", query.since().map(HistoryEntity::micros));
+    and("h.at <= :until", "until", query.until().map(HistoryEntity::micros));
   }
 
   private void about(HistoryQuery query) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.history;
 
+import java.util.function.Function;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
@@ -69,16 +70,21 @@ final class SharedHistory implements AutoCloseable {
    * The page with all that the node's own database holds now; empty if it is not to be had soon.
    */
   Optional<HistoryPage> page(String swarm, HistoryQuery query) {
+    return read(open -> open.ask(em -> HistorySelect.page(em, swarm, query)));
+  }
+
+  /** The same for any read. */
+  <T> Optional<T> read(Function<HistoryDatabase, T> reading) {
     if (!upToDate) {
       return Optional.empty();
     }
-    Future<Optional<HistoryPage>> answer =
+    Future<Optional<T>> answer =
         thread.submit(
             () -> {
               copy();
               return database
                   .filter(open -> upToDate)
-                  .map(open -> open.ask(em -> HistorySelect.page(em, swarm, query)));
+                  .map(reading);
             });
     try {
       return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);

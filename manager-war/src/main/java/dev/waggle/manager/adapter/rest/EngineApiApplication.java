@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.adapter.rest.console.ApplyResource;
 import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
+import dev.waggle.manager.adapter.rest.console.PastResource;
 import dev.waggle.manager.adapter.rest.console.PlanResource;
 import dev.waggle.manager.adapter.rest.console.SecretReplaceResource;
 import dev.waggle.manager.adapter.rest.console.ServiceExplainResource;
@@ -37,6 +38,7 @@ public class EngineApiApplication extends Application {
         SecretsResource.class,
         ConfigsResource.class,
         HistoryResource.class,
+        PastResource.class,
         SettingsResource.class,
         ClientsResource.class,
         ApplyResource.class,

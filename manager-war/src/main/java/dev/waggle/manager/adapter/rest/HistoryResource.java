@@ -1,5 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.story.Stories;
+import java.util.function.Supplier;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.history.HistoryCursor;
@@ -25,27 +29,62 @@ import java.util.function.Function;
  * {@code since} and {@code until} (RFC 3339, or seconds since 1970 as {@code docker events} sends
  * them), {@code type}, {@code id}, {@code name}, {@code service} and {@code node} (ids), {@code
  * swarm} (default: the one this node was in last), {@code limit} (100, at most 1000), {@code
- * cursor} (the {@code Next} of the answer before).
+ * cursor} (the {@code Next} of the answer before), and those of {@link Stories}: {@code by}, {@code text}
+ * and {@code fold}.
  */
 @RestResource
 @Path(Paths.HISTORY)
 public class HistoryResource {
   private static final BigDecimal FARTHEST = BigDecimal.valueOf(253_402_300_800L);
 
+  private static final int LONGEST_TEXT = 256;
+
   private final HistoryReader history;
+  private final Proposals proposals;
 
   @Inject
-  public HistoryResource(HistoryReader history) {
+  public HistoryResource(HistoryReader history, Proposals proposals) {
+    this.proposals = proposals;
     this.history = history;
   }
 
   @GET
-  public HistoryPage page(@Context UriInfo uri) {
+  public Object page(@Context UriInfo uri) {
     Function<String, Optional<String>> said =
         name ->
             Optional.ofNullable(uri.getQueryParameters().getFirst(name))
                 .filter(value -> !value.isEmpty());
-    return history.page(query(said)).orThrow();
+    return answer(history, this::known, said);
+  }
+
+  static Object answer(HistoryReader history, Supplier<ClusterState> state, Function<String, Optional<String>> said) {
+    HistoryQuery query = query(said);
+    Optional<String> by = said.apply("by").map(value -> part("by", value));
+    Optional<String> text = said.apply("text").map(value -> part("text", value));
+    boolean fold = QueryFlag.strictShort("fold", said.apply("fold").orElse(""));
+    if (!fold && by.isEmpty() && text.isEmpty()) {
+      return history.page(query).orThrow();
+    }
+    Stories stories = new Stories(state.get(), by, text, query.type(), query.limit());
+    return fold
+        ? history.backwards(query.ofAnyType(), stories::folded).orThrow()
+        : history.backwards(query, stories::rows).orThrow();
+  }
+
+  /** A node that has left its swarm still has the history. */
+  private ClusterState known() {
+    try {
+      return proposals.stale();
+    } catch (RejectedException noManager) {
+      return ClusterState.empty();
+    }
+  }
+
+  private static String part(String name, String text) {
+    if (text.length() > LONGEST_TEXT) {
+      throw invalid(name, "use at most " + LONGEST_TEXT + " characters");
+    }
+    return text;
   }
 
   static HistoryQuery query(Function<String, Optional<String>> said) {
@@ -63,9 +102,18 @@ public class HistoryResource {
         said.apply("limit").map(HistoryResource::limit).orElse(HistoryQuery.DEFAULT_LIMIT));
   }
 
-  private static Instant time(String name, String text) {
+  /**
+   * A parameter that is a time.
+   *
+   * @throws RejectedException 400 unless it is RFC 3339 or seconds since 1970
+   */
+  public static Instant time(String name, String text) {
     try {
-      return OffsetDateTime.parse(text).toInstant().truncatedTo(ChronoUnit.MICROS);
+      Instant time = OffsetDateTime.parse(text).toInstant().truncatedTo(ChronoUnit.MICROS);
+      if (Math.abs(time.getEpochSecond()) >= FARTHEST.longValue()) {
+        throw invalid(name, text);
+      }
+      return time;
     } catch (DateTimeParseException e) {
       return seconds(name, text);
     }

@@ -41,6 +41,14 @@ public record HistoryRow(
         HistoryFacts.NONE.withMessage("entries " + from + " to " + to + " " + why));
   }
 
+  public boolean isCreation() {
+    return action.equals("create");
+  }
+
+  public boolean isRemoval() {
+    return action.equals("remove");
+  }
+
   /** The last entry that a {@link #gap} stands for. Only its message keeps that. */
   public long lastOfGap() {
     return Long.parseLong(facts.message().orElseThrow().split(" ", 5)[3]);

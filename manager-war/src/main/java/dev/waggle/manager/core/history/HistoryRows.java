@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.model.object.PayloadObject;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -114,9 +115,9 @@ public final class HistoryRows {
     } else if (object instanceof Cluster cluster) {
       return cluster(cluster, before(event, Cluster.class));
     } else if (object instanceof Secret secret) {
-      return Optional.of(HistoryFacts.named(secret.name()));
+      return Optional.of(payload(secret, before(event, Secret.class)));
     } else if (object instanceof Config config) {
-      return Optional.of(HistoryFacts.named(config.name()));
+      return Optional.of(payload(config, before(event, Config.class)));
     } else if (object instanceof Network network) {
       return Optional.of(
           HistoryFacts.named(network.name())
@@ -142,6 +143,11 @@ public final class HistoryRows {
   /** What an update changed; empty of something that was created or removed. */
   private static <T> Optional<T> before(ClusterEvent event, Class<T> type) {
     return event.after().isEmpty() ? Optional.empty() : event.before().map(type::cast);
+  }
+
+  private static <T extends PayloadObject<T>> HistoryFacts payload(T payload, Optional<T> before) {
+    boolean replaced = payload.isSuperseded() && before.filter(old -> !old.isSuperseded()).isPresent();
+    return HistoryFacts.named(payload.name()).withChanged(replaced ? ChangedPart.REPLACED : "");
   }
 
   private Optional<HistoryFacts> task(Task task, Optional<Task> before) {
@@ -184,13 +190,13 @@ public final class HistoryRows {
         .withState(task.state().apiName())
         .withDesiredState(task.desiredState().apiName())
         .withImage(spec.flatMap(s -> image(s.taskTemplate())))
-        .withMessage(message(task));
+        .withMessage(message(task, spec));
   }
 
-  private static String message(Task task) {
+  private static String message(Task task, Optional<RetainedSpec> spec) {
     List<String> words = new ArrayList<>();
     task.status().message().filter(text -> !text.isEmpty()).ifPresent(words::add);
-    task.status().err().filter(text -> !text.isEmpty()).ifPresent(words::add);
+    task.status().err().filter(text -> !text.isEmpty()).map(text -> spec.map(known -> TaskErrors.hidden(text, known)).orElse(text)).ifPresent(words::add);
     task.status()
         .containerStatus()
         .filter(container -> task.state().isTerminal() && container.exitCode() != 0)

@@ -1,5 +1,10 @@
 package dev.waggle.manager.adapter.history;
 
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.history.HistoryReach;
+import java.util.stream.IntStream;
+import java.util.Iterator;
+import dev.waggle.model.object.StoredObject;
 import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.serviceId;
@@ -110,6 +115,34 @@ class HistoryProjectorTest {
 
   private static List<HistoryRow> awaitRows(HistoryProjector projector, int count) {
     return await().atMost(PATIENCE).until(() -> found(projector), rows -> rows.size() >= count);
+  }
+
+  @Test
+  void backwards_has_each_row_once_through_large_entries_and_earlier_logs() {
+    HistoryProjector projector = projector("file:", 100_000, 100_000);
+    HistoryFeed first = projector.feed(LINE);
+    first.applied(log.put(web(1)));
+    first.applied(log.put(IntStream.rangeClosed(1, 4_100).mapToObj(slot -> Clusters.task("web", slot).named("t" + slot + "x").build()).toArray(StoredObject[]::new)));
+    IntStream.range(2, 300).forEach(replicas -> first.applied(log.put(web(replicas))));
+    HistoryFeed forced = projector.feed(new HistoryLine(LINE.swarm(), new Epoch(2, "a")));
+    forced.restored(log.state());
+    forced.applied(log.put(web(1)));
+    forced.applied(log.put(web(2)));
+
+    List<HistoryRow> all = projector.backwards(Query.of("").build(), HistoryProjectorTest::listed).orThrow();
+
+    assertThat(all).hasSize(4_100 + 299 + 3).startsWith(rows(projector).toArray(HistoryRow[]::new));
+    assertThat(projector.backwardsFrom(301, Iterator::next).orThrow()).isEqualTo(all.get(1));
+    HistoryQuery rest = HistoryQuery.allBefore(LINE.swarm().value(), all.get(4_000).key().cursor());
+    assertThat(projector.backwards(rest, HistoryProjectorTest::listed).orThrow()).isEqualTo(all.subList(4_001, all.size()));
+    assertThat(projector.backwards(Query.of("type=service").build(), HistoryProjectorTest::listed).orThrow()).hasSize(301);
+    assertThat(projector.reach().orThrow()).isEqualTo(new HistoryReach(Optional.of(EntryLog.START.plusSeconds(1)), 100_000, 30));
+  }
+
+  private static List<HistoryRow> listed(Iterator<HistoryRow> rows) {
+    List<HistoryRow> all = new ArrayList<>();
+    rows.forEachRemaining(all::add);
+    return all;
   }
 
   @Test

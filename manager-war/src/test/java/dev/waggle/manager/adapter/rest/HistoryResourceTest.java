@@ -1,5 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.json.EngineJson;
+import java.util.function.Function;
+import dev.waggle.manager.core.history.Recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +21,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HistoryResourceTest {
   private static HistoryQuery query(Map<String, String> said) {
     return HistoryResource.query(name -> Optional.ofNullable(said.get(name)));
+  }
+
+  @Test
+  void only_fold_changes_the_rows_and_a_type_keeps_their_tasks() {
+    Recording log = new Recording();
+    log.put(Clusters.service("web"), Clusters.task("web", 1).on("n1"));
+    Function<Map<String, String>, String> answer =
+        said -> EngineJson.api().toJson(HistoryResource.answer(log, log::state, name -> Optional.ofNullable(said.get(name))));
+
+    assertThat(answer.apply(Map.of("text", "web.1"))).contains("\"Type\":\"task\"").doesNotContain("Text", "\"service\"");
+    assertThat(answer.apply(Map.of("fold", "true", "type", "service"))).contains("\"Text\":\"Service web was created\"", "1 task started");
+    assertThatThrownBy(() -> answer.apply(Map.of("by", "a".repeat(257)))).hasMessageContaining("at most 256");
   }
 
   @Test

@@ -36,6 +36,7 @@ public final class OpenApi {
     SessionOperations.addTo(api);
     ViewOperations.addTo(api);
     PlanOperations.addTo(api);
+    PastOperations.addTo(api);
     WaggleOperations.addTo(api);
     String newest = ApiVersion.HIGHEST.text();
     Map<String, Object> error =

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -19,9 +20,6 @@ public final class Texts {
 
   private static final String STACK = "com.docker.stack.namespace";
   private static final String MORE = "…";
-
-  /** Shorter values, such as {@code true} or a port, are in errors by chance. */
-  private static final int SHORTEST_HIDDEN = 6;
 
   private Texts() {}
 
@@ -63,42 +61,11 @@ public final class Texts {
     return node.hostname().isEmpty() ? node.id().value() : cut(node.hostname());
   }
 
-  /**
-   * A task's error. Engines and templates quote what they could not use, so the spec's variables,
-   * arguments and label values are taken out.
-   */
+  /** A task's error, without what it quotes of the spec. */
   public static Optional<String> error(ClusterState state, Task task) {
     return task.status()
         .err()
         .filter(text -> !text.isEmpty())
-        .map(text -> cut(state.specOf(task).map(spec -> hidden(text, spec)).orElse(text)));
-  }
-
-  private static String hidden(String error, RetainedSpec spec) {
-    // A template's error has the variable escaped, and parts of it: no search would find those.
-    if (error.contains("expanding env")) {
-      return "the template in an environment variable cannot be expanded";
-    }
-    ContainerSpec container = spec.taskTemplate().containerOrEmpty();
-    List<String> values =
-        Stream.of(
-                container.env().orElse(List.of()).stream()
-                    .filter(variable -> variable.contains("="))
-                    .map(variable -> variable.substring(variable.indexOf('=') + 1)),
-                container.command().orElse(List.of()).stream(),
-                container.args().orElse(List.of()).stream(),
-                container.labels().orElse(Map.of()).values().stream(),
-                spec.serviceLabels().values().stream())
-            .flatMap(Function.identity())
-            .filter(value -> value.length() >= SHORTEST_HIDDEN)
-            .filter(value -> !container.imageOrEmpty().contains(value))
-            .filter(value -> !value.equals(spec.serviceLabels().get(STACK)))
-            .sorted(Comparator.comparingInt(String::length).reversed())
-            .toList();
-    String text = error;
-    for (String value : values) {
-      text = text.replace(value, MORE);
-    }
-    return text;
+        .map(text -> cut(state.specOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text)));
   }
 }

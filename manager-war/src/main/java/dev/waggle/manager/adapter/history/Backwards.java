@@ -1,0 +1,126 @@
+package dev.waggle.manager.adapter.history;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import dev.waggle.manager.core.history.EntryRange;
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryKey;
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.HistoryTail;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+/**
+ * The rows of a swarm, newest first, fetched as they are taken. It reads one range of entries after
+ * the other, each forwards along the primary key: for {@code order by … desc} H2 sorts the whole
+ * table. Database exceptions pass through. Confined to one thread.
+ */
+final class Backwards implements Iterator<HistoryRow> {
+  private static final int FIRST_ENTRIES = 128;
+
+  /** A range with so many rows is read in smaller parts, so that few are in memory. */
+  private static final int TOO_MANY = 4_000;
+
+  private final HistoryDatabase database;
+  private final HistoryQuery query;
+  private final Deque<HistoryLine> lines = new ArrayDeque<>();
+  private final Deque<HistoryRow> fetched = new ArrayDeque<>();
+  private Optional<HistoryLine> line = Optional.empty();
+  private EntryRange unread = new EntryRange(1, 0);
+  private long entries = FIRST_ENTRIES;
+
+  Backwards(HistoryDatabase database, String swarm, HistoryQuery query) {
+    this.database = database;
+    this.query = query;
+    linesOf(database, swarm).stream()
+        .filter(one -> query.before().map(place -> compare(one.epoch(), place.epoch()) <= 0).orElse(true))
+        .forEach(lines::addFirst);
+  }
+
+  /** All rows up to an entry of a log, with those of the swarm's earlier logs. */
+  static Backwards from(HistoryDatabase database, HistoryLine line, long index) {
+    String swarm = line.swarm().value();
+    HistoryCursor behind = new HistoryCursor(line.epoch(), index, HistoryTail.WHOLE_ENTRY);
+    return new Backwards(database, swarm, HistoryQuery.allBefore(swarm, behind));
+  }
+
+  /** The time of the row at which a walk through the swarm of this log ends. */
+  static Optional<Instant> beginning(HistoryDatabase database, HistoryLine line) {
+    return linesOf(database, line.swarm().value()).stream()
+        .flatMap(one -> oldest(database, one).stream())
+        .findFirst()
+        .map(HistoryRow::at);
+  }
+
+  /** The logs of a swarm, oldest first. */
+  private static List<HistoryLine> linesOf(HistoryDatabase database, String swarm) {
+    return database.lines().stream()
+        .filter(line -> line.swarm().value().equals(swarm))
+        .sorted(Comparator.comparing(HistoryLine::epoch, Backwards::compare))
+        .toList();
+  }
+
+  private static Optional<HistoryRow> oldest(HistoryDatabase database, HistoryLine line) {
+    return database.ask(em -> HistorySelect.within(em, line, new EntryRange(0, Long.MAX_VALUE), 1)).stream().findFirst();
+  }
+
+  private static int compare(Epoch one, Epoch other) {
+    return Comparator.comparingLong(Epoch::count).thenComparing(Epoch::nonce).compare(one, other);
+  }
+
+  @Override
+  public boolean hasNext() {
+    while (fetched.isEmpty() && !(unread.isEmpty() && lines.isEmpty())) {
+      if (unread.isEmpty()) {
+        begin(lines.removeFirst());
+      } else {
+        fetch(line.orElseThrow());
+      }
+    }
+    return !fetched.isEmpty();
+  }
+
+  @Override
+  public HistoryRow next() {
+    if (!hasNext()) {
+      throw new NoSuchElementException();
+    }
+    return fetched.removeLast();
+  }
+
+  private void begin(HistoryLine next) {
+    long through = database.through(next);
+    long last = place(next).map(place -> Math.min(place.index(), through)).orElse(through);
+    line = Optional.of(next);
+    unread = new EntryRange(oldest(database, next).map(row -> row.key().index()).orElse(last + 1), last);
+  }
+
+  private Optional<HistoryCursor> place(HistoryLine in) {
+    return query.before().filter(place -> place.epoch().equals(in.epoch()));
+  }
+
+  private void fetch(HistoryLine from) {
+    EntryRange range = new EntryRange(Math.max(unread.first(), unread.last() - entries + 1), unread.last());
+    int limit = entries == 1 ? Integer.MAX_VALUE : TOO_MANY;
+    List<HistoryRow> rows = database.ask(em -> HistorySelect.within(em, from, range, query, limit));
+    if (rows.size() == limit) {
+      entries = Math.max(1, entries / 8);
+      return;
+    }
+    entries *= rows.size() < TOO_MANY / 4 && entries < range.first() ? 2 : 1;
+    unread = new EntryRange(unread.first(), range.first() - 1);
+    rows.stream()
+        .filter(row -> place(from).map(place -> isBefore(row.key(), place)).orElse(true))
+        .forEach(fetched::addLast);
+  }
+
+  private static boolean isBefore(HistoryKey row, HistoryCursor place) {
+    return row.index() < place.index() || row.position() < place.position();
+  }
+}

@@ -1,0 +1,49 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.GET;
+import dev.waggle.manager.core.history.HistoryReach;
+import dev.waggle.manager.core.history.HistoryReader;
+import jakarta.inject.Inject;
+import java.util.Map;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.adapter.rest.RestResource;
+import jakarta.ws.rs.core.UriInfo;
+import dev.waggle.dispatch.Paths;
+import java.time.InstantSource;
+
+/** The views at an earlier moment, from this manager's own state and history. */
+@RestResource
+@Path(Paths.PAST)
+public class PastResource {
+  private final HistoryReader history;
+  private final Proposals proposals;
+  private final PastViews views;
+
+  @Inject
+  public PastResource(HistoryReader history, Proposals proposals) {
+    this.history = history;
+    this.proposals = proposals;
+    this.views = new PastViews(history, InstantSource.system());
+  }
+
+  @GET
+  @Path("reach")
+  public HistoryReach reach() {
+    return history.reach().orThrow();
+  }
+
+  @GET
+  @Path("{view}")
+  public Map<String, Object> view(@PathParam("view") String view, @Context UriInfo uri) {
+    return views.answer(proposals.stale(), view, uri.getQueryParameters());
+  }
+
+  @GET
+  @Path("{view}/{id}")
+  public Map<String, Object> one(@PathParam("view") String view, @PathParam("id") String id, @Context UriInfo uri) {
+    return views.answer(proposals.stale(), view + "/" + id, uri.getQueryParameters());
+  }
+}

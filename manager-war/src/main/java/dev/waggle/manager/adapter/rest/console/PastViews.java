@@ -1,0 +1,121 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.model.object.Cluster;
+import dev.waggle.manager.core.state.ClusterState;
+import java.time.Duration;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.view.survey.Facts;
+import java.util.HashMap;
+import dev.waggle.manager.core.history.HistoryReader;
+import dev.waggle.manager.adapter.rest.HistoryResource;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import dev.waggle.manager.core.past.Past;
+import dev.waggle.manager.core.past.PastMoment;
+import java.util.concurrent.locks.ReentrantLock;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import java.lang.ref.SoftReference;
+import java.util.concurrent.TimeUnit;
+import dev.waggle.manager.core.past.Traces;
+import dev.waggle.manager.core.view.ViewAnswer;
+import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.view.Views;
+import java.time.InstantSource;
+
+/**
+ * Answers views of the past, one request at a time. It keeps the moment that was asked for last,
+ * because each page of the console asks for the same one. Thread-safe.
+ */
+final class PastViews {
+  /** A client's clock may be ahead by so much. Such a moment is now. */
+  private static final Duration AHEAD = Duration.ofMinutes(5);
+
+  private static final long WAIT_SECONDS = 20;
+
+  private record Kept(Past past, Views views) {
+    /** Of a moment after the newest row, the next entry may be a part. */
+    boolean shows(Instant at, ClusterState now) {
+      return past.at().equals(at)
+          && past.state().cluster().map(Cluster::key).equals(now.cluster().map(Cluster::key))
+          && (past.over() || past.state().appliedIndex() == now.appliedIndex());
+    }
+  }
+
+  private final HistoryReader history;
+  private final InstantSource clock;
+  private final ReentrantLock turn = new ReentrantLock(true);
+
+  /** It holds a whole state, which must not outlast a shortage of memory. */
+  private SoftReference<Kept> kept = new SoftReference<>(null);
+
+  PastViews(HistoryReader history, InstantSource clock) {
+    this.history = history;
+    this.clock = clock;
+  }
+
+  /**
+   * The view's members, and {@code Past}.
+   *
+   * @throws RejectedException as the view does, or if the history does not reach the moment
+   */
+  Map<String, Object> answer(ClusterState now, String path, Map<String, List<String>> parameters) {
+    Map<String, List<String>> others = new HashMap<>(parameters);
+    Instant at = moment(Optional.ofNullable(others.remove("at")).orElse(List.of()));
+    ViewQuery query = ViewQuery.parse(path, others);
+    awaitTurn();
+    try {
+      Kept then = rewound(now, at);
+      return members(then.views().answer(query), new PastMoment(at, then.past().unknown()));
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  private Instant moment(List<String> said) {
+    if (said.size() != 1 || said.get(0).isEmpty()) {
+      throw refused("give the parameter at once: a time in RFC 3339, or seconds since 1970");
+    }
+    Instant at = HistoryResource.time("at", said.get(0));
+    if (at.isAfter(clock.instant().plus(AHEAD))) {
+      throw refused(at + " is in the future: use an earlier time");
+    }
+    return at;
+  }
+
+  private void awaitTurn() {
+    try {
+      if (turn.tryLock(WAIT_SECONDS, TimeUnit.SECONDS)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new RejectedException(Rejection.unavailable("too many clients are reading the past on this manager: try again"));
+  }
+
+  private Kept rewound(ClusterState now, Instant at) {
+    Kept last = kept.get();
+    if (last == null || !last.shows(at, now)) {
+      Past past = history.backwardsFrom(now.appliedIndex(), rows -> Traces.read(now, at, rows)).then(Past::of).orThrow();
+      last = new Kept(past, new Views(past.state(), Facts.NONE));
+      kept = new SoftReference<>(last);
+    }
+    return last;
+  }
+
+  private static Map<String, Object> members(ViewAnswer answer, PastMoment moment) {
+    Map<?, ?> view = EngineJson.api().fromJson(EngineJson.api().toJsonBytes(answer), Map.class);
+    Map<String, Object> members = new LinkedHashMap<>();
+    view.forEach((name, value) -> members.put(String.valueOf(name), value));
+    members.put("Past", moment);
+    return members;
+  }
+
+  private static RejectedException refused(String message) {
+    return new RejectedException(Rejection.badParameter(message));
+  }
+}

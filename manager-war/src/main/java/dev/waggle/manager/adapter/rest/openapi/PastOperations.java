@@ -1,0 +1,28 @@
+package dev.waggle.manager.adapter.rest.openapi;
+
+import dev.waggle.manager.core.history.HistoryReach;
+import java.util.Map;
+import dev.waggle.manager.core.past.PastMoment;
+import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
+
+import dev.waggle.dispatch.Paths;
+
+/** The console's views at an earlier moment. */
+final class PastOperations {
+  private PastOperations() {}
+
+  static void addTo(OpenApi api) {
+    api.section("Past", "The swarm at an earlier moment, as the manager that you query knows it.");
+    api.get(Paths.PAST + "/reach", "showHistoryReach", "Shows how far this manager's history reaches.")
+        .answers(HistoryReach.class);
+    then(api, api.get(Paths.PAST + "/{view}", "showPastView", "Shows a view as it was. It takes the view's parameters, and adds Past to its response."));
+    then(api, api.get(Paths.PAST + "/{view}/{id}", "showPastObject", "Shows the view of one service or network as it was."));
+  }
+
+  private static void then(OpenApi api, Operation operation) {
+    operation
+        .text("at", "Required. The moment: RFC 3339 or a Unix timestamp.")
+        .mayAnswer(400, "The history does not reach this moment, or a parameter is wrong.")
+        .answers(200, object(Map.of("Past", api.schema(PastMoment.class))));
+  }
+}

@@ -1,0 +1,60 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.history.EntryLog;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.waggle.manager.core.history.Recording;
+import dev.waggle.manager.core.decision.RejectedException;
+import org.junit.jupiter.api.Test;
+import static dev.waggle.manager.core.Clusters.service;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.InstantSource;
+
+class PastViewsTest {
+  private final Recording log = new Recording();
+  private final PastViews views = new PastViews(log, InstantSource.fixed(EntryLog.START));
+
+  PastViewsTest() {
+    log.put(service("web").replicas(2));
+    log.put(service("web").replicas(3));
+  }
+
+  private String answer(String path, String at) {
+    return EngineJson.api().toJson(views.answer(log.state(), path, Map.of("at", List.of(at))));
+  }
+
+  @Test
+  void the_answer_is_the_views_with_the_moment() {
+    assertThat(answer("services/web", "2026-11-24T08:00:01.5+01:00"))
+        .contains("\"Replicas\":2", "\"Past\":{\"At\":\"2026-11-24T07:00:01.5Z\",\"Unknown\":[]}");
+  }
+
+  @Test
+  void a_moment_is_read_once_unless_entries_may_still_fall_before_it() {
+    answer("services", "2026-11-24T07:00:01Z");
+    log.put(service("web").replicas(4));
+    answer("nodes", "2026-11-24T07:00:01Z");
+    assertThat(log.reads()).isEqualTo(1);
+
+    assertThat(answer("services", "2026-11-24T07:01:00Z")).contains("\"Replicas\":4");
+    log.put(service("web").replicas(5));
+    assertThat(answer("services", "2026-11-24T07:01:00Z")).contains("\"Replicas\":5");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "services, '', give the parameter at",
+    "services, noon, invalid value for at: noon",
+    "services, 2026-11-24T08:00:00Z, is in the future",
+    "services, 0, begins at 2026-11-24T07:00:01Z",
+    "services/db, 2026-11-24T07:00:01Z, db not found"
+  })
+  void what_cannot_be_shown_is_refused(String path, String at, String message) {
+    assertThatThrownBy(() -> answer(path, at)).isInstanceOf(RejectedException.class).hasMessageContaining(message);
+  }
+}
