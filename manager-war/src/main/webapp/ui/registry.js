@@ -1,5 +1,8 @@
 // The pages of the console, in the order of the navigation, and the places where one adds to another.
+import { clock } from "./frame/clock.js";
 import { definitionTab } from "./pages/definition.js";
+import { historyPage, historyTab } from "./pages/history.js";
+import { logsTab } from "./pages/logs.js";
 import { nodesPage } from "./pages/nodes.js";
 import { overviewPage } from "./pages/overview.js";
 import { servicesPage } from "./pages/services.js";
@@ -16,6 +19,7 @@ export const PAGES = [
   { path: "", title: "Overview", icon: "layout-dashboard", draw: overviewPage },
   { path: "services", title: "Services", icon: "boxes", count: "Services", draw: servicesPage },
   { path: "nodes", title: "Nodes", icon: "server", count: "Nodes", draw: nodesPage },
+  { path: "history", title: "History", icon: "history", draw: historyPage },
 ];
 
 /**
@@ -24,6 +28,8 @@ export const PAGES = [
  *   draw: (route: Route, service: import("./types.js").Service) => unknown}[]}
  */
 export const SERVICE_TABS = [
+  { path: "logs", title: "Logs", draw: logsTab },
+  { path: "history", title: "History", draw: historyTab },
   { path: "definition", title: "Definition", role: "administrator", draw: definitionTab },
 ];
 
@@ -31,4 +37,4 @@ export const SERVICE_TABS = [
 export const SERVICE_ACTIONS = [];
 
 /** @type {{clock?: () => unknown}} */
-export const SLOTS = {};
+export const SLOTS = { clock };

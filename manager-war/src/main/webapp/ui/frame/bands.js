@@ -6,6 +6,7 @@ import { icon } from "../parts/icons.js";
 import { text } from "../parts/text.js";
 import { clockTime, dateTime } from "../parts/time.js";
 import { hrefWith, route } from "../router.js";
+import { notKnown } from "./clock.js";
 import { askForLink } from "./sign-in.js";
 
 const EXPIRY_NOTICE_MS = 600_000;
@@ -64,4 +65,5 @@ function expiry({ ExpiresAt }) {
 }
 
 /** @param {import("../session.js").Session} who */
-export const bands = (who) => html`${trouble()}${past()}${expiry(who)}`;
+export const bands = (who) =>
+  html`${trouble()}${past()}${route().query.at ? notKnown() : nothing}${expiry(who)}`;

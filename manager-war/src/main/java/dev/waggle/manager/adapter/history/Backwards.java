@@ -1,10 +1,7 @@
 package dev.waggle.manager.adapter.history;
 
-import java.util.ArrayDeque;
-import java.util.Comparator;
-import java.util.Deque;
-import dev.waggle.manager.core.history.EntryRange;
 import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.history.EntryRange;
 import dev.waggle.manager.core.history.HistoryCursor;
 import dev.waggle.manager.core.history.HistoryKey;
 import dev.waggle.manager.core.history.HistoryLine;
@@ -12,10 +9,14 @@ import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.history.HistoryTail;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+
 /**
  * The rows of a swarm, newest first, fetched as they are taken. It reads one range of entries after
  * the other, each forwards along the primary key: for {@code order by … desc} H2 sorts the whole
@@ -39,7 +40,9 @@ final class Backwards implements Iterator<HistoryRow> {
     this.database = database;
     this.query = query;
     linesOf(database, swarm).stream()
-        .filter(one -> query.before().map(place -> compare(one.epoch(), place.epoch()) <= 0).orElse(true))
+        .filter(
+            one ->
+                query.before().map(place -> compare(one.epoch(), place.epoch()) <= 0).orElse(true))
         .forEach(lines::addFirst);
   }
 
@@ -67,7 +70,10 @@ final class Backwards implements Iterator<HistoryRow> {
   }
 
   private static Optional<HistoryRow> oldest(HistoryDatabase database, HistoryLine line) {
-    return database.ask(em -> HistorySelect.within(em, line, new EntryRange(0, Long.MAX_VALUE), 1)).stream().findFirst();
+    return database
+        .ask(em -> HistorySelect.within(em, line, new EntryRange(0, Long.MAX_VALUE), 1))
+        .stream()
+        .findFirst();
   }
 
   private static int compare(Epoch one, Epoch other) {
@@ -98,7 +104,8 @@ final class Backwards implements Iterator<HistoryRow> {
     long through = database.through(next);
     long last = place(next).map(place -> Math.min(place.index(), through)).orElse(through);
     line = Optional.of(next);
-    unread = new EntryRange(oldest(database, next).map(row -> row.key().index()).orElse(last + 1), last);
+    unread =
+        new EntryRange(oldest(database, next).map(row -> row.key().index()).orElse(last + 1), last);
   }
 
   private Optional<HistoryCursor> place(HistoryLine in) {
@@ -106,7 +113,8 @@ final class Backwards implements Iterator<HistoryRow> {
   }
 
   private void fetch(HistoryLine from) {
-    EntryRange range = new EntryRange(Math.max(unread.first(), unread.last() - entries + 1), unread.last());
+    EntryRange range =
+        new EntryRange(Math.max(unread.first(), unread.last() - entries + 1), unread.last());
     int limit = entries == 1 ? Integer.MAX_VALUE : TOO_MANY;
     List<HistoryRow> rows = database.ask(em -> HistorySelect.within(em, from, range, query, limit));
     if (rows.size() == limit) {

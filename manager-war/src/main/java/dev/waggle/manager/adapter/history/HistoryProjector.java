@@ -1,25 +1,25 @@
 package dev.waggle.manager.adapter.history;
 
-import java.util.Collections;
-import dev.waggle.manager.core.history.HistoryReach;
-import dev.waggle.manager.core.history.HistoryRow;
-import java.time.Instant;
-import java.util.Iterator;
-import java.util.function.Supplier;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.history.HistoryReach;
 import dev.waggle.manager.core.history.HistoryReader;
+import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.node.Threads;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Writes down what the log applies, on a thread of its own that opens the database when there is
@@ -149,20 +149,30 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
                 .map(
                     swarm ->
                         shared
-                            .flatMap(all -> all.read(open -> reader.apply(new Backwards(open, swarm, query))))
+                            .flatMap(
+                                all ->
+                                    all.read(
+                                        open -> reader.apply(new Backwards(open, swarm, query))))
                             .orElseGet(() -> reader.apply(new Backwards(own, swarm, query)))));
   }
 
   @Override
   public <T> Verdict<T> backwardsFrom(long index, Function<Iterator<HistoryRow>, T> reader) {
-    return longRead(reader, own -> newestFeed.map(feed -> reader.apply(Backwards.from(own, feed.line(), index))));
+    return longRead(
+        reader,
+        own -> newestFeed.map(feed -> reader.apply(Backwards.from(own, feed.line(), index))));
   }
 
-  private <T> Verdict<T> longRead(Function<Iterator<HistoryRow>, T> reader, Function<HistoryDatabase, Optional<T>> reading) {
+  private <T> Verdict<T> longRead(
+      Function<Iterator<HistoryRow>, T> reader, Function<HistoryDatabase, Optional<T>> reading) {
     Supplier<T> ofNothing = () -> reader.apply(Collections.emptyIterator());
     return isUnused()
         ? Verdict.accepted(ofNothing.get())
-        : longReads.run(() -> read(own -> Verdict.accepted(reading.apply(own).orElseGet(ofNothing)), HistoryProjector::unreadable));
+        : longReads.run(
+            () ->
+                read(
+                    own -> Verdict.accepted(reading.apply(own).orElseGet(ofNothing)),
+                    HistoryProjector::unreadable));
   }
 
   @Override
@@ -170,7 +180,9 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     Optional<HistoryLine> line = newestFeed.map(HistoryFeed::line);
     return line.isEmpty()
         ? Verdict.accepted(reach(Optional.empty()))
-        : read(own -> Verdict.accepted(reach(Backwards.beginning(own, line.get()))), HistoryProjector::unreadable);
+        : read(
+            own -> Verdict.accepted(reach(Backwards.beginning(own, line.get()))),
+            HistoryProjector::unreadable);
   }
 
   private HistoryReach reach(Optional<Instant> since) {

@@ -66,7 +66,8 @@ final class HistorySelect {
   }
 
   /** The same of those that the query's times and objects select. */
-  static List<HistoryRow> within(EntityManager em, HistoryLine line, EntryRange entries, HistoryQuery query, int limit) {
+  static List<HistoryRow> within(
+      EntityManager em, HistoryLine line, EntryRange entries, HistoryQuery query, int limit) {
     HistorySelect select = of(line, entries);
     select.during(query);
     select.about(query);

@@ -1,10 +1,11 @@
 package dev.waggle.manager.adapter.history;
 
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Rejection;
 import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
 import java.util.concurrent.TimeUnit;
-import dev.waggle.manager.core.decision.Verdict;
+import java.util.function.Supplier;
+
 /** Keeps reads of many rows from taking all processors of a manager. Thread-safe. */
 final class LongReads {
   private static final int AT_ONCE = 2;
@@ -24,6 +25,7 @@ final class LongReads {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return Verdict.refused(Rejection.unavailable("too many clients are searching this manager's history: try again"));
+    return Verdict.refused(
+        Rejection.unavailable("too many clients are searching this manager's history: try again"));
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.history;
 
-import java.util.function.Function;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
@@ -15,6 +14,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -82,9 +82,7 @@ final class SharedHistory implements AutoCloseable {
         thread.submit(
             () -> {
               copy();
-              return database
-                  .filter(open -> upToDate)
-                  .map(reading);
+              return database.filter(open -> upToDate).map(reading);
             });
     try {
       return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);

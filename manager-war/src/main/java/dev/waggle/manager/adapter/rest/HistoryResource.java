@@ -1,16 +1,16 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.story.Stories;
-import java.util.function.Supplier;
 import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.console.RecentSearches;
+import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.history.HistoryCursor;
-import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryReader;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.story.Stories;
+import dev.waggle.model.object.Cluster;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -21,16 +21,18 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * {@code GET /waggle/v1/history}: what this manager has written down, newest first. Parameters:
  * {@code since} and {@code until} (RFC 3339, or seconds since 1970 as {@code docker events} sends
  * them), {@code type}, {@code id}, {@code name}, {@code service} and {@code node} (ids), {@code
  * swarm} (default: the one this node was in last), {@code limit} (100, at most 1000), {@code
- * cursor} (the {@code Next} of the answer before), and those of {@link Stories}: {@code by}, {@code text}
- * and {@code fold}.
+ * cursor} (the {@code Next} of the answer before), and those of {@link Stories}: {@code by}, {@code
+ * text} and {@code fold}.
  */
 @RestResource
 @Path(Paths.HISTORY)
@@ -40,12 +42,17 @@ public class HistoryResource {
   private static final int LONGEST_TEXT = 256;
 
   private final HistoryReader history;
-  private final Proposals proposals;
+  private final Supplier<ClusterState> state;
+  private final RecentSearches recent = new RecentSearches(System::nanoTime);
 
   @Inject
   public HistoryResource(HistoryReader history, Proposals proposals) {
-    this.proposals = proposals;
+    this(history, () -> known(proposals));
+  }
+
+  HistoryResource(HistoryReader history, Supplier<ClusterState> state) {
     this.history = history;
+    this.state = state;
   }
 
   @GET
@@ -54,10 +61,10 @@ public class HistoryResource {
         name ->
             Optional.ofNullable(uri.getQueryParameters().getFirst(name))
                 .filter(value -> !value.isEmpty());
-    return answer(history, this::known, said);
+    return answer(said);
   }
 
-  static Object answer(HistoryReader history, Supplier<ClusterState> state, Function<String, Optional<String>> said) {
+  Object answer(Function<String, Optional<String>> said) {
     HistoryQuery query = query(said);
     Optional<String> by = said.apply("by").map(value -> part("by", value));
     Optional<String> text = said.apply("text").map(value -> part("text", value));
@@ -65,14 +72,18 @@ public class HistoryResource {
     if (!fold && by.isEmpty() && text.isEmpty()) {
       return history.page(query).orThrow();
     }
-    Stories stories = new Stories(state.get(), by, text, query.type(), query.limit());
-    return fold
-        ? history.backwards(query.ofAnyType(), stories::folded).orThrow()
-        : history.backwards(query, stories::rows).orThrow();
+    ClusterState now = state.get();
+    Stories stories = new Stories(now, by, text, query.type(), query.limit());
+    return recent.answer(
+        List.of(now.cluster().map(Cluster::key), now.appliedIndex(), query, by, text, fold),
+        () ->
+            fold
+                ? history.backwards(query.ofAnyType(), stories::folded).orThrow()
+                : history.backwards(query, stories::rows).orThrow());
   }
 
   /** A node that has left its swarm still has the history. */
-  private ClusterState known() {
+  private static ClusterState known(Proposals proposals) {
     try {
       return proposals.stale();
     } catch (RejectedException noManager) {

@@ -1,10 +1,11 @@
 package dev.waggle.manager.core.history;
 
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /**
  * One of the parts that a row names as changed: {@link SpecWords} read back. Released versions have
  * stored these texts, so their format stays.

@@ -34,10 +34,21 @@ public record HistoryQuery(
 
   /** All rows of a swarm before a place. */
   public static HistoryQuery allBefore(String swarm, HistoryCursor place) {
-    return new HistoryQuery(Optional.of(swarm), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(place), DEFAULT_LIMIT);
+    return new HistoryQuery(
+        Optional.of(swarm),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(place),
+        DEFAULT_LIMIT);
   }
 
   public HistoryQuery ofAnyType() {
-    return new HistoryQuery(swarm, since, until, Optional.empty(), id, name, service, node, before, limit);
+    return new HistoryQuery(
+        swarm, since, until, Optional.empty(), id, name, service, node, before, limit);
   }
 }

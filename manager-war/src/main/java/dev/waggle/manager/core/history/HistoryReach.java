@@ -2,6 +2,7 @@ package dev.waggle.manager.core.history;
 
 import java.time.Instant;
 import java.util.Optional;
+
 /**
  * How far a manager's history reaches, and how far it may.
  *

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.history;
 
-import java.util.function.Function;
-import java.util.Iterator;
 import dev.waggle.manager.core.decision.Verdict;
+import java.util.Iterator;
+import java.util.function.Function;
 
 /**
  * What this node has written down, for request threads; blocks some seconds at most. Each call is

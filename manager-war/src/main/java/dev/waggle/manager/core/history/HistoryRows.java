@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.history;
 
-import dev.waggle.model.object.PayloadObject;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -12,6 +11,7 @@ import dev.waggle.model.object.Config;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.RemoteClient;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
@@ -146,7 +146,8 @@ public final class HistoryRows {
   }
 
   private static <T extends PayloadObject<T>> HistoryFacts payload(T payload, Optional<T> before) {
-    boolean replaced = payload.isSuperseded() && before.filter(old -> !old.isSuperseded()).isPresent();
+    boolean replaced =
+        payload.isSuperseded() && before.filter(old -> !old.isSuperseded()).isPresent();
     return HistoryFacts.named(payload.name()).withChanged(replaced ? ChangedPart.REPLACED : "");
   }
 
@@ -196,7 +197,11 @@ public final class HistoryRows {
   private static String message(Task task, Optional<RetainedSpec> spec) {
     List<String> words = new ArrayList<>();
     task.status().message().filter(text -> !text.isEmpty()).ifPresent(words::add);
-    task.status().err().filter(text -> !text.isEmpty()).map(text -> spec.map(known -> TaskErrors.hidden(text, known)).orElse(text)).ifPresent(words::add);
+    task.status()
+        .err()
+        .filter(text -> !text.isEmpty())
+        .map(text -> spec.map(known -> TaskErrors.hidden(text, known)).orElse(text))
+        .ifPresent(words::add);
     task.status()
         .containerStatus()
         .filter(container -> task.state().isTerminal() && container.exitCode() != 0)

@@ -1,12 +1,13 @@
 package dev.waggle.manager.core.history;
 
-import java.util.Comparator;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.spec.ContainerSpec;
-import java.util.function.Function;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import dev.waggle.model.object.RetainedSpec;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
 /** Engines and templates quote what they could not use, and that may be a password. */
 public final class TaskErrors {
   private static final String STACK = "com.docker.stack.namespace";

@@ -1,8 +1,9 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import dev.waggle.model.task.TaskState;
+
 /** A row of a task, with its texts read back. */
 public record TaskRow(HistoryRow row) {
   private static final Pattern EXIT_CODE = Pattern.compile("(^|: )exit code -?\\d+$");

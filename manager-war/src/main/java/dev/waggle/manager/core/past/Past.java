@@ -1,11 +1,12 @@
 package dev.waggle.manager.core.past;
 
-import java.util.ArrayList;
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import dev.waggle.manager.core.decision.Verdict;
+
 /**
  * The swarm at an earlier moment. What no row has touched since is as it is today; the rest is as
  * its rows tell. The state is for views only: what only deciders need is today's or empty.
@@ -20,7 +21,10 @@ public record Past(ClusterState state, Instant at, List<String> unknown, boolean
 
   /** Refused if the history does not reach the moment. */
   public static Verdict<Past> of(Traces traces) {
-    return traces.refusal().map(Verdict::<Past>refused).orElseGet(() -> Verdict.accepted(rewound(traces)));
+    return traces
+        .refusal()
+        .map(Verdict::<Past>refused)
+        .orElseGet(() -> Verdict.accepted(rewound(traces)));
   }
 
   private static Past rewound(Traces traces) {
@@ -31,7 +35,8 @@ public record Past(ClusterState state, Instant at, List<String> unknown, boolean
     new PastServices(draft, unknowns).rewind(traces);
     List<String> unknown = new ArrayList<>();
     if (traces.hasGapSince()) {
-      unknown.add("This manager has missed changes since then, and shows them as if they had already happened. Another manager may have them.");
+      unknown.add(
+          "This manager has missed changes since then, and shows them as if they had already happened. Another manager may have them.");
     }
     unknown.addAll(unknowns.sentences());
     return new Past(draft.state(), traces.at(), unknown, traces.isAnythingSince());

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.past;
 
 import java.time.Instant;
 import java.util.List;
+
 /**
  * What a view of the past says beside its rows.
  *

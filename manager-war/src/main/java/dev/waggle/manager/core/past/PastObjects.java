@@ -1,38 +1,39 @@
 package dev.waggle.manager.core.past;
 
-import dev.waggle.model.spec.Availability;
 import dev.waggle.manager.core.history.ChangedPart;
-import dev.waggle.model.object.Config;
-import dev.waggle.model.id.ConfigId;
-import dev.waggle.model.spec.ConfigSpec;
-import dev.waggle.model.spec.ConfigSpecBuilder;
-import dev.waggle.manager.core.state.Draft;
-import dev.waggle.model.meta.Extra;
 import dev.waggle.manager.core.history.HistoryFacts;
 import dev.waggle.manager.core.history.HistoryRow;
-import java.time.Instant;
-import java.util.List;
-import dev.waggle.model.object.Network;
-import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.spec.NetworkSpec;
-import dev.waggle.model.spec.NetworkSpecBuilder;
-import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeDescription;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.spec.NodeSpec;
-import dev.waggle.model.object.NodeState;
-import dev.waggle.model.object.NodeStatus;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.ObjectRef;
-import java.util.Optional;
-import java.util.OptionalLong;
-import dev.waggle.model.spec.Role;
-import dev.waggle.model.object.Secret;
+import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.NodeStatus;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.ConfigSpecBuilder;
+import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.NetworkSpecBuilder;
+import dev.waggle.model.spec.NodeSpec;
+import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.SecretSpecBuilder;
-import dev.waggle.model.object.StoredObject;
-import dev.waggle.model.meta.Version;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
 /** Puts nodes, networks, secrets and configs back as they were. */
 record PastObjects(Draft draft, Unknowns unknowns) {
   void rewind(Traces traces) {
@@ -65,11 +66,19 @@ record PastObjects(Draft draft, Unknowns unknowns) {
     unknowns.addChanged(trace);
     Optional<Role> role = trace.valueOf(ChangedPart.ROLE).flatMap(Role::fromApi);
     NodeSpec spec = role.map(node.spec()::withRole).orElse(node.spec());
-    spec = trace.valueOf(ChangedPart.AVAILABILITY).flatMap(Availability::fromApi).map(spec::withAvailability).orElse(spec);
+    spec =
+        trace
+            .valueOf(ChangedPart.AVAILABILITY)
+            .flatMap(Availability::fromApi)
+            .map(spec::withAvailability)
+            .orElse(spec);
     return node.withSpec(spec)
         .withStatus(status(trace).withAddr(node.status().addr()))
         .withUpdatedAt(trace.changedAt().orElse(node.createdAt()))
-        .withBookkeeping(node.bookkeeping().withObservedRole(role.orElse(node.role())).withDownSinceMillis(OptionalLong.empty()));
+        .withBookkeeping(
+            node.bookkeeping()
+                .withObservedRole(role.orElse(node.role()))
+                .withDownSinceMillis(OptionalLong.empty()));
   }
 
   /** A row that changes the spec shows the state that the node had before, too. */
@@ -84,7 +93,8 @@ record PastObjects(Draft draft, Unknowns unknowns) {
       }
       return NodeStatus.of(next == NodeState.DOWN ? NodeState.READY : NodeState.UNKNOWN);
     }
-    return NodeStatus.of(facts.get().state().flatMap(NodeState::fromApi).orElse(NodeState.UNKNOWN)).withMessage(facts.get().message());
+    return NodeStatus.of(facts.get().state().flatMap(NodeState::fromApi).orElse(NodeState.UNKNOWN))
+        .withMessage(facts.get().message());
   }
 
   private Node removedNode(NodeId id, Trace trace, Instant at) {
@@ -114,6 +124,7 @@ record PastObjects(Draft draft, Unknowns unknowns) {
       return new Config(new ConfigId(id), Version.NONE, at, at, spec);
     }
     NetworkSpec spec = NetworkSpecBuilder.builder().name(name).extra(Extra.NONE).build();
-    return new Network(new NetworkId(id), Version.NONE, at, at, spec, Optional.empty(), Optional.empty());
+    return new Network(
+        new NetworkId(id), Version.NONE, at, at, spec, Optional.empty(), Optional.empty());
   }
 }

@@ -1,35 +1,36 @@
 package dev.waggle.manager.core.past;
 
-import java.util.ArrayList;
 import dev.waggle.manager.core.history.ChangedPart;
-import dev.waggle.manager.core.state.Draft;
-import dev.waggle.model.object.Endpoint;
-import java.util.HashMap;
 import dev.waggle.manager.core.history.HistoryFacts;
 import dev.waggle.manager.core.history.HistoryRow;
-import java.time.Instant;
+import dev.waggle.manager.core.history.TaskRow;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Endpoint;
 import dev.waggle.model.object.JobIteration;
 import dev.waggle.model.object.JobStatus;
-import java.util.List;
-import java.util.Map;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.manager.core.state.ObjectKind;
-import java.util.Optional;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.TaskBuilder;
-import dev.waggle.model.id.TaskId;
-import dev.waggle.manager.core.history.TaskRow;
+import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.spec.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
-import dev.waggle.model.meta.Version;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /** Puts services and their tasks back as they were. */
 final class PastServices {
   private final Draft draft;
@@ -47,17 +48,29 @@ final class PastServices {
     Map<String, List<TaskRow>> tasks = new HashMap<>();
     for (Trace trace : traces.of(ObjectKind.TASK)) {
       TaskRow then = then(trace);
-      then.row().facts().serviceId().ifPresent(id -> tasks.computeIfAbsent(id, any -> new ArrayList<>()).add(then));
+      then.row()
+          .facts()
+          .serviceId()
+          .ifPresent(id -> tasks.computeIfAbsent(id, any -> new ArrayList<>()).add(then));
     }
     draft.base().retainedSpecs().stream()
-        .forEach(spec -> versions.merge(key(spec.serviceId(), spec.taskTemplate().containerOrEmpty().imageOrEmpty()), spec.specVersion(), Math::max));
+        .forEach(
+            spec ->
+                versions.merge(
+                    key(spec.serviceId(), spec.taskTemplate().containerOrEmpty().imageOrEmpty()),
+                    spec.specVersion(),
+                    Math::max));
     for (Trace trace : traces.of(ObjectKind.SERVICE)) {
       draft.put(service(trace, tasks.getOrDefault(trace.after().id(), List.of()), traces.at()));
     }
     List<Task> rewound = new ArrayList<>();
     for (Trace trace : traces.of(ObjectKind.TASK)) {
       TaskRow then = then(trace);
-      then.row().facts().serviceId().map(ServiceId::new).flatMap(draft.state().services()::get)
+      then.row()
+          .facts()
+          .serviceId()
+          .map(ServiceId::new)
+          .flatMap(draft.state().services()::get)
           .ifPresent(service -> rewound.add(task(service, then, trace.changedAt(), traces.at())));
     }
     draft.putTasks(rewound);
@@ -70,36 +83,53 @@ final class PastServices {
     }
     unknowns.add(Unknowns.Kind.INFERRED, "task " + trace.name());
     TaskRow next = new TaskRow(trace.after());
-    boolean ran = next.state().isTerminal() || (next.state() == TaskState.RUNNING && !next.isWanted());
+    boolean ran =
+        next.state().isTerminal() || (next.state() == TaskState.RUNNING && !next.isWanted());
     HistoryRow row = next.row();
     HistoryFacts facts =
         row.facts()
             .withState(Optional.of((ran ? TaskState.RUNNING : TaskState.PENDING).apiName()))
-            .withDesiredState(Optional.of((next.isWanted() ? next.desired() : TaskState.RUNNING).apiName()))
+            .withDesiredState(
+                Optional.of((next.isWanted() ? next.desired() : TaskState.RUNNING).apiName()))
             .withNodeId(row.facts().nodeId().filter(any -> ran || row.facts().slot().isEmpty()))
             .withMessage(Optional.empty());
-    return new TaskRow(new HistoryRow(row.key(), row.at(), row.by(), row.type(), row.action(), row.id(), facts));
+    return new TaskRow(
+        new HistoryRow(row.key(), row.at(), row.by(), row.type(), row.action(), row.id(), facts));
   }
 
   private Service service(Trace trace, List<TaskRow> tasks, Instant at) {
     ServiceId id = new ServiceId(trace.after().id());
     Service today = draft.base().services().get(id).orElseGet(() -> removed(id, trace, tasks, at));
     unknowns.addChanged(trace);
-    String image = trace.valueOf(ChangedPart.IMAGE).or(() -> trace.after().facts().image()).orElse("");
+    String image =
+        trace.valueOf(ChangedPart.IMAGE).or(() -> trace.after().facts().image()).orElse("");
     ServiceSpec spec = today.spec().withTaskTemplate(withImage(today, image));
-    Optional<Long> replicas = trace.valueOf(ChangedPart.REPLICAS).filter(text -> text.matches("\\d{1,18}")).map(Long::valueOf);
+    Optional<Long> replicas =
+        trace
+            .valueOf(ChangedPart.REPLICAS)
+            .filter(text -> text.matches("\\d{1,18}"))
+            .map(Long::valueOf);
     Service service =
         today
             .withSpec(replicas.map(spec::withReplicas).orElse(spec))
             .withoutPreviousSpec()
             .withUpdatedAt(trace.changedAt().orElse(today.createdAt()))
             .withUpdateStatus(trace.then().flatMap(PastServices::update));
-    return service.withBookkeeping(Service.Bookkeeping.NONE.withSpecVersion(version(service, image)));
+    return service.withBookkeeping(
+        Service.Bookkeeping.NONE.withSpecVersion(version(service, image)));
   }
 
   private static Optional<UpdateStatus> update(HistoryRow row) {
-    return row.facts().state().flatMap(UpdateState::fromApi)
-        .map(state -> new UpdateStatus(state, Optional.of(row.at()), Optional.empty(), row.facts().message().orElse("")));
+    return row.facts()
+        .state()
+        .flatMap(UpdateState::fromApi)
+        .map(
+            state ->
+                new UpdateStatus(
+                    state,
+                    Optional.of(row.at()),
+                    Optional.empty(),
+                    row.facts().message().orElse("")));
   }
 
   /** Its mode shows in its tasks, and its replicas are the slots with a task that was wanted. */
@@ -107,7 +137,13 @@ final class PastServices {
     unknowns.add(Unknowns.Kind.REMOVED, "service " + trace.name());
     boolean global = tasks.stream().anyMatch(task -> task.row().facts().slot().isEmpty());
     boolean job = tasks.stream().anyMatch(task -> task.desired() == TaskState.COMPLETE);
-    Optional<Long> slots = Optional.of(tasks.stream().filter(TaskRow::isWanted).map(task -> task.row().facts().slot()).distinct().count());
+    Optional<Long> slots =
+        Optional.of(
+            tasks.stream()
+                .filter(TaskRow::isWanted)
+                .map(task -> task.row().facts().slot())
+                .distinct()
+                .count());
     ServiceMode mode;
     if (job) {
       mode = global ? new ServiceMode.GlobalJob() : new ServiceMode.ReplicatedJob(slots, slots);
@@ -131,13 +167,24 @@ final class PastServices {
 
   private Task task(Service service, TaskRow then, Optional<Instant> changedAt, Instant at) {
     TaskId id = new TaskId(then.row().id());
-    Task task = draft.base().tasks().get(id).orElseGet(() -> removed(id, service, then, changedAt.orElse(at)));
+    Task task =
+        draft
+            .base()
+            .tasks()
+            .get(id)
+            .orElseGet(() -> removed(id, service, then, changedAt.orElse(at)));
     Instant since = changedAt.orElse(task.createdAt());
     return task.withNodeId(then.row().facts().nodeId().map(NodeId::new))
         .withDesiredState(then.desired())
         .withUpdatedAt(since)
         .withStatus(TaskStatus.of(since, then.state(), "").withErr(then.error()))
-        .withJobIteration(task.jobIteration().flatMap(run -> then.isWanted() ? service.jobStatus().map(JobStatus::jobIteration) : Optional.of(run)));
+        .withJobIteration(
+            task.jobIteration()
+                .flatMap(
+                    run ->
+                        then.isWanted()
+                            ? service.jobStatus().map(JobStatus::jobIteration)
+                            : Optional.of(run)));
   }
 
   /** A slot's oldest tasks are removed first, so this one is older than those that are left. */
@@ -158,7 +205,9 @@ final class PastServices {
         .build();
   }
 
-  /** A spec that is no longer kept is today's with the image of then, under a version of its own. */
+  /**
+   * A spec that is no longer kept is today's with the image of then, under a version of its own.
+   */
   private long version(Service service, String image) {
     List<String> key = key(service.id(), image);
     long version = versions.getOrDefault(key, draft.base().appliedIndex() + 1 + versions.size());

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+
 /** What the history tells of one object that has changed since a moment. Told rows newest first. */
 final class Trace {
   private final Map<String, String> earlierValues = new TreeMap<>();
@@ -24,7 +25,9 @@ final class Trace {
   void since(HistoryRow row) {
     after = row;
     for (ChangedPart part : ChangedPart.of(row)) {
-      part.from().ifPresentOrElse(value -> earlierValues.put(part.name(), value), () -> otherParts.add(part.name()));
+      part.from()
+          .ifPresentOrElse(
+              value -> earlierValues.put(part.name(), value), () -> otherParts.add(part.name()));
     }
   }
 

@@ -1,18 +1,19 @@
 package dev.waggle.manager.core.past;
 
-import java.util.ArrayList;
-import java.time.temporal.ChronoUnit;
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.ObjectRef;
+import dev.waggle.manager.core.state.Rejection;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.waggle.manager.core.state.ObjectKind;
-import dev.waggle.manager.core.state.ObjectRef;
 import java.util.Optional;
-import dev.waggle.manager.core.state.Rejection;
+
 /**
  * What has changed since a moment, read from now backwards. It reads on behind the moment until it
  * has the last earlier row of each changed object. An object that was created since is forgotten at
@@ -103,19 +104,28 @@ public final class Traces {
       return Optional.empty();
     }
     if (oldest.isEmpty()) {
-      return Optional.of(Rejection.badParameter("this manager has no history yet: use another manager"));
+      return Optional.of(
+          Rejection.badParameter("this manager has no history yet: use another manager"));
     }
-    String first = oldest.get().minusNanos(1).truncatedTo(ChronoUnit.SECONDS).plusSeconds(1).toString();
+    String first =
+        oldest.get().minusNanos(1).truncatedTo(ChronoUnit.SECONDS).plusSeconds(1).toString();
     return Optional.of(
         Rejection.badParameter(
             rowsSince == MOST_ROWS
-                ? "more than " + MOST_ROWS + " changes have happened since then: use " + first + " or later"
+                ? "more than "
+                    + MOST_ROWS
+                    + " changes have happened since then: use "
+                    + first
+                    + " or later"
                 : "the history of this manager begins at " + first + ": use a later time"));
   }
 
   /** Those of a kind that existed at the moment and have changed since. */
   List<Trace> of(ObjectKind kind) {
-    return changed.entrySet().stream().filter(one -> one.getKey().kind() == kind).map(Map.Entry::getValue).toList();
+    return changed.entrySet().stream()
+        .filter(one -> one.getKey().kind() == kind)
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   /** What exists now and did not then. */

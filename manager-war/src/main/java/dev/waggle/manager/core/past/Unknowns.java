@@ -1,12 +1,13 @@
 package dev.waggle.manager.core.past;
 
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+
 /** What the history cannot tell of a moment, in a few sentences however many objects there are. */
 final class Unknowns {
   private static final int NAMED = 5;
@@ -14,7 +15,8 @@ final class Unknowns {
   enum Kind {
     CHANGED("Shown with today's values, because the history does not keep the earlier ones"),
     REMOVED("Removed since, so definition, labels, reservations and addresses are not known"),
-    INFERRED("The state is inferred, because the rows from before have been deleted or are missing");
+    INFERRED(
+        "The state is inferred, because the rows from before have been deleted or are missing");
 
     private final String words;
 
@@ -30,7 +32,8 @@ final class Unknowns {
   }
 
   void addChanged(Trace trace) {
-    List<String> parts = trace.otherParts().stream().filter(part -> !part.equals("force update")).toList();
+    List<String> parts =
+        trace.otherParts().stream().filter(part -> !part.equals("force update")).toList();
     if (!parts.isEmpty()) {
       add(Kind.CHANGED, trace.name() + " (" + String.join(", ", parts) + ")");
     }

@@ -1,12 +1,13 @@
 package dev.waggle.manager.core.story;
 
+import dev.waggle.manager.core.history.HistoryRow;
 import java.util.ArrayList;
 import java.util.Comparator;
-import dev.waggle.manager.core.history.HistoryRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+
 /**
  * A row, and the slots that changed because of it.
  *
@@ -39,9 +40,14 @@ record Event(HistoryRow head, List<Move> moves) {
     if (!head.type().equals("task") || moves.isEmpty()) {
       return new Sentences(names).of(head);
     }
-    List<Move> failed = moves.stream().filter(move -> move.outcome() == Move.Outcome.FAILED).toList();
+    List<Move> failed =
+        moves.stream().filter(move -> move.outcome() == Move.Outcome.FAILED).toList();
     if (failed.size() > 1) {
-      return failed.size() + " tasks of " + NodeNames.service(head) + " failed, last " + failed.get(0).line(names).replaceFirst(" failed", "");
+      return failed.size()
+          + " tasks of "
+          + NodeNames.service(head)
+          + " failed, last "
+          + failed.get(0).line(names).replaceFirst(" failed", "");
     }
     if (failed.size() == 1 || moves.size() == 1) {
       return (failed.isEmpty() ? moves : failed).get(0).line(names);
@@ -65,6 +71,10 @@ record Event(HistoryRow head, List<Move> moves) {
     return new Story.FoldedTasks(
         moves.size(),
         String.join(", ", words),
-        moves.stream().sorted(LISTED).limit(Story.FoldedTasks.LINES).map(move -> move.line(names)).toList());
+        moves.stream()
+            .sorted(LISTED)
+            .limit(Story.FoldedTasks.LINES)
+            .map(move -> move.line(names))
+            .toList());
   }
 }

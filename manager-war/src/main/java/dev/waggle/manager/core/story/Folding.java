@@ -1,21 +1,22 @@
 package dev.waggle.manager.core.story;
 
 import dev.waggle.manager.core.history.ChangedPart;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.HashSet;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.TaskRow;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.Set;
-import dev.waggle.manager.core.history.TaskRow;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
 /**
  * Puts the rows of tasks beneath what caused them. Rows do not name their cause, so it is the
  * nearest earlier one that fits:
@@ -74,7 +75,11 @@ final class Folding {
   void add(List<HistoryRow> entry) {
     entry.stream().filter(row -> row.type().equals("task")).map(TaskRow::new).forEach(this::task);
     // The object that takes over a name is part of the replacement.
-    Set<String> replaced = entry.stream().filter(ChangedPart::isReplacement).map(Folding::name).collect(Collectors.toSet());
+    Set<String> replaced =
+        entry.stream()
+            .filter(ChangedPart::isReplacement)
+            .map(Folding::name)
+            .collect(Collectors.toSet());
     for (HistoryRow row : entry) {
       if (!row.type().equals("task") && !(row.isCreation() && replaced.contains(name(row)))) {
         open.values().forEach(this::closeFailures);
@@ -123,8 +128,15 @@ final class Folding {
     Open own = open.get(row.id());
     if (row.type().equals("node")) {
       Instant latest = row.at().plus(RIGHT_AWAY);
-      open.values().forEach(service -> take(service, move -> move.touches(row.id()) && !move.began().isAfter(latest), caused));
-    } else if (own != null && (row.isCreation() || row.isRemoval() || row.facts().changed().isPresent())) {
+      open.values()
+          .forEach(
+              service ->
+                  take(
+                      service,
+                      move -> move.touches(row.id()) && !move.began().isAfter(latest),
+                      caused));
+    } else if (own != null
+        && (row.isCreation() || row.isRemoval() || row.facts().changed().isPresent())) {
       take(own, move -> true, caused);
     }
     return caused;

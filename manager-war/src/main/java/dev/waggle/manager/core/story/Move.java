@@ -1,12 +1,13 @@
 package dev.waggle.manager.core.story;
 
-import java.util.HashSet;
 import dev.waggle.manager.core.history.HistoryRow;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
 import dev.waggle.manager.core.history.TaskRow;
 import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
 /** What became of one slot in a run of rows. It is told them newest first. */
 final class Move {
   /** In the order in which they are listed: what needs attention comes first. */
@@ -112,7 +113,8 @@ final class Move {
         + " "
         + switch (outcome()) {
           case FAILED, WAITED -> outcome().words + on + Sentences.because(last.error());
-          case MOVED -> "moved from " + former.flatMap(Move::node).map(names::of).orElse("") + " to " + node;
+          case MOVED ->
+              "moved from " + former.flatMap(Move::node).map(names::of).orElse("") + " to " + node;
           case ASSIGNED -> "was assigned to " + node;
           case REPLACED, STARTED, COMPLETED, STOPPED, TOLD_TO_STOP -> outcome().words + on;
         };

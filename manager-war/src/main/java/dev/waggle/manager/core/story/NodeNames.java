@@ -1,13 +1,14 @@
 package dev.waggle.manager.core.story;
 
-import dev.waggle.manager.core.state.ClusterState;
-import java.util.HashMap;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.Ids;
-import java.util.Map;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+
 /** Rows name nodes by id. People know them by name, also after their removal. */
 final class NodeNames {
   private static final int SHORT_ID = 12;
@@ -20,10 +21,15 @@ final class NodeNames {
     this.state = state;
   }
 
-  /** A node's removal is its newest row, so a reader that goes backwards learns the name in time. */
+  /**
+   * A node's removal is its newest row, so a reader that goes backwards learns the name in time.
+   */
   void learn(HistoryRow row) {
     if (row.type().equals("node")) {
-      row.facts().name().filter(name -> !name.isEmpty()).ifPresent(name -> seen.putIfAbsent(row.id(), name));
+      row.facts()
+          .name()
+          .filter(name -> !name.isEmpty())
+          .ifPresent(name -> seen.putIfAbsent(row.id(), name));
     }
   }
 
@@ -52,7 +58,8 @@ final class NodeNames {
 
   /** As "anna". */
   Optional<String> subject(HistoryRow row) {
-    return who(row).map(who -> who.contains(" @ ") ? who.substring(0, who.lastIndexOf(" @ ")) : who);
+    return who(row)
+        .map(who -> who.contains(" @ ") ? who.substring(0, who.lastIndexOf(" @ ")) : who);
   }
 
   /** As "web.3"; the task of a global service, which has a node's id there, as "web". */

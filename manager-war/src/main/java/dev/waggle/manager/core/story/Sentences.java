@@ -1,12 +1,13 @@
 package dev.waggle.manager.core.story;
 
 import dev.waggle.manager.core.history.ChangedPart;
-import java.util.stream.Collectors;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.TaskRow;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import dev.waggle.manager.core.history.TaskRow;
+import java.util.stream.Collectors;
+
 /** One row as one sentence. It holds no time: the reader has that beside it. */
 record Sentences(NodeNames names) {
   private static final int SHORT_DIGEST = "@sha256:".length() + 12;
@@ -18,6 +19,7 @@ record Sentences(NodeNames names) {
       case "task" -> new Move(new TaskRow(row)).line(names);
       case "service" -> service(row, name);
       case "node" -> node(row, names.of(row.id()));
+      case "session" -> session(row, name);
       case "swarm" -> did(row, verb(row), "the swarm") + parts(row);
       default -> did(row, verb(row), row.type() + " " + name) + because(row.facts().message());
     };
@@ -98,6 +100,19 @@ record Sentences(NodeNames names) {
         : did(row, verb, name, "node " + name);
   }
 
+  /** The message is the role, and when the session expires. */
+  private String session(HistoryRow row, String name) {
+    boolean opened = row.facts().state().equals(Optional.of("opened"));
+    if (row.isRemoval()) {
+      return did(
+          row, "closed", (opened ? "the console session of " : "the console link for ") + name);
+    }
+    String role = row.facts().message().orElse("").replaceFirst(" until .*", "");
+    return opened
+        ? name + " signed in to the console as " + role
+        : did(row, "created", "a console link for " + name) + " as " + role;
+  }
+
   private static String verb(HistoryRow row) {
     if (row.isCreation()) {
       return "created";
@@ -146,6 +161,8 @@ record Sentences(NodeNames names) {
   }
 
   private static String capital(String text) {
-    return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    return text.isEmpty()
+        ? text
+        : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 }

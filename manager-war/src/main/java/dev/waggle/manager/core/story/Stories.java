@@ -1,17 +1,18 @@
 package dev.waggle.manager.core.story;
 
-import java.util.ArrayList;
-import dev.waggle.manager.core.state.ClusterState;
-import java.util.Comparator;
 import dev.waggle.manager.core.history.HistoryFacts;
 import dev.waggle.manager.core.history.HistoryKey;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.state.ClusterState;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * A page of the history that the database cannot select, because it depends on sentences or on
  * other rows. Pure.
@@ -22,7 +23,11 @@ import java.util.stream.Stream;
  * @param type of the events; rows of tasks are read in any case
  */
 public record Stories(
-    ClusterState state, Optional<String> by, Optional<String> text, Optional<String> type, int limit) {
+    ClusterState state,
+    Optional<String> by,
+    Optional<String> text,
+    Optional<String> type,
+    int limit) {
   /** A request reads no more rows than this, and the rest of the last entry. */
   public static final int MOST_ROWS = 50_000;
 
@@ -93,14 +98,19 @@ public record Stories(
   private boolean matches(Event event, NodeNames names) {
     HistoryRow row = event.head();
     return type.map(row.type()::equals).orElse(true)
-        && by.map(part -> has(part, Stream.concat(names.who(row).stream(), row.by().stream()))).orElse(true)
+        && by.map(part -> has(part, Stream.concat(names.who(row).stream(), row.by().stream())))
+            .orElse(true)
         && text.map(part -> has(part, texts(event, names))).orElse(true);
   }
 
   private static Stream<String> texts(Event event, NodeNames names) {
     HistoryFacts facts = event.head().facts();
     return Stream.concat(
-        Stream.of(event.text(names), event.head().id(), facts.name().orElse(""), facts.message().orElse("")),
+        Stream.of(
+            event.text(names),
+            event.head().id(),
+            facts.name().orElse(""),
+            facts.message().orElse("")),
         event.moves().stream().map(move -> move.line(names)));
   }
 

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.history.HistoryKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * An event: all that its {@link HistoryRow} has, and the same in words.
  *

@@ -1,10 +1,5 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.history.HistoryReach;
-import java.util.stream.IntStream;
-import java.util.Iterator;
-import dev.waggle.model.object.StoredObject;
 import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.serviceId;
@@ -12,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.history.EntryLog;
 import dev.waggle.manager.core.history.HistoryCursor;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.history.HistoryReach;
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Rejection;
@@ -27,6 +24,7 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
 import java.io.IOException;
@@ -39,11 +37,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -122,21 +122,32 @@ class HistoryProjectorTest {
     HistoryProjector projector = projector("file:", 100_000, 100_000);
     HistoryFeed first = projector.feed(LINE);
     first.applied(log.put(web(1)));
-    first.applied(log.put(IntStream.rangeClosed(1, 4_100).mapToObj(slot -> Clusters.task("web", slot).named("t" + slot + "x").build()).toArray(StoredObject[]::new)));
+    first.applied(
+        log.put(
+            IntStream.rangeClosed(1, 4_100)
+                .mapToObj(slot -> Clusters.task("web", slot).named("t" + slot + "x").build())
+                .toArray(StoredObject[]::new)));
     IntStream.range(2, 300).forEach(replicas -> first.applied(log.put(web(replicas))));
     HistoryFeed forced = projector.feed(new HistoryLine(LINE.swarm(), new Epoch(2, "a")));
     forced.restored(log.state());
     forced.applied(log.put(web(1)));
     forced.applied(log.put(web(2)));
 
-    List<HistoryRow> all = projector.backwards(Query.of("").build(), HistoryProjectorTest::listed).orThrow();
+    List<HistoryRow> all =
+        projector.backwards(Query.of("").build(), HistoryProjectorTest::listed).orThrow();
 
     assertThat(all).hasSize(4_100 + 299 + 3).startsWith(rows(projector).toArray(HistoryRow[]::new));
     assertThat(projector.backwardsFrom(301, Iterator::next).orThrow()).isEqualTo(all.get(1));
     HistoryQuery rest = HistoryQuery.allBefore(LINE.swarm().value(), all.get(4_000).key().cursor());
-    assertThat(projector.backwards(rest, HistoryProjectorTest::listed).orThrow()).isEqualTo(all.subList(4_001, all.size()));
-    assertThat(projector.backwards(Query.of("type=service").build(), HistoryProjectorTest::listed).orThrow()).hasSize(301);
-    assertThat(projector.reach().orThrow()).isEqualTo(new HistoryReach(Optional.of(EntryLog.START.plusSeconds(1)), 100_000, 30));
+    assertThat(projector.backwards(rest, HistoryProjectorTest::listed).orThrow())
+        .isEqualTo(all.subList(4_001, all.size()));
+    assertThat(
+            projector
+                .backwards(Query.of("type=service").build(), HistoryProjectorTest::listed)
+                .orThrow())
+        .hasSize(301);
+    assertThat(projector.reach().orThrow())
+        .isEqualTo(new HistoryReach(Optional.of(EntryLog.START.plusSeconds(1)), 100_000, 30));
   }
 
   private static List<HistoryRow> listed(Iterator<HistoryRow> rows) {

@@ -1,19 +1,20 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.Clusters;
-import dev.waggle.json.EngineJson;
-import java.util.function.Function;
-import dev.waggle.manager.core.history.Recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.Epoch;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
+import dev.waggle.manager.core.history.Recording;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,15 +25,35 @@ class HistoryResourceTest {
   }
 
   @Test
+  void a_search_is_repeated_only_after_an_entry() {
+    Recording log = new Recording();
+    HistoryResource resource = new HistoryResource(log, log::state);
+    Function<String, Optional<String>> said =
+        name -> Optional.of("web").filter(any -> name.equals("text"));
+    resource.answer(said);
+    resource.answer(said);
+    assertThat(log.reads()).isEqualTo(1);
+
+    log.put(Clusters.service("web"));
+    assertThat(((HistoryPage) resource.answer(said)).rows()).hasSize(1);
+  }
+
+  @Test
   void only_fold_changes_the_rows_and_a_type_keeps_their_tasks() {
     Recording log = new Recording();
     log.put(Clusters.service("web"), Clusters.task("web", 1).on("n1"));
+    HistoryResource resource = new HistoryResource(log, log::state);
     Function<Map<String, String>, String> answer =
-        said -> EngineJson.api().toJson(HistoryResource.answer(log, log::state, name -> Optional.ofNullable(said.get(name))));
+        said ->
+            EngineJson.api().toJson(resource.answer(name -> Optional.ofNullable(said.get(name))));
 
-    assertThat(answer.apply(Map.of("text", "web.1"))).contains("\"Type\":\"task\"").doesNotContain("Text", "\"service\"");
-    assertThat(answer.apply(Map.of("fold", "true", "type", "service"))).contains("\"Text\":\"Service web was created\"", "1 task started");
-    assertThatThrownBy(() -> answer.apply(Map.of("by", "a".repeat(257)))).hasMessageContaining("at most 256");
+    assertThat(answer.apply(Map.of("text", "web.1")))
+        .contains("\"Type\":\"task\"")
+        .doesNotContain("Text", "\"service\"");
+    assertThat(answer.apply(Map.of("fold", "true", "type", "service")))
+        .contains("\"Text\":\"Service web was created\"", "1 task started");
+    assertThatThrownBy(() -> answer.apply(Map.of("by", "a".repeat(257))))
+        .hasMessageContaining("at most 256");
   }
 
   @Test

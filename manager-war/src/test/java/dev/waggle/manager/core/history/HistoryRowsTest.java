@@ -102,10 +102,15 @@ class HistoryRowsTest {
 
   @Test
   void an_error_that_quotes_the_environment_is_recorded_without_it() {
-    log.put(service("web").task(t -> t.withContainerSpec(t.containerOrEmpty().withEnv(List.of("KEY=hunter22")))).objects().toArray(StoredObject[]::new));
+    log.put(
+        service("web")
+            .task(t -> t.withContainerSpec(t.containerOrEmpty().withEnv(List.of("KEY=hunter22"))))
+            .objects()
+            .toArray(StoredObject[]::new));
     Task task = task("web", 1).on("n1").message("starting").build();
 
-    HistoryRow row = row(log.put(task.withStatus(task.status().withErr("cannot set KEY=hunter22"))));
+    HistoryRow row =
+        row(log.put(task.withStatus(task.status().withErr("cannot set KEY=hunter22"))));
 
     assertThat(row.facts().message()).contains("starting: cannot set KEY=…");
   }

@@ -1,31 +1,32 @@
 package dev.waggle.manager.core.history;
 
-import dev.waggle.model.meta.Extra;
-import java.util.function.Function;
-import java.util.Optional;
-import dev.waggle.model.object.Secret;
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.SecretSpecBuilder;
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.model.meta.Version;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import dev.waggle.model.id.ClusterId;
-import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.Clusters;
-import java.util.function.Consumer;
-import dev.waggle.manager.core.state.Draft;
-import java.time.Instant;
-import java.util.stream.IntStream;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.waggle.dispatch.Epoch;
 
 /** A log with its history in memory. The entries are one second apart. */
 public final class Recording implements HistoryReader {
-  public static final HistoryLine LINE = new HistoryLine(new ClusterId("swarm00000000000000000000"), new Epoch(1, "abc"));
+  public static final HistoryLine LINE =
+      new HistoryLine(new ClusterId("swarm00000000000000000000"), new Epoch(1, "abc"));
 
   private final EntryLog log = new EntryLog();
   private final List<HistoryRow> rows = new ArrayList<>();
@@ -68,7 +69,9 @@ public final class Recording implements HistoryReader {
     Secret secret = new Secret(new SecretId(Clusters.id(id)), Version.NONE, now(), now(), spec);
     entry(
         draft -> {
-          state().secretNamed("db").ifPresent(old -> draft.put(old.supersededBy(secret.key(), now())));
+          state()
+              .secretNamed("db")
+              .ifPresent(old -> draft.put(old.supersededBy(secret.key(), now())));
           draft.put(secret);
         });
   }
@@ -99,12 +102,20 @@ public final class Recording implements HistoryReader {
   @Override
   public <T> Verdict<T> backwards(HistoryQuery query, Function<Iterator<HistoryRow>, T> reader) {
     reads++;
-    return Verdict.accepted(reader.apply(new ArrayDeque<>(rows.stream().filter(row -> query.type().map(row.type()::equals).orElse(true)).toList()).descendingIterator()));
+    return Verdict.accepted(
+        reader.apply(
+            new ArrayDeque<>(
+                    rows.stream()
+                        .filter(row -> query.type().map(row.type()::equals).orElse(true))
+                        .toList())
+                .descendingIterator()));
   }
 
   @Override
   public <T> Verdict<T> backwardsFrom(long index, Function<Iterator<HistoryRow>, T> reader) {
-    return backwards(HistoryQuery.allBefore(LINE.swarm().value(), new HistoryCursor(LINE.epoch(), index, 0)), reader);
+    return backwards(
+        HistoryQuery.allBefore(LINE.swarm().value(), new HistoryCursor(LINE.epoch(), index, 0)),
+        reader);
   }
 
   @Override

@@ -1,23 +1,5 @@
 package dev.waggle.manager.core.past;
 
-import dev.waggle.manager.core.Clusters;
-import dev.waggle.model.object.Secret;
-import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.history.EntryLog;
-import dev.waggle.manager.core.view.survey.Facts;
-import dev.waggle.manager.core.history.HistoryRow;
-import java.time.Instant;
-import java.util.Iterator;
-import java.util.Map;
-import dev.waggle.manager.core.history.Recording;
-import dev.waggle.manager.core.decision.RejectedException;
-import java.util.stream.Stream;
-import dev.waggle.model.object.Task;
-import org.junit.jupiter.api.Test;
-import dev.waggle.manager.core.view.ViewKind;
-import dev.waggle.manager.core.view.ViewQuery;
-import dev.waggle.manager.core.view.Views;
 import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static dev.waggle.manager.core.Clusters.service;
@@ -28,13 +10,35 @@ import static dev.waggle.model.task.TaskState.SHUTDOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.history.EntryLog;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.Recording;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.view.ViewKind;
+import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.view.Views;
+import dev.waggle.manager.core.view.survey.Facts;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Task;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
 class PastTest {
   private final Recording log = new Recording();
   private final Instant then;
 
   PastTest() {
     log.put(node("n1"), node("n2"));
-    log.put(service("web").replicas(2).image("web:1"), task("web", 1).named("a").on("n1"), task("web", 2).named("b").on("n2"));
+    log.put(
+        service("web").replicas(2).image("web:1"),
+        task("web", 1).named("a").on("n1"),
+        task("web", 2).named("b").on("n2"));
     log.put(service("other").replicas(0));
     then = log.now();
   }
@@ -44,31 +48,46 @@ class PastTest {
   }
 
   private static String view(ClusterState state, String name) {
-    return EngineJson.api().toJson(new Views(state, Facts.NONE).answer(ViewQuery.parse(name, Map.of())).rows());
+    return EngineJson.api()
+        .toJson(new Views(state, Facts.NONE).answer(ViewQuery.parse(name, Map.of())).rows());
   }
 
   @Test
   void replicas_and_image_are_those_of_then_and_other_changes_are_named() {
     log.put(service("web").replicas(3).image("web:2").specVersion(7), task("web", 3).on("n1"));
-    log.put(service("web").replicas(5).image("web:3").specVersion(8).constraints("node.role==worker"), service("new"));
+    log.put(
+        service("web").replicas(5).image("web:3").specVersion(8).constraints("node.role==worker"),
+        service("new"));
 
     Past past = at(then);
 
-    assertThat(view(past.state(), "services")).contains("\"2 of 2\"", "web:1").doesNotContain("new", "web:3");
+    assertThat(view(past.state(), "services"))
+        .contains("\"2 of 2\"", "web:1")
+        .doesNotContain("new", "web:3");
     assertThat(past.state().tasks().size()).isEqualTo(2);
     assertThat(past.unknown()).singleElement().asString().endsWith("web (placement).");
   }
 
   @Test
   void a_removed_service_is_there_with_its_tasks_and_a_removed_node_with_its_name() {
-    log.entry(draft -> log.state().objects().filter(object -> !object.key().equals(nodeId("n1").value())).forEach(draft::remove));
+    log.entry(
+        draft ->
+            log.state()
+                .objects()
+                .filter(object -> !object.key().equals(nodeId("n1").value()))
+                .forEach(draft::remove));
 
     Past past = at(then);
 
     assertThat(view(past.state(), "services")).contains("\"2 of 2\"", "web:1", "\"ok\"");
     assertThat(view(past.state(), "tasks")).contains("web.2", "\"n2\"", "web:1");
-    assertThat(past.unknown()).singleElement().asString().endsWith("node n2, service other, service web.");
-    Stream.of(ViewKind.values()).filter(kind -> kind != ViewKind.NETWORK).forEach(kind -> view(past.state(), kind.path().replace("{id}", "web")));
+    assertThat(past.unknown())
+        .singleElement()
+        .asString()
+        .endsWith("node n2, service other, service web.");
+    Stream.of(ViewKind.values())
+        .filter(kind -> kind != ViewKind.NETWORK)
+        .forEach(kind -> view(past.state(), kind.path().replace("{id}", "web")));
   }
 
   @Test
@@ -78,7 +97,9 @@ class PastTest {
     log.put(node("n2").drained());
 
     assertThat(view(at(then).state(), "nodes")).doesNotContain("Down", "drain");
-    assertThat(view(at(down).state(), "nodes")).contains("Down", "no heartbeat").doesNotContain("drain");
+    assertThat(view(at(down).state(), "nodes"))
+        .contains("Down", "no heartbeat")
+        .doesNotContain("drain");
     assertThat(view(at(log.now()).state(), "nodes")).isEqualTo(view(log.state(), "nodes"));
   }
 
@@ -89,9 +110,16 @@ class PastTest {
 
     Past past = at(then);
 
-    assertThat(past.state().tasks().stream()).extracting(Task::state).containsExactly(RUNNING, RUNNING);
-    assertThat(past.state().tasks().get(taskId("b")).orElseThrow().desiredState()).isEqualTo(RUNNING);
-    assertThat(past.unknown()).singleElement().asString().contains("inferred").endsWith("task web.2.");
+    assertThat(past.state().tasks().stream())
+        .extracting(Task::state)
+        .containsExactly(RUNNING, RUNNING);
+    assertThat(past.state().tasks().get(taskId("b")).orElseThrow().desiredState())
+        .isEqualTo(RUNNING);
+    assertThat(past.unknown())
+        .singleElement()
+        .asString()
+        .contains("inferred")
+        .endsWith("task web.2.");
   }
 
   @Test
@@ -114,7 +142,9 @@ class PastTest {
 
   @Test
   void a_moment_before_the_first_row_is_refused() {
-    assertThatThrownBy(() -> at(EntryLog.START)).isInstanceOf(RejectedException.class).hasMessageContaining("begins at 2026-11-24T07:00:01Z");
+    assertThatThrownBy(() -> at(EntryLog.START))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("begins at 2026-11-24T07:00:01Z");
   }
 
   @Test
@@ -125,6 +155,7 @@ class PastTest {
     assertThat(rows.next().type()).isEqualTo("task");
 
     Iterator<HistoryRow> endless = Stream.generate(() -> log.rows().get(0)).iterator();
-    assertThatThrownBy(() -> Past.of(Traces.read(log.state(), EntryLog.START, endless)).orThrow()).hasMessageContaining("more than 200000 changes");
+    assertThatThrownBy(() -> Past.of(Traces.read(log.state(), EntryLog.START, endless)).orThrow())
+        .hasMessageContaining("more than 200000 changes");
   }
 }

@@ -1,19 +1,5 @@
 package dev.waggle.manager.core.story;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.history.HistoryCursor;
-import dev.waggle.manager.core.history.HistoryRow;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Optional;
-import dev.waggle.manager.core.history.Recording;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.waggle.model.object.Task;
-import org.junit.jupiter.api.Test;
-import dev.waggle.model.object.UpdateState;
 import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static dev.waggle.manager.core.Clusters.service;
@@ -24,6 +10,21 @@ import static dev.waggle.model.task.TaskState.REMOVE;
 import static dev.waggle.model.task.TaskState.SHUTDOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.Recording;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.UpdateState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
 class StoriesTest {
   private static final String ANNA = "anna @ " + nodeId("n1").value();
 
@@ -31,11 +32,20 @@ class StoriesTest {
 
   StoriesTest() {
     log.put(node("n1"), node("n2"));
-    log.asked("uid 0 @ " + nodeId("n2").value(), service("web").replicas(2), task("web", 1).on("n1"), task("web", 2).named("b").on("n2"));
+    log.asked(
+        "uid 0 @ " + nodeId("n2").value(),
+        service("web").replicas(2),
+        task("web", 1).on("n1"),
+        task("web", 2).named("b").on("n2"));
   }
 
   private Stories stories(String by, String text, int limit) {
-    return new Stories(log.state(), Optional.of(by).filter(it -> !it.isEmpty()), Optional.of(text).filter(it -> !it.isEmpty()), Optional.empty(), limit);
+    return new Stories(
+        log.state(),
+        Optional.of(by).filter(it -> !it.isEmpty()),
+        Optional.of(text).filter(it -> !it.isEmpty()),
+        Optional.empty(),
+        limit);
   }
 
   private List<Story> all() {
@@ -53,17 +63,35 @@ class StoriesTest {
 
   @Test
   void tasks_that_a_scale_starts_are_beneath_it() {
-    log.asked(ANNA, service("web").replicas(4), task("web", 3).named("c").on("n1").observed(ASSIGNED), task("web", 4).on("n2").observed(ASSIGNED));
+    log.asked(
+        ANNA,
+        service("web").replicas(4),
+        task("web", 3).named("c").on("n1").observed(ASSIGNED),
+        task("web", 4).on("n2").observed(ASSIGNED));
     log.put(task("web", 3).named("c").on("n1"));
 
-    assertThat(all()).extracting(Story::text).containsExactly("anna scaled web 2 → 4", "uid 0 created service web", "n2 joined the swarm", "n1 joined the swarm");
+    assertThat(all())
+        .extracting(Story::text)
+        .containsExactly(
+            "anna scaled web 2 → 4",
+            "uid 0 created service web",
+            "n2 joined the swarm",
+            "n1 joined the swarm");
     assertThat(newest().who()).contains("anna @ n1");
-    assertThat(newest().tasks()).contains(new Story.FoldedTasks(2, "1 task started, 1 got a node", List.of("web.3 started on n1", "web.4 was assigned to n2")));
+    assertThat(newest().tasks())
+        .contains(
+            new Story.FoldedTasks(
+                2,
+                "1 task started, 1 got a node",
+                List.of("web.3 started on n1", "web.4 was assigned to n2")));
   }
 
   @Test
   void tasks_that_leave_a_node_are_beneath_the_node_and_not_their_service() {
-    log.put(node("n2").down().message("heartbeat failure: no heartbeat for 5 s"), task("web", 2).named("b").on("n2").desired(SHUTDOWN), task("web", 2).named("c").on("n1").observed(ASSIGNED));
+    log.put(
+        node("n2").down().message("heartbeat failure: no heartbeat for 5 s"),
+        task("web", 2).named("b").on("n2").desired(SHUTDOWN),
+        task("web", 2).named("c").on("n1").observed(ASSIGNED));
     log.put(task("web", 2).named("c").on("n1"));
 
     assertThat(newest().text()).isEqualTo("n2 is Down: no heartbeat for 5 s");
@@ -80,7 +108,9 @@ class StoriesTest {
     log.put(failed("c", "exit 2"), task("web", 2).named("d").on("n2"));
     log.put(failed("d", "exit 3"), task("web", 2).named("e").on("n1"));
 
-    assertThat(all()).extracting(Story::text).startsWith("3 tasks of web failed, last web.2 on n2: exit 3", "uid 0 created service web");
+    assertThat(all())
+        .extracting(Story::text)
+        .startsWith("3 tasks of web failed, last web.2 on n2: exit 3", "uid 0 created service web");
     assertThat(newest().trouble()).isTrue();
     assertThat(newest().tasks().orElseThrow().text()).isEqualTo("3 tasks failed, 1 started");
   }
@@ -107,13 +137,20 @@ class StoriesTest {
 
   @Test
   void changes_are_told_by_their_own_verbs() {
-    log.asked(ANNA, service("web").replicas(2).image("web:2@sha256:" + "a".repeat(64)).constraints("node.role==worker"));
+    log.asked(
+        ANNA,
+        service("web")
+            .replicas(2)
+            .image("web:2@sha256:" + "a".repeat(64))
+            .constraints("node.role==worker"));
     log.asked(ANNA, service("web").replicas(2).updateState(UpdateState.ROLLBACK_STARTED));
     log.put(service("web").replicas(2).updateState(UpdateState.ROLLBACK_COMPLETED));
     log.asked("client ci", node("n2").drained());
     log.entry(draft -> draft.remove(node("n2").build()));
 
-    assertThat(all()).extracting(Story::text).startsWith(
+    assertThat(all())
+        .extracting(Story::text)
+        .startsWith(
             "Node n2 was removed",
             "client ci drained n2",
             "The rollback of web completed",
@@ -127,22 +164,33 @@ class StoriesTest {
     log.secret("old");
     log.secret("new");
 
-    assertThat(all()).extracting(Story::text).startsWith("Secret db was replaced", "Secret db was created", "uid 0 created service web");
+    assertThat(all())
+        .extracting(Story::text)
+        .startsWith("Secret db was replaced", "Secret db was created", "uid 0 created service web");
   }
 
   @Test
   void by_and_text_find_what_a_person_reads() {
     log.asked(ANNA, service("web").replicas(3), task("web", 3).on("n1"));
 
-    assertThat(stories("ANNA @ n1", "", 100).folded(log.newestFirst()).rows()).extracting(Story::text).containsExactly("anna scaled web 2 → 3");
-    assertThat(stories("", "web.2 Started", 100).folded(log.newestFirst()).rows()).extracting(Story::text).containsExactly("uid 0 created service web");
-    assertThat(stories("", "scaled", 100).rows(log.newestFirst()).rows()).extracting(row -> row.facts().changed()).containsExactly(Optional.of("replicas 2 to 3"));
+    assertThat(stories("ANNA @ n1", "", 100).folded(log.newestFirst()).rows())
+        .extracting(Story::text)
+        .containsExactly("anna scaled web 2 → 3");
+    assertThat(stories("", "web.2 Started", 100).folded(log.newestFirst()).rows())
+        .extracting(Story::text)
+        .containsExactly("uid 0 created service web");
+    assertThat(stories("", "scaled", 100).rows(log.newestFirst()).rows())
+        .extracting(row -> row.facts().changed())
+        .containsExactly(Optional.of("replicas 2 to 3"));
   }
 
   @Test
   void pages_part_no_event_from_its_tasks_and_leave_nothing_out() {
     for (int slot = 3; slot < 9; slot++) {
-      log.asked(ANNA, service("web").replicas(slot), task("web", slot).named("t" + slot).on("n1").observed(ASSIGNED));
+      log.asked(
+          ANNA,
+          service("web").replicas(slot),
+          task("web", slot).named("t" + slot).on("n1").observed(ASSIGNED));
       log.put(task("web", slot).named("t" + slot).on("n1"));
     }
     List<Story> paged = new ArrayList<>();
@@ -150,7 +198,12 @@ class StoriesTest {
     int pages = 0;
     while (before > 0) {
       long end = before;
-      Story.StoryPage page = stories("", "", 2).folded(new ArrayDeque<>(log.rows().stream().filter(row -> row.key().index() < end).toList()).descendingIterator());
+      Story.StoryPage page =
+          stories("", "", 2)
+              .folded(
+                  new ArrayDeque<>(
+                          log.rows().stream().filter(row -> row.key().index() < end).toList())
+                      .descendingIterator());
       paged.addAll(page.rows());
       before = page.next().flatMap(HistoryCursor::parse).map(HistoryCursor::index).orElse(0L);
       pages++;
@@ -163,7 +216,8 @@ class StoriesTest {
   void a_search_that_finds_nothing_reads_a_bounded_number_of_rows() {
     HistoryRow any = log.rows().get(0);
     Supplier<Iterator<HistoryRow>> endless =
-        () -> Stream.iterate(1_000_000L, index -> index - 1)
+        () ->
+            Stream.iterate(1_000_000L, index -> index - 1)
                 .map(index -> HistoryRow.gap(Recording.LINE, index, index, "", any.at()))
                 .iterator();
 

@@ -1,18 +1,18 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.GET;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.history.HistoryReach;
 import dev.waggle.manager.core.history.HistoryReader;
 import jakarta.inject.Inject;
-import java.util.Map;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.adapter.rest.RestResource;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.UriInfo;
-import dev.waggle.dispatch.Paths;
 import java.time.InstantSource;
+import java.util.Map;
 
 /** The views at an earlier moment, from this manager's own state and history. */
 @RestResource
@@ -43,7 +43,8 @@ public class PastResource {
 
   @GET
   @Path("{view}/{id}")
-  public Map<String, Object> one(@PathParam("view") String view, @PathParam("id") String id, @Context UriInfo uri) {
+  public Map<String, Object> one(
+      @PathParam("view") String view, @PathParam("id") String id, @Context UriInfo uri) {
     return views.answer(proposals.stale(), view + "/" + id, uri.getQueryParameters());
   }
 }

@@ -1,30 +1,30 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import dev.waggle.model.object.Cluster;
-import dev.waggle.manager.core.state.ClusterState;
-import java.time.Duration;
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.view.survey.Facts;
-import java.util.HashMap;
-import dev.waggle.manager.core.history.HistoryReader;
 import dev.waggle.manager.adapter.rest.HistoryResource;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.history.HistoryReader;
+import dev.waggle.manager.core.past.Past;
+import dev.waggle.manager.core.past.PastMoment;
+import dev.waggle.manager.core.past.Traces;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.view.ViewAnswer;
+import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.view.Views;
+import dev.waggle.manager.core.view.survey.Facts;
+import dev.waggle.model.object.Cluster;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.waggle.manager.core.past.Past;
-import dev.waggle.manager.core.past.PastMoment;
-import java.util.concurrent.locks.ReentrantLock;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.state.Rejection;
-import java.lang.ref.SoftReference;
 import java.util.concurrent.TimeUnit;
-import dev.waggle.manager.core.past.Traces;
-import dev.waggle.manager.core.view.ViewAnswer;
-import dev.waggle.manager.core.view.ViewQuery;
-import dev.waggle.manager.core.view.Views;
-import java.time.InstantSource;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Answers views of the past, one request at a time. It keeps the moment that was asked for last,
@@ -94,13 +94,18 @@ final class PastViews {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    throw new RejectedException(Rejection.unavailable("too many clients are reading the past on this manager: try again"));
+    throw new RejectedException(
+        Rejection.unavailable("too many clients are reading the past on this manager: try again"));
   }
 
   private Kept rewound(ClusterState now, Instant at) {
     Kept last = kept.get();
     if (last == null || !last.shows(at, now)) {
-      Past past = history.backwardsFrom(now.appliedIndex(), rows -> Traces.read(now, at, rows)).then(Past::of).orThrow();
+      Past past =
+          history
+              .backwardsFrom(now.appliedIndex(), rows -> Traces.read(now, at, rows))
+              .then(Past::of)
+              .orThrow();
       last = new Kept(past, new Views(past.state(), Facts.NONE));
       kept = new SoftReference<>(last);
     }

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
-import dev.waggle.manager.core.history.HistoryReach;
-import java.util.Map;
-import dev.waggle.manager.core.past.PastMoment;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
 import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.core.history.HistoryReach;
+import dev.waggle.manager.core.past.PastMoment;
+import java.util.Map;
 
 /** The console's views at an earlier moment. */
 final class PastOperations {
@@ -13,10 +13,23 @@ final class PastOperations {
 
   static void addTo(OpenApi api) {
     api.section("Past", "The swarm at an earlier moment, as the manager that you query knows it.");
-    api.get(Paths.PAST + "/reach", "showHistoryReach", "Shows how far this manager's history reaches.")
+    api.get(
+            Paths.PAST + "/reach",
+            "showHistoryReach",
+            "Shows how far this manager's history reaches.")
         .answers(HistoryReach.class);
-    then(api, api.get(Paths.PAST + "/{view}", "showPastView", "Shows a view as it was. It takes the view's parameters, and adds Past to its response."));
-    then(api, api.get(Paths.PAST + "/{view}/{id}", "showPastObject", "Shows the view of one service or network as it was."));
+    then(
+        api,
+        api.get(
+            Paths.PAST + "/{view}",
+            "showPastView",
+            "Shows a view as it was. It takes the view's parameters, and adds Past to its response."));
+    then(
+        api,
+        api.get(
+            Paths.PAST + "/{view}/{id}",
+            "showPastObject",
+            "Shows the view of one service or network as it was."));
   }
 
   private static void then(OpenApi api, Operation operation) {

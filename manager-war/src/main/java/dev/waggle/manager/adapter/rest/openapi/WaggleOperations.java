@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
-import dev.waggle.manager.core.story.Story;
 import static dev.waggle.manager.adapter.rest.openapi.Operation.JSON;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.OBJECT;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.TEXT;
@@ -23,6 +22,7 @@ import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.schedule.PlacementReport;
+import dev.waggle.manager.core.story.Story;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
@@ -61,7 +61,11 @@ final class WaggleOperations {
         .text("by", "Only what this caller requested: a part of its name, or of its node's.")
         .text("text", "Only rows with this text in their sentence, name, id or message.")
         .flag("fold", "One row for each event, with its sentence and the tasks that it moved.")
-        .answers(200, Map.of("anyOf", List.of(api.schema(HistoryPage.class), api.schema(Story.StoryPage.class))));
+        .answers(
+            200,
+            Map.of(
+                "anyOf",
+                List.of(api.schema(HistoryPage.class), api.schema(Story.StoryPage.class))));
     rows(api.get(Paths.V1 + "/events", "followHistory", "Streams new rows of the history."))
         .number("since", "Start after this index of the Raft log.")
         .text("cursor", "Start after the row with this Cursor. It works on any manager.")

@@ -3,15 +3,11 @@ package dev.waggle.manager.core.view.survey;
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.TaskSpec;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Users' texts as views show them: short, and without what a viewer must not read. */
@@ -66,6 +62,8 @@ public final class Texts {
     return task.status()
         .err()
         .filter(text -> !text.isEmpty())
-        .map(text -> cut(state.specOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text)));
+        .map(
+            text ->
+                cut(state.specOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text)));
   }
 }

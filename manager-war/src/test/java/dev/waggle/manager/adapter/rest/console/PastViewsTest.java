@@ -1,19 +1,19 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.history.EntryLog;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.waggle.manager.core.history.Recording;
-import dev.waggle.manager.core.decision.RejectedException;
-import org.junit.jupiter.api.Test;
 import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.history.EntryLog;
+import dev.waggle.manager.core.history.Recording;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PastViewsTest {
   private final Recording log = new Recording();
@@ -55,6 +55,8 @@ class PastViewsTest {
     "services/db, 2026-11-24T07:00:01Z, db not found"
   })
   void what_cannot_be_shown_is_refused(String path, String at, String message) {
-    assertThatThrownBy(() -> answer(path, at)).isInstanceOf(RejectedException.class).hasMessageContaining(message);
+    assertThatThrownBy(() -> answer(path, at))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining(message);
   }
 }

@@ -1,0 +1,50 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The last answers that took a long read of the history. An open page repeats its request every two
+ * seconds, and while no entry is applied the answer stays the same. Thread-safe.
+ */
+public final class RecentSearches {
+  private static final int KEPT = 8;
+
+  /** Rows are also deleted, and gaps filled, without an entry. */
+  private static final Duration KEPT_FOR = Duration.ofSeconds(30);
+
+  private record Answer(Object value, long nanos) {}
+
+  private final LongSupplier nanoTime;
+  private final Map<List<Object>, Answer> answers = new LinkedHashMap<>();
+
+  public RecentSearches(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * @param question all that the answer depends on, the applied index included
+   */
+  public Object answer(List<Object> question, Supplier<Object> search) {
+    long now = nanoTime.getAsLong();
+    synchronized (answers) {
+      answers.values().removeIf(answer -> now - answer.nanos() > KEPT_FOR.toNanos());
+      Answer known = answers.get(question);
+      if (known != null) {
+        return known.value();
+      }
+    }
+    Object found = search.get();
+    synchronized (answers) {
+      answers.put(question, new Answer(found, now));
+      if (answers.size() > KEPT) {
+        answers.remove(answers.keySet().iterator().next());
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,137 @@
+// The time that all pages show. It is in the address, so that it can be sent to somebody else.
+import { asRefusal, request, url } from "../api.js";
+import { html, nothing } from "../lit.js";
+import { read, view } from "../live.js";
+import { button } from "../parts/controls.js";
+import { icon } from "../parts/icons.js";
+import { text } from "../parts/text.js";
+import { clockTime, dateTime } from "../parts/time.js";
+import { redraw, redrawAndFocus } from "../redraw.js";
+import { route, setQuery } from "../router.js";
+
+const STEP_MS = 60_000;
+
+/** `value` is what the field begins with; then the field owns what is typed. @type {{value: string, error: string} | undefined} */
+let panel;
+let asking = 0;
+
+/** As a field for a local time takes it. @param {number} ms */
+const local = (ms) =>
+  new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
+
+const typed = () =>
+  Date.parse(/** @type {HTMLInputElement} */ (document.querySelector("#clock-at")).value);
+
+/** @param {boolean} [focus] whether the clock's button gets the focus back */
+function close(focus) {
+  panel = undefined;
+  asking++;
+  if (focus) redrawAndFocus("#clock");
+  else redraw();
+}
+
+function toggle() {
+  if (panel) return close();
+  panel = { value: local(Date.parse(route().query.at ?? "") || Date.now()), error: "" };
+  redrawAndFocus("#clock-at");
+}
+
+/** Whether the manager can show the moment; else the field says why. @param {number} ms */
+async function travel(ms) {
+  const mine = ++asking;
+  let error = Number.isNaN(ms) ? "Enter a date and a time." : "";
+  if (!error) {
+    const at = new Date(ms).toISOString().replace(".000", "");
+    error = await request("GET", url("/waggle/v1/past/frame", { at })).then(
+      () => "",
+      (thrown) => asRefusal(thrown).message,
+    );
+    if (mine === asking && !error) setQuery({ at });
+  }
+  if (mine !== asking || !panel) return false;
+  // The manager's times are in UTC, and the field's are not.
+  panel.error = error.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, dateTime);
+  redraw();
+  return !error;
+}
+
+/** @param {Event} event */
+async function show(event) {
+  event.preventDefault();
+  if (await travel(typed())) close(true);
+}
+
+/** @param {number} byMs */
+function step(byMs) {
+  const ms = Math.min((typed() || Date.now()) + byMs, Date.now());
+  /** @type {HTMLInputElement} */ (document.querySelector("#clock-at")).value = local(ms);
+  travel(typed());
+}
+
+/** @param {NonNullable<typeof panel>} state */
+function form({ value, error }) {
+  const since = read("/waggle/v1/past/reach", {}, { everyMs: 0 }).data?.Since;
+  return html`<form id="clock-panel" novalidate aria-label="Time" @submit=${show}>
+    <div class="field">
+      <label for="clock-at">Show the swarm as it was at</label>
+      <input
+        id="clock-at"
+        name="at"
+        type="datetime-local"
+        step="1"
+        value=${value}
+        aria-invalid=${!!error}
+        aria-describedby="clock-about"
+      />
+      <div id="clock-about" aria-live="polite">
+        ${error ? html`<p class="field-error">${text(error)}</p>` : html`<p class="muted small">${since ? `The history begins on ${dateTime(since)}.` : "In this browser's time zone."}</p>`}
+      </div>
+    </div>
+    <div class="row">
+      ${button("− 1 min", () => step(-STEP_MS), { name: "− 1 min, earlier" })}
+      ${button("+ 1 min", () => step(STEP_MS), { name: "+ 1 min, later" })}
+      <button class="button primary">Show</button>
+    </div>
+  </form>`;
+}
+
+// The browser's calendar is outside the page, so losing the focus to nothing closes nothing.
+for (const type of ["pointerdown", "focusin"]) {
+  addEventListener(type, ({ target }) => {
+    if (panel && target instanceof Element && !target.closest(".clock")) close();
+  });
+}
+
+export function clock() {
+  const { at } = route().query;
+  const shown = at ? clockTime(at) : "Now";
+  return html`<div
+    class="clock"
+    @keydown=${(/** @type {KeyboardEvent} */ { key }) => key === "Escape" && panel && close(true)}
+  >
+    <button
+      id="clock"
+      type="button"
+      class="button"
+      aria-label="Time: ${shown}"
+      aria-expanded=${!!panel}
+      @click=${toggle}
+    >
+      ${icon("clock")}<span class="number">${shown}</span>${icon("chevron-down")}
+    </button>
+    ${panel ? form(panel) : nothing}
+  </div>`;
+}
+
+/** What the history cannot tell of the moment that is shown. */
+export function notKnown() {
+  /** @type {string[]} */
+  const sentences = view("frame").data?.Past?.Unknown ?? [];
+  if (!sentences.length) return nothing;
+  return html`<details id="past-unknown" class="band past">
+    <summary>${icon("chevron-right")}Some things about that time are not known</summary>
+    <ul>
+      ${sentences.map((sentence) => html`<li>${text(sentence)}</li>`)}
+    </ul>
+  </details>`;
+}

@@ -1,0 +1,76 @@
+// The bytes of Docker's log stream as lines. Memory is bounded, however long a line is.
+
+/** So many characters of a line are kept. */
+const LONGEST = 2000;
+/** Time and details come before the text, and a character may take three bytes. */
+const KEPT_BYTES = 4096 + 3 * LONGEST;
+const HEADER_BYTES = 8;
+const NEWLINE = 10;
+const PREFIX =
+  /^(\d{4}-\d\d-\d\dT[\d:.]{18}Z) (?:\S*,)?com\.docker\.swarm\.task\.id=(\w+)(?:,\S*)? /;
+/** The manager writes these as lines of a task, because the docker command takes no others. */
+const WARNING = /^warning: (incomplete logs: .*|.* no node yet(?=: docker service ps says why$))/;
+
+/**
+ * `time` has nanoseconds and a fixed width, so it sorts as text. `stream` is 1 for stdout and 2 for
+ * stderr. `cut` counts the bytes that are left out.
+ * @typedef {{time: string, task: string, stream: number, text: string, cut: number, warning: boolean}} Line
+ */
+
+export class LogParser {
+  #head = new Uint8Array(KEPT_BYTES);
+  #length = 0;
+  /** @type {number[]} */ #header = [];
+  #stream = 1;
+  #owed = 0;
+  #decoder = new TextDecoder();
+
+  /** @param {boolean} framed false for a service with a terminal, whose lines just end */
+  constructor(framed) {
+    this.framed = framed;
+  }
+
+  /** The lines that these bytes complete. @param {Uint8Array} bytes */
+  take(bytes) {
+    /** @type {Line[]} */
+    const lines = [];
+    for (let at = 0; at < bytes.length;) {
+      if (this.framed && !this.#owed) {
+        this.#takeHeader(bytes[at++] ?? 0);
+        continue;
+      }
+      const end = this.framed ? at + this.#owed : bytes.indexOf(NEWLINE, at) + 1 || Infinity;
+      const part = bytes.subarray(at, end);
+      const room = KEPT_BYTES - this.#length;
+      if (room > 0) this.#head.set(part.subarray(0, room), this.#length);
+      this.#length += part.length;
+      this.#owed = Math.max(0, this.#owed - part.length);
+      at += part.length;
+      const line = at === end && this.#line();
+      if (line) lines.push(line);
+    }
+    return lines;
+  }
+
+  /** @param {number} byte */
+  #takeHeader(byte) {
+    if (this.#header.push(byte) < HEADER_BYTES) return;
+    this.#stream = this.#header[0] ?? 1;
+    this.#owed = this.#header.slice(4).reduce((sum, part) => sum * 256 + part, 0);
+    this.#header = [];
+  }
+
+  /** @returns {Line | undefined} */
+  #line() {
+    const unread = Math.max(0, this.#length - KEPT_BYTES);
+    const all = this.#decoder.decode(this.#head.subarray(0, this.#length));
+    this.#length = 0;
+    const [prefix, time, task] = PREFIX.exec(all) ?? [];
+    if (!prefix || !time || !task) return undefined;
+    const whole = all.slice(prefix.length).replace(/\r?\n$/, "");
+    const warning = (this.#stream === 2 || !this.framed) && WARNING.exec(whole)?.[1];
+    const text = (warning || whole).slice(0, LONGEST).replace(/\p{Surrogate}$/u, "");
+    const cut = warning ? 0 : unread + new TextEncoder().encode(whole.slice(text.length)).length;
+    return { time, task, stream: this.#stream, text, cut, warning: !!warning };
+  }
+}
