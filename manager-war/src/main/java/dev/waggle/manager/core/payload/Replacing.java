@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.payload;
 
+import dev.waggle.manager.core.cluster.StateFormat;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -109,7 +110,9 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
   /** Replaces the object and touches no service. */
   Verdict<I> takeOver(Draft draft, T stored, T next, DecisionContext context) {
     // An older manager would drop the mark, and have two objects of one name.
-    Optional<Rejection> refusal = PayloadRules.full(draft.state(), PayloadSize.of(next));
+    Optional<Rejection> refusal =
+        PayloadRules.full(draft.state(), PayloadSize.of(next))
+            .or(() -> StateFormat.require(draft, context, "replacing a " + kind.word()));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

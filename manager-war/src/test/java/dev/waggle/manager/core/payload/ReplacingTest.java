@@ -24,10 +24,13 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.PayloadIds;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.ServiceMode;
 import dev.waggle.model.spec.ServiceSpec;
@@ -37,7 +40,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +51,13 @@ class ReplacingTest {
   private static final Map<String, String> LABEL = Map.of(Replacing.LABEL, "replace");
 
   private final Desk desk = new Desk(Clusters.cluster());
+
+  @BeforeEach
+  void a_swarm_of_the_format_before() {
+    Cluster cluster = desk.state().cluster().orElseThrow();
+    Cluster before = cluster.withBookkeeping(cluster.bookkeeping().withFormat(Cluster.FORMAT - 1));
+    decide((draft, context) -> draft.put(before));
+  }
 
   private SecretId created(String name) {
     return desk.done(SecretCommands.create(secret(name, "old").withLabels(LABEL)));
@@ -128,6 +140,26 @@ class ReplacingTest {
         .extracting(Config::key)
         .containsExactly(replaced.id());
     assertThat(ids(service("web").spec())).containsExactly(replaced.id());
+  }
+
+  @Test
+  void nothing_is_replaced_while_a_manager_would_drop_the_mark() {
+    created("pw");
+    Node node = Clusters.node("old").build();
+    Node older = node.withSpec(node.spec().withRole(Role.MANAGER));
+    decide((draft, context) -> draft.put(older));
+
+    assertThat(desk.refused(() -> replace("pw", "new")))
+        .contains("replacing a secret needs", "old");
+    assertThat(desk.refused(() -> deploy(secret("pw", "new").withLabels(LABEL))))
+        .contains("upgrade");
+
+    Node.Bookkeeping reported =
+        older.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT));
+    decide((draft, context) -> draft.put(older.withBookkeeping(reported)));
+    desk.done(replace("pw", "new"));
+    assertThat(desk.state().cluster().orElseThrow().bookkeeping().format())
+        .isEqualTo(Cluster.FORMAT);
   }
 
   @Test
