@@ -21,7 +21,7 @@ const TYPING_MS = 350;
  * @typedef {{title: string, confirm: string, danger?: boolean, wide?: boolean, intro?: unknown,
  *   fields?: import("./form.js").Field[], requests: (values: Values) => Change[] | Promise<Change[]>,
  *   fieldOf?: (message: string) => string | undefined, done?: (answer: any) => void,
- *   secret?: boolean}} Proposal
+ *   secret?: boolean, below?: (values: Values) => unknown}} Proposal
  */
 
 /** The one request that carries out a plan. Operators have only the routes that take a `Version`. @param {Change[]} Requests @param {import("../types.js").Plan} plan */
@@ -175,6 +175,7 @@ class PlanDialog {
         ${proposal.intro ? html`<div class="muted">${proposal.intro}</div>` : nothing}
         ${this.fields.map((spec) => field(spec, refusal))}
         ${plan ? forecast(plan, current) : this.planning.signal.aborted || refusal ? nothing : skeleton(3)}
+        ${proposal.below?.(this.values)}
         ${sent && !plan?.Empty ? asCommand(sent.path, sent.plain, proposal.secret) : nothing}
       </div>
       ${confirmOrCancel(label, {

@@ -1,0 +1,188 @@
+// Who can reach the swarm: the console's sessions, and clients with a certificate.
+import { request } from "../api.js";
+import { html, nothing } from "../lit.js";
+import { read } from "../live.js";
+import { command } from "../parts/command.js";
+import { action } from "../parts/controls.js";
+import { formDialog, openDialog } from "../parts/dialog.js";
+import { mark } from "../parts/mark.js";
+import { table } from "../parts/table.js";
+import { capital, text, titled } from "../parts/text.js";
+import { ago, clockTime, dateTime, duration } from "../parts/time.js";
+import { toast } from "../parts/toast.js";
+import { session } from "../session.js";
+
+/**
+ * @typedef {import("../session.js").Session & {CreatedAt: string, CreatedBy: string, Opened: boolean}} Session
+ * @typedef {{Name: string, State: string, CreatedAt: string, ExpiresAt: string}} Client
+ */
+
+const SESSIONS = "/waggle/v1/console/sessions";
+const CLIENTS = "/waggle/v1/clients";
+
+/** A list as the source of a table. @param {string} path */
+function rows(path) {
+  const { data, error } = read(path);
+  return { data: data && { Rows: data }, error };
+}
+
+/** @param {string} iso */
+function expiry(iso) {
+  const left = Date.parse(iso) - Date.now();
+  return html`<time datetime=${iso} title=${dateTime(iso)}
+    >${left > 0 ? `in ${duration(left)}` : `${duration(-left)} ago`}</time
+  >`;
+}
+
+/** @param {string} title @param {string} confirm @param {string} intro @param {string} path */
+function confirmDelete(title, confirm, intro, path) {
+  const submit = () => request("DELETE", path).then(() => toast(`${title}: done`));
+  formDialog({ title, confirm, intro, danger: true, submit });
+}
+
+/** @param {Session} ended */
+function end({ ID, Name }) {
+  const own = ID === session()?.ID;
+  const intro = own ? "This is your session: you are signed out." : "They are signed out at once.";
+  const more = "It takes a new link to come back.";
+  confirmDelete(
+    `End the session of ${Name}`,
+    "End session",
+    `${intro} ${more}`,
+    `${SESSIONS}/${ID}`,
+  );
+}
+
+export function endAll() {
+  const intro =
+    'Everybody is signed out, you too, and unused links expire. "bin/waggle console" on a manager prints a new link.';
+  confirmDelete("End all sessions", "End all sessions", intro, SESSIONS);
+}
+
+export function invite() {
+  formDialog({
+    title: "Invite somebody",
+    confirm: "Create link",
+    fields: [
+      {
+        name: "Name",
+        label: "Name",
+        required: true,
+        hint: "The history shows it for each change.",
+      },
+      {
+        name: "Role",
+        label: "Role",
+        type: "select",
+        options: [
+          ["viewer", "Viewer: sees the swarm and its logs"],
+          ["operator", "Operator: also scales, updates and drains"],
+          ["administrator", "Administrator: root on every node"],
+        ],
+      },
+    ],
+    submit: async (values) => {
+      const { Code, Name, OpenBy, Warning } = await request(
+        "POST",
+        "/waggle/v1/console/links",
+        values,
+      );
+      const draw = () =>
+        html`<p class="muted">
+            It opens once, until ${clockTime(OpenBy)}. Its session does not outlast yours.
+            ${text(Warning)}
+          </p>
+          ${command(`${location.origin}/ui/#${Code}`)}`;
+      openDialog({ title: `Link for ${Name}`, draw });
+    },
+  });
+}
+
+/** @param {Session} row */
+function who({ ID, Name, Opened }) {
+  const tag = ID === session()?.ID ? "you" : Opened ? "" : "not opened";
+  return html`<span class="object-name">${titled(Name)}</span>
+    ${tag ? html`<span class="tag">${tag}</span>` : nothing}`;
+}
+
+/** @type {import("../parts/table.js").Column<Session>[]} */
+const SESSION_COLUMNS = [
+  { title: "Name", cell: who },
+  { title: "Role", size: "s", cell: ({ Role }) => capital(Role) },
+  {
+    title: "Invited by",
+    size: "m",
+    wide: true,
+    cell: ({ CreatedBy }) => html`<span class="muted">${titled(CreatedBy)}</span>`,
+  },
+  { title: "Expires", size: "s", cell: ({ ExpiresAt }) => expiry(ExpiresAt) },
+  {
+    title: "Actions",
+    actions: true,
+    size: "xs",
+    cell: (row) =>
+      action("End", () => end(row), { quiet: true, name: `End the session of ${row.Name}` }),
+  },
+];
+
+export const sessions = () =>
+  table({
+    label: "Sessions",
+    source: rows(SESSIONS),
+    columns: SESSION_COLUMNS,
+    empty: { title: "No sessions", command: "bin/waggle console" },
+  });
+
+/** @param {Client} client */
+function revoke({ Name }) {
+  const intro = "Its certificate stops working, and its connections close on all managers.";
+  confirmDelete(`Revoke ${Name}`, "Revoke", intro, `${CLIENTS}/${encodeURIComponent(Name)}`);
+}
+
+/** @type {import("../parts/table.js").Column<Client>[]} */
+const CLIENT_COLUMNS = [
+  {
+    title: "Name",
+    cell: ({ Name, State }) =>
+      mark(
+        State === "valid" ? "ok" : "off",
+        html`<span class="object-name">${titled(Name)}</span>`,
+      ),
+  },
+  { title: "State", size: "s", cell: ({ State }) => capital(State) },
+  {
+    title: "Created",
+    size: "s",
+    wide: true,
+    cell: ({ CreatedAt }) => html`<span class="muted">${ago(CreatedAt)}</span>`,
+  },
+  { title: "Expires", size: "s", cell: ({ ExpiresAt }) => expiry(ExpiresAt) },
+  {
+    title: "Actions",
+    actions: true,
+    size: "s",
+    cell: (row) =>
+      row.State === "revoked"
+        ? nothing
+        : action("Revoke", () => revoke(row), { quiet: true, of: row.Name }),
+  },
+];
+
+/** A certificate outlasts every session, so the console makes none. */
+export function clients() {
+  const source = rows(CLIENTS);
+  const add = "bin/waggle client add NAME";
+  return html`${table({
+    label: "Remote clients",
+    source,
+    columns: CLIENT_COLUMNS,
+    key: ({ Name, CreatedAt }) => `${Name} ${CreatedAt}`,
+    empty: {
+      icon: "key-round",
+      title: "No remote clients",
+      text: "Add one on a manager:",
+      command: add,
+    },
+  })}
+  ${source.data?.Rows.length ? command(add) : nothing}`;
+}

@@ -1,0 +1,147 @@
+// What belongs to the swarm as a whole: its settings, its managers' versions, and who has access.
+import { request } from "../api.js";
+import { html, nothing } from "../lit.js";
+import { read, view } from "../live.js";
+import { command } from "../parts/command.js";
+import { action, notice, pageHead } from "../parts/controls.js";
+import { formDialog } from "../parts/dialog.js";
+import { mark } from "../parts/mark.js";
+import { loaded } from "../parts/states.js";
+import { table } from "../parts/table.js";
+import { capital, count, number, titled } from "../parts/text.js";
+import { dateTime } from "../parts/time.js";
+import { toast } from "../parts/toast.js";
+import { may } from "../session.js";
+import { clients, endAll, invite, sessions } from "./access.js";
+
+/** @typedef {import("../types.js").SwarmNode} SwarmNode */
+
+const SETTINGS = "/waggle/v1/settings";
+const SECOND = 1e9;
+
+/** @param {string} title @param {string} about @param {unknown} content */
+const setting = (title, about, content) =>
+  html`<section class="setting">
+    <div>
+      <h2>${title}</h2>
+      <p class="muted">${about}</p>
+    </div>
+    <div class="stack">${content}</div>
+  </section>`;
+
+/** Exact, unlike an age. @param {number} seconds */
+const period = (seconds) =>
+  seconds % 60
+    ? count(seconds, "second")
+    : seconds % 3600
+      ? count(seconds / 60, "minute")
+      : count(seconds / 3600, "hour");
+
+/** @param {number} seconds */
+function changeGrace(seconds) {
+  formDialog({
+    title: "Change the grace period",
+    confirm: "Save",
+    fields: [
+      {
+        name: "Grace",
+        label: "Seconds",
+        type: "number",
+        min: 5,
+        required: true,
+        value: seconds,
+        hint: "From 5 seconds to 24 hours (86400).",
+      },
+    ],
+    fieldOf: (message) => (/grace/i.test(message) ? "Grace" : undefined),
+    submit: async ({ Grace }) => {
+      await request("POST", SETTINGS, { Grace: Math.round(Number(Grace) * SECOND) });
+      toast("Saved the grace period");
+    },
+  });
+}
+
+const grace = () =>
+  loaded(read(SETTINGS), ({ Grace }) => {
+    const seconds = Grace / SECOND;
+    return html`<div class="card value">
+      <div>
+        <strong id="grace">${period(seconds)}</strong>
+        <p class="muted">${period(10 * seconds)} for a node that was stopped or is restarting.</p>
+      </div>
+      ${action("Change", () => changeGrace(seconds), { role: "administrator", of: "the grace period" })}
+    </div>`;
+  });
+
+const reach = () =>
+  loaded(
+    read("/waggle/v1/past/reach", {}, { everyMs: 30_000 }),
+    ({ Since, MaxRows, MaxDays }) =>
+      html`<div class="card">
+        <strong>${Since ? `Since ${dateTime(Since)}` : "Nothing recorded yet"}</strong>
+        <p class="muted">
+          It keeps up to ${number(MaxRows)} rows, for up to ${count(MaxDays, "day")}.
+        </p>
+      </div>`,
+  );
+
+/** @type {import("../parts/table.js").Column<SwarmNode>[]} */
+const MANAGER_COLUMNS = [
+  {
+    title: "Name",
+    cell: ({ Name, Health }) =>
+      mark(Health, html`<span class="object-name">${titled(Name)}</span>`),
+  },
+  { title: "Role", size: "s", cell: ({ Role }) => capital(Role) },
+  { title: "Waggle version", size: "m", cell: ({ Waggle }) => capital(Waggle ?? "unknown") },
+  { title: "Engine", size: "s", wide: true, cell: ({ Engine }) => titled(Engine ?? "–") },
+];
+
+function managers() {
+  const { data, error } = view("nodes", { sort: "role", limit: "20" });
+  /** @type {SwarmNode[]} */
+  const Rows = data?.Rows.filter((/** @type {SwarmNode} */ { Role }) => Role !== "worker") ?? [];
+  const mixed = Rows.some(({ Waggle }) => Waggle && Waggle !== "current");
+  return html`${table({
+    label: "Managers",
+    source: { data: data && { Rows }, error },
+    columns: MANAGER_COLUMNS,
+    empty: { icon: "server", title: "No managers" },
+  })}
+  ${mixed ? notice("warn", "The managers run different versions. Finish the upgrade.") : nothing}`;
+}
+
+const access = () =>
+  html`${setting(
+    "Sessions",
+    "Who is signed in to the console, and the links that nobody has opened yet.",
+    html`${sessions()}
+      <div class="row">
+        ${action("Invite", invite, { icon: "plus" })}
+        ${action("End all sessions", endAll, { danger: true })}
+      </div>`,
+  )}
+  ${setting(
+    "Remote clients",
+    "Certificates that let docker reach the swarm from other machines.",
+    clients(),
+  )}`;
+
+/** @param {import("../router.js").Route} route */
+export function settingsPage({ query }) {
+  return html`${pageHead("Settings")}
+  ${query.at ? notice("past", "Only the managers are shown as they were. The rest is as it is now.") : nothing}
+  ${setting(
+    "Grace period",
+    "How long the swarm waits for a silent node whose machine is alive. Then its tasks move.",
+    grace(),
+  )}
+  ${setting("Managers", "Each manager's version, compared with the one that serves this page.", managers())}
+  ${setting("History", "How far the history of this manager reaches back.", reach())}
+  ${may("administrator") ? access() : nothing}
+  ${setting(
+    "Docker's settings",
+    "Task history, certificate expiry, heartbeat and autolock. Change them on a manager.",
+    command("docker swarm update --task-history-limit 5"),
+  )}`;
+}

@@ -1,0 +1,42 @@
+// Other objects that a row refers to, and the way back from an object's own page.
+import { html, nothing } from "../lit.js";
+import { href } from "../router.js";
+import { pageHead } from "./controls.js";
+import { icon } from "./icons.js";
+import { number, text, visible } from "./text.js";
+
+/** The first names of a longer list. @typedef {{Total: number, Names: string[]}} Some */
+
+/** Links to the first few services. @param {Some} some @param {string} none */
+export function serviceLinks({ Total, Names }, none) {
+  if (!Total) return html`<span class="muted">${none}</span>`;
+  const shown = Names.slice(0, 3);
+  const more = Total - shown.length;
+  return html`<span title=${visible(Names.join(", "))}>
+    ${shown.map((name, i) => html`${i ? ", " : ""}<a href=${href(["services", name])}>${text(name)}</a>`)}
+    ${more ? html`<span class="muted">and ${number(more)} more</span>` : nothing}
+  </span>`;
+}
+
+/** The head of an object's page, below its list. @param {string} path @param {string} list @param {string} name @param {unknown} [actions] */
+export const objectHead = (path, list, name, actions) =>
+  html`<div class="service-head object-head">
+    <nav aria-label="Breadcrumb">
+      <a class="crumb" href=${href([path])}>${list}</a>${icon("chevron-right")}
+    </nav>
+    ${pageHead(text(name), actions)}
+  </div>`;
+
+/** Named values side by side; one without a value is left out. @param {Record<string, unknown>} values */
+export const figures = (values) =>
+  html`<dl class="figures">
+    ${Object.entries(values)
+      .filter(([, value]) => value)
+      .map(
+        ([name, value]) =>
+          html`<div>
+            <dt>${name}</dt>
+            <dd>${value}</dd>
+          </div>`,
+      )}
+  </dl>`;
