@@ -40,11 +40,30 @@ class ScriptTest {
     "--moved=yes, --moved takes no value",
     "--accept-cut=yes, is not the name of a damaged entry",
     "--listen, needs a value",
+    "--console 2382, is not ADDR:PORT",
+    "--console-cert /no/such/file, is not a readable file",
+    "--console 127.0.0.1:2382 --console-key /proc/version, --console-cert is missing",
   })
   void a_bad_option_is_one_line_and_status_2(String option, String line) throws Exception {
     Ended ended = waggle(List.of(("node " + option).split(" ")));
 
     assertThat(ended.lines()).singleElement().asString().contains(line, "waggle help");
+    assertThat(ended.status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--role root, is neither viewer nor operator nor administrator",
+    "--for 1y, is not a duration",
+    "--as a/b, is not a valid name",
+    "--as, needs a value",
+    "anna, unexpected argument",
+  })
+  void a_bad_request_for_a_link_is_one_line_and_status_2(String option, String line)
+      throws Exception {
+    Ended ended = waggle(List.of(("console --data-dir " + directory + " " + option).split(" ")));
+
+    assertThat(ended.lines()).singleElement().asString().contains(line);
     assertThat(ended.status()).isEqualTo(2);
   }
 

@@ -4,6 +4,7 @@ import static dev.waggle.it.chaos.FaultSwarm.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.dispatch.Paths;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import java.io.IOException;
@@ -90,7 +91,22 @@ class RollingUpgradeIT {
           letLead(swarm, present);
           worksUnder(swarm, writers, (present ? "present-" : "released-") + host);
           checkNetworks(swarm);
+          checkConsole(swarm);
         }
+      }
+    }
+  }
+
+  /** A stored link would stop the released managers, which the next step needs. */
+  private void checkConsole(FaultSwarm swarm) {
+    boolean stored = replaced.containsAll(swarm.managers());
+    for (int host : swarm.managers()) {
+      if (replaced.contains(host)) {
+        eventually("a link of machine " + host)
+            .until(
+                () ->
+                    swarm.post(host, Paths.CONSOLE_LINKS, "{}").json().path("Local").asBoolean()
+                        != stored);
       }
     }
   }

@@ -7,12 +7,17 @@ import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.schedule.PlacementReport;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.view.survey.Texts;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.Task;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import java.util.SortedMap;
 
 /** Why a task waits, or runs where it runs: the answer of every node. Docker has no such thing. */
@@ -29,11 +34,15 @@ public class ExplainResource {
   }
 
   @GET
-  public PlacementReport explain(@PathParam("id") String id) {
+  public PlacementReport explain(@PathParam("id") String id, @Context SecurityContext caller) {
     ClusterState state = proposals.read();
     SortedMap<NodeId, ShownStatus> shown = managers.shown();
-    return PlacementReport.of(
-        state, References.task(state, id).orThrow(), node -> takesTasks(shown, node));
+    Task task = References.task(state, id).orThrow();
+    PlacementReport report = PlacementReport.of(state, task, node -> takesTasks(shown, node));
+    // An engine's error may quote the environment or the arguments.
+    return caller.isUserInRole(ConsoleRole.ADMINISTRATOR.apiName())
+        ? report
+        : report.withErr(Texts.error(state, task));
   }
 
   private static boolean takesTasks(SortedMap<NodeId, ShownStatus> shown, NodeId node) {

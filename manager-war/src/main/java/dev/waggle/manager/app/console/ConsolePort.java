@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.ConsoleTls;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.object.Node;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -14,11 +15,14 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The console's listener, which is open only while there is a link or a session. Thread-safe. */
 public final class ConsolePort implements AutoCloseable {
@@ -134,9 +138,11 @@ public final class ConsolePort implements AutoCloseable {
     int first = Math.min(cluster + ABOVE_CLUSTER_PORT, HIGHEST_PORT - PORTS_TRIED + 1);
     String prefix = cluster + " ";
     Optional<String> before = KeptFile.read(kept);
+    Set<Integer> ofNodes = portsOfNodes();
     List<Integer> ports =
         IntStream.range(first, first + PORTS_TRIED)
             .boxed()
+            .filter(port -> !ofNodes.contains(port))
             .sorted(Comparator.comparing(port -> !before.equals(Optional.of(prefix + port + "\n"))))
             .toList();
     for (int port : ports) {
@@ -149,6 +155,16 @@ public final class ConsolePort implements AutoCloseable {
     throw new IllegalArgumentException(
         "no port from %d to %d is free on %s: start the node with --console ADDR:PORT"
             .formatted(first, first + PORTS_TRIED - 1, LOOPBACK));
+  }
+
+  /** A node on this machine may be stopped now, and needs its ports back. */
+  private Set<Integer> portsOfNodes() {
+    return sessions.state().stream()
+        .flatMap(state -> state.nodes().stream())
+        .map(Node::bookkeeping)
+        .flatMap(node -> Stream.concat(node.clusterAddr().stream(), node.raftAddr().stream()))
+        .map(Addressing::port)
+        .collect(Collectors.toSet());
   }
 
   private Optional<InetSocketAddress> tryPort(int port) {

@@ -120,6 +120,10 @@ public final class KnownSessions implements People {
         session.name(), session.role(), session.id(), hostname, isLocal(session.id()));
   }
 
+  Optional<ClusterState> state() {
+    return state.get();
+  }
+
   String hostname() {
     return hostname;
   }

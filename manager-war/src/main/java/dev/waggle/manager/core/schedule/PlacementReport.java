@@ -31,6 +31,10 @@ public record PlacementReport(
     nodes = List.copyOf(nodes);
   }
 
+  public PlacementReport withErr(Optional<String> shown) {
+    return new PlacementReport(task, service, state, desiredState, shown, nodes);
+  }
+
   /**
    * One node's answer.
    *

@@ -2,7 +2,10 @@ package dev.waggle.manager.adapter.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.object.ConsoleRole;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletOutputStream;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -75,6 +79,30 @@ class GateFilterTest {
       headers.put("X-Waggle-Forwarded-For", origin);
     }
     return filtered(Optional.of(secret), headers).orElseThrow();
+  }
+
+  @Test
+  void a_person_has_its_role_and_those_below_also_at_the_leader()
+      throws IOException, ServletException {
+    String anna =
+        new Caller.Person(
+                "anna", ConsoleRole.OPERATOR, new ConsoleSessionId("s".repeat(25)), "hôst 1", false)
+            .text();
+    List<String> roles =
+        List.of("viewer", "operator", "administrator", "manager", "client", "local");
+
+    assertThat(roles).filteredOn(seen(anna)::isUserInRole).containsExactly("viewer", "operator");
+    attributes.clear();
+    assertThat(roles)
+        .filteredOn(seen("node m manager c", anna)::isUserInRole)
+        .containsExactly("viewer", "operator");
+    assertThat(attributes).containsEntry(GateFilter.ACTOR, "anna @ h_st_1");
+    assertThat(roles).filteredOn(seen("local uid=0 pid=1")::isUserInRole).contains("administrator");
+    assertThat(roles)
+        .filteredOn(seen("node m manager c", "uid 0 @ m")::isUserInRole)
+        .contains("administrator");
+    assertThat(roles).filteredOn(seen("node w worker c", anna)::isUserInRole).isEmpty();
+    assertThat(roles).filteredOn(seen("anonymous 127.0.0.1")::isUserInRole).isEmpty();
   }
 
   @Test

@@ -86,6 +86,10 @@ public final class TestNode implements AutoCloseable {
   }
 
   public TestNode(String name, GateLimits limits) throws IOException {
+    this(name, limits, People.NONE);
+  }
+
+  public TestNode(String name, GateLimits limits, People people) throws IOException {
     dir = Files.createTempDirectory("gate");
     server = new FakeServer(secret, name);
     engine = new FakeEngine(dir.resolve("engine.sock"));
@@ -103,7 +107,7 @@ public final class TestNode implements AutoCloseable {
                 () -> tls,
                 shown -> worth,
                 clients,
-                People.NONE,
+                people,
                 () -> swarm),
             secret,
             limits);

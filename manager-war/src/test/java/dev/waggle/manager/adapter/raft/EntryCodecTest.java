@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.payload.Payloads;
+import dev.waggle.manager.core.session.LinkTerms;
+import dev.waggle.manager.core.session.Swarms;
 import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -70,6 +77,31 @@ class EntryCodecTest {
     assertThat(Arrays.copyOfRange(bytes, 1, bytes.length))
         .isEqualTo(EngineJson.log().toCbor(snapshot));
     assertThat(EntryCodec.decodeSnapshot(bytes)).isEqualTo(snapshot);
+  }
+
+  @Test
+  void older_versions_can_read_everything_until_the_state_has_format_3() {
+    for (long format = 1; format <= 3; format++) {
+      StoredObject cluster = Swarms.ofFormat(format).objects().findFirst().orElseThrow();
+      byte[] entry =
+          EntryCodec.encode(new Transaction(1, 1, List.of(), List.of(new Change.Put(cluster, 0))));
+      byte[] snapshot = EntryCodec.encode(new Snapshot(1, 1, 1, List.of(), List.of(cluster, NODE)));
+      assertThat(List.of(entry[0], snapshot[0])).containsOnly((byte) (format < 3 ? 1 : 2));
+    }
+  }
+
+  @Test
+  void a_session_survives_a_snapshot() {
+    ConsoleSession session =
+        new LinkTerms("anna", ConsoleRole.OPERATOR, Duration.ofHours(1))
+            .link(new ConsoleSessionId("s".repeat(25)), "code", "uid 0", Instant.EPOCH, 5)
+            .withProofHash(Optional.of("proof"));
+    Snapshot snapshot = new Snapshot(1, 1, 1, List.of(), List.of(session));
+
+    assertThat(
+            ClusterState.of(EntryCodec.decodeSnapshot(EntryCodec.encode(snapshot)))
+                .consoleSessions())
+        .containsExactly(session);
   }
 
   @Test

@@ -86,14 +86,17 @@ public final class PersonGuard {
    * The caller, unless it is a manager that forwards a request which the person may not send. The
    * leader may know more than that manager, and its table may be another version's.
    */
-  public static Caller checked(Caller caller, HttpRequest request, People people) {
+  public static Caller checked(Caller caller, HttpRequest request, Trust trust) {
     if (!caller.isManager()
         || !(caller.onBehalfOf(request.headers().get(Headers.FORWARDED_FOR))
             instanceof Caller.Person person)) {
       return caller;
     }
-    boolean valid = person.local() ? person.role() == ConsoleRole.VIEWER : people.holds(person);
-    return (valid ? refusal(person, request) : Optional.of(NO_SESSION))
+    boolean valid =
+        person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().holds(person);
+    // A former leader that has just restarted must not tell the page that its session is over.
+    Route.Refused unknown = trust.clients().isInformed() ? NO_SESSION : STARTING;
+    return (valid ? refusal(person, request) : Optional.of(unknown))
         .<Caller>map(refused -> new Caller.Barred(refused.status(), refused.message()))
         .orElse(caller);
   }

@@ -209,7 +209,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     Trust trust = gate.trust();
     Caller known = sender.apply(request).amongst(trust.managers());
     return PersonGuard.checked(
-        ClientGuard.checked(known, request, trust.clients()), request, trust.people());
+        ClientGuard.checked(known, request, trust.clients()), request, trust);
   }
 
   private static DockerAnswer malformed(Throwable cause) {

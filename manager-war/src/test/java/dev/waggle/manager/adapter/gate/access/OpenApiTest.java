@@ -51,9 +51,6 @@ class OpenApiTest {
           "POST " + Paths.SESSION + "/x/statuses",
           "GET " + Paths.SESSION + "/x/assignments");
 
-  private static final List<String> AWAITED =
-      List.of("", "ui", "view", "past", "plan", "what-if", "apply");
-
   private final ObjectMapper json = new ObjectMapper();
 
   /** Both by requests like {@code GET /nodes/x}. */
@@ -112,16 +109,11 @@ class OpenApiTest {
     assertThat(Routes.TABLE)
         .filteredOn(
             row ->
-                !row.path().contains("*")
-                    && !AWAITED.contains(
-                        row.path().isEmpty() ? "" : row.path().get(row.path().size() - 1)))
-        .filteredOn(
-            row ->
                 described.keySet().stream()
                     .noneMatch(request -> row.fits(method(request), segments(request))))
         .extracting(row -> String.join("/", row.path()))
-        .as("rows that only keep a path from the network")
-        .containsExactly("waggle/v1/local");
+        .as("the page's files, and rows that only keep a path from the network")
+        .containsExactly("", "ui", "waggle/v1/local");
     for (Field constant : Paths.class.getFields()) {
       String part = (String) constant.get(null);
       assertThat(document.get("paths").fieldNames())

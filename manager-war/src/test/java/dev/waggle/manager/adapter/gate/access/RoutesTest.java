@@ -2,6 +2,10 @@ package dev.waggle.manager.adapter.gate.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.adapter.gate.http.RequestPath;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.object.ConsoleRole;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +16,90 @@ class RoutesTest {
   private static final Caller MANAGER = new Caller.Node("m", Caller.Role.MANAGER, "c");
   private static final Caller WORKER = new Caller.Node("w", Caller.Role.WORKER, "c");
   private static final Caller STRANGER = new Caller.Anonymous("10.0.0.9");
+
+  private static final Caller VISITOR =
+      new Caller.Visitor("127.0.0.1", new Route.Refused(401, "no session"));
+
+  /** At the console: a request, the lowest role that may send it, and where it is served. */
+  private static final List<List<String>> AT_CONSOLE =
+      """
+      GET    /                                    any           H
+      GET    /ui/                                 any           H
+      GET    /ui/pages/a.js                       any           H
+      POST   /ui/x                                none          -
+      POST   /waggle/v1/console/session           any           H
+      GET    /waggle/v1/console/session           viewer        H
+      DELETE /waggle/v1/console/session           viewer        H
+      POST   /waggle/v1/console/links             administrator H
+      GET    /waggle/v1/console/sessions          administrator H
+      DELETE /waggle/v1/console/sessions/x        administrator H
+      POST   /waggle/v1/console/changes           none          -
+      GET    /waggle/v1/view/services/x           viewer        H
+      POST   /waggle/v1/view/services             none          -
+      GET    /waggle/v1/past/overview?at=1        viewer        H
+      GET    /waggle/v1/history                   viewer        H
+      GET    /waggle/v1/events                    viewer        H
+      GET    /waggle/v1/openapi                   viewer        H
+      GET    /waggle/v1/tasks/x/explain           viewer        L
+      GET    /waggle/v1/services/x/explain        viewer        L
+      GET    /waggle/v1/settings                  viewer        L
+      POST   /waggle/v1/plan                      viewer        L
+      POST   /waggle/v1/what-if                   viewer        L
+      GET    /services/x/logs?follow=1            viewer        L
+      GET    /v1.41/tasks/x/logs                  viewer        L
+      GET    /services/logs                       administrator L
+      DELETE /services/x/logs                     administrator L
+      POST   /waggle/v1/services/x/update         operator      L
+      POST   /waggle/v1/nodes/x/update            operator      L
+      POST   /waggle/v1/services/x/y/update       none          -
+      POST   /waggle/v1/apply                     administrator L
+      POST   /waggle/v1/secrets/x/replace         administrator L
+      POST   /waggle/v1/configs/x/replace         administrator L
+      POST   /waggle/v1/settings                  administrator L
+      GET    /waggle/v1/clients                   administrator L
+      DELETE /waggle/v1/clients/x                 administrator L
+      POST   /waggle/v1/clients                   none          -
+      GET    /services/x                          administrator L
+      POST   /services/x/update                   administrator L
+      POST   /nodes/x/update                      administrator L
+      GET    /tasks                               administrator L
+      POST   /secrets/create                      administrator L
+      GET    /configs/x                           administrator L
+      GET    /networks?scope=local                administrator L
+      POST   /networks/x/connect                  none          -
+      GET    /swarm                               none          -
+      GET    /swarm/unlockkey                     none          -
+      POST   /swarm/init                          none          -
+      POST   /swarm/join                          none          -
+      POST   /swarm/leave                         none          -
+      POST   /swarm/unlock                        none          -
+      GET    /_ping                               none          -
+      GET    /version                             none          -
+      GET    /info                                none          -
+      GET    /events                              none          -
+      GET    /waggle/v1/ca                        none          -
+      POST   /waggle/v1/join                      none          -
+      POST   /waggle/v1/renew                     none          -
+      POST   /waggle/v1/agent/session             none          -
+      GET    /waggle/v1/raft/epoch                none          -
+      GET    /waggle/v1/raft/probe                none          -
+      POST   /waggle/v1/seat/take                 none          -
+      GET    /waggle/v1/local/x                   none          -
+      GET    /waggle/v1/unknown                   none          -
+      GET    /health                              none          -
+      GET    /metrics                             none          -
+      GET    /openapi                             none          -
+      GET    /containers/json                     none          -
+      POST   /containers/x/exec                   none          -
+      GET    /agent/x                             none          -
+      """
+          .lines()
+          .map(line -> List.of(line.split(" +")))
+          .toList();
+
+  private static Caller person(ConsoleRole role) {
+    return new Caller.Person("anna", role, new ConsoleSessionId("s".repeat(25)), "host1", false);
+  }
 
   /** H here, L at the leader, E at the engine, - refused with 403. */
   private static String letter(Caller caller, String method, String target) {
@@ -64,6 +152,12 @@ class RoutesTest {
     "GET,    /waggle/v1/local/x,        H, -, -, -",
     "GET,    /waggle/v1/history,        H, H, -, -",
     "GET,    /waggle/v1/settings,       L, L, -, -",
+    "POST,   /waggle/v1/console/links,  H, -, -, -",
+    "POST,   /waggle/v1/console/session, H, -, -, -",
+    "GET,    /waggle/v1/console/sessions, H, -, -, -",
+    "POST,   /waggle/v1/console/changes, L, L, -, -",
+    "GET,    /waggle/v1/view/nodes,     H, H, -, -",
+    "GET,    /ui/,                      E, -, -, -",
     "GET,    /health/ready,             H, -, -, -",
     "GET,    /metrics?scope=base,       H, -, -, -",
     "GET,    /openapi,                  H, -, -, -",
@@ -120,6 +214,65 @@ class RoutesTest {
           .isInstanceOfSatisfying(
               Route.Refused.class, refused -> assertThat(refused.status()).isEqualTo(400));
     }
+  }
+
+  @Test
+  void each_role_gets_its_rows_and_no_other() {
+    for (List<String> line : AT_CONSOLE) {
+      boolean open = line.get(2).equals("any");
+      assertThat(Routes.of(VISITOR, line.get(0), line.get(1), Routes.Wish.NOTHING))
+          .as("%s", line)
+          .isEqualTo(open ? new Route.Here() : new Route.Refused(401, "no session"));
+      for (ConsoleRole role : ConsoleRole.values()) {
+        open |= line.get(2).equals(role.apiName());
+        assertThat(letter(person(role), line.get(0), line.get(1)))
+            .as("%s for %s", line, role)
+            .isEqualTo(open ? line.get(3) : "-");
+      }
+    }
+  }
+
+  @Test
+  void every_row_of_the_table_is_tried_for_the_console() {
+    List<Routes.Row> deciding =
+        AT_CONSOLE.stream()
+            .map(
+                line ->
+                    Routes.TABLE.stream()
+                        .filter(
+                            row ->
+                                row.fits(line.get(0), RequestPath.ofRouted(line.get(1)).segments()))
+                        .findFirst()
+                        .orElseThrow())
+            .toList();
+    assertThat(deciding).containsAll(Routes.TABLE);
+  }
+
+  @Test
+  void no_row_leads_a_person_to_the_engine_or_the_swarms_own_routes() {
+    for (Routes.Row row : Routes.TABLE) {
+      String path = "/" + String.join("/", row.path()) + (row.below() ? "/x" : "");
+      for (String method : List.of("GET", "HEAD", "POST", "PUT", "DELETE")) {
+        assertThat(letter(person(ConsoleRole.ADMINISTRATOR), method, path))
+            .as("%s %s", method, path)
+            .matches(path.startsWith("/swarm") ? "-" : "[-HL]");
+      }
+    }
+  }
+
+  @Test
+  void a_person_reads_stale_but_cannot_hide_a_slash() {
+    Caller viewer = person(ConsoleRole.VIEWER);
+    assertThat(Routes.of(viewer, "GET", "/waggle/v1/settings", Routes.Wish.STALE_READ))
+        .isEqualTo(new Route.Here());
+    assertThat(Routes.of(viewer, "GET", "/services/a%2Fb/logs", Routes.Wish.NOTHING))
+        .isEqualTo(new Route.Refused(400, "the path must not contain an encoded /"));
+  }
+
+  @Test
+  void a_remote_client_makes_no_link() {
+    assertThat(letter(new Caller.Client("ci", "k"), "POST", "/waggle/v1/console/links"))
+        .isEqualTo("-");
   }
 
   @Test

@@ -1,0 +1,118 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.manager.adapter.gate.Answer;
+import dev.waggle.manager.adapter.gate.TestNode;
+import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.session.Asker;
+import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.SessionChange;
+import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.session.SignIn;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.api.LinkGrant;
+import dev.waggle.model.api.LinkRequest;
+import dev.waggle.model.object.ConsoleRole;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** A manager's console with a real gate. Its leader is the real commands, on a state in memory. */
+final class ConsoleManager implements AutoCloseable {
+  static final Asker ROOT = new Asker("uid 0 @ " + Clusters.id("leader"), Optional.empty());
+
+  /** The two halves of a session, as header lines. */
+  record Browser(String id, String cookie, String key) {
+    String[] with(String... more) {
+      return Stream.concat(Stream.of(cookie, key), Stream.of(more)).toArray(String[]::new);
+    }
+  }
+
+  final TestNode node;
+  final KnownSessions sessions;
+  final ConsolePort port;
+  final List<SessionChange> sent = new CopyOnWriteArrayList<>();
+  volatile ClusterState state;
+  volatile Instant now = Clusters.WALL_CLOCK;
+  volatile boolean hasLeader = true;
+  volatile boolean isManager = true;
+
+  ConsoleManager(ClusterState state, ConsoleOptions options, Path directory, GateLimits limits)
+      throws IOException {
+    this.state = state;
+    sessions =
+        new KnownSessions(
+            () -> Optional.of(this.state).filter(any -> isManager), "host1", () -> now);
+    node = new TestNode("one", limits, sessions);
+    node.leaders.thisNode();
+    port =
+        new ConsolePort(
+            options,
+            directory,
+            () -> node.gate,
+            sessions,
+            new ConsoleCertificate(options, directory, names -> Optional.empty()));
+  }
+
+  ConsoleDesk desk(Asker asker) {
+    LocalSwarm self =
+        new LocalSwarm(
+            LocalSwarm.State.ACTIVE,
+            Optional.of(Clusters.nodeId("leader")),
+            "10.0.0.1",
+            isManager,
+            "",
+            List.of(new LocalSwarm.RemoteManager("m", "10.0.0.7:2377")),
+            List.of());
+    return new Reception(
+        new Reception.Parts(sessions, port, this::store, () -> state, () -> self), asker);
+  }
+
+  private void store(SessionChange change) {
+    if (!hasLeader) {
+      throw new RejectedException(Undecided.NO_LEADER);
+    }
+    sent.add(change);
+    Draft draft = new Draft(state);
+    SessionCommands.of(change).decide(draft, Clusters.at(0)).orThrow();
+    state = Clusters.committed(draft, Clusters.at(0));
+  }
+
+  LinkGrant link(ConsoleRole role) {
+    return desk(ROOT)
+        .link(new LinkRequest(Optional.of("anna"), Optional.of(role.apiName()), Optional.empty()));
+  }
+
+  Browser signIn(ConsoleRole role) {
+    ConsoleDesk.Opened opened = desk(ROOT).open(new SignIn(link(role).code(), false));
+    return new Browser(
+        opened.session().id().value(),
+        "Cookie: other=1; " + opened.setCookie().substring(0, opened.setCookie().indexOf(';')),
+        "X-Waggle-Key: " + opened.session().key().orElseThrow());
+  }
+
+  Wire connect() throws IOException {
+    return Wire.tcp(port.open().address());
+  }
+
+  Answer get(String target, String... headers) throws IOException {
+    try (Wire wire = connect()) {
+      return wire.get(target, headers);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    port.close();
+    node.close();
+  }
+}

@@ -1,0 +1,116 @@
+package dev.waggle.manager.core.cluster;
+
+import static dev.waggle.manager.core.session.Swarms.OLDER;
+import static dev.waggle.manager.core.session.Swarms.UPGRADED;
+import static dev.waggle.manager.core.session.Swarms.member;
+import static dev.waggle.manager.core.session.Swarms.ofFormat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.network.NetworkUpgrade;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Role;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class StateFormatTest {
+  private static final Command<Boolean> STORE =
+      (draft, context) ->
+          StateFormat.require(draft, context, "this")
+              .<Verdict<Boolean>>map(Verdict::refused)
+              .orElse(Verdict.accepted(true));
+
+  private static long format(Desk desk) {
+    return desk.state().cluster().orElseThrow().bookkeeping().format();
+  }
+
+  private static Node node(Desk desk, String name) {
+    return desk.state().nodes().get(Clusters.nodeId(name)).orElseThrow();
+  }
+
+  private static Command<Admitted> join(String name, Role role, OptionalLong reads) {
+    return StateFormat.admitting(
+        role,
+        reads,
+        ClusterCommands.admit(
+            new NewNode(
+                Clusters.nodeId(name),
+                role,
+                Availability.ACTIVE,
+                "pem",
+                NodeDescription.EMPTY,
+                name + ":2377",
+                Optional.of(name + ":2378").filter(any -> role == Role.MANAGER))));
+  }
+
+  @Test
+  void format_2_is_raised_once_every_manager_reads_the_next_whatever_the_workers_run() {
+    Desk desk =
+        new Desk(
+            ofFormat(2),
+            member("leader", Role.MANAGER, OLDER),
+            member("m2", Role.MANAGER, UPGRADED),
+            member("w", Role.WORKER, OLDER));
+    desk.done(STORE);
+    assertThat(format(desk)).isEqualTo(3);
+  }
+
+  @Test
+  void an_older_manager_is_named_and_so_is_an_older_worker_that_is_to_become_one() {
+    Desk desk =
+        new Desk(ofFormat(2), member("m2", Role.MANAGER, OLDER), member("w", Role.WORKER, OLDER));
+    Node worker = node(desk, "w");
+    assertThat(OlderManagers.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
+    desk.done(
+        (draft, context) -> {
+          draft.put(worker.withSpec(worker.spec().withRole(Role.MANAGER)));
+          return Verdict.accepted(true);
+        });
+    assertThat(desk.refused(() -> STORE)).contains("such a version: m2, w; upgrade and start them");
+  }
+
+  @Test
+  void format_1_gets_its_ingress_network_first() {
+    Desk desk = new Desk(ofFormat(1), member("m2", Role.MANAGER, UPGRADED));
+    for (int round = 0; round < 2; round++) {
+      assertThat(desk.refused(() -> STORE)).contains("upgrade to be complete");
+      desk.done(
+          (draft, context) -> {
+            NetworkUpgrade.step(draft, node -> true, context);
+            return Verdict.accepted(true);
+          });
+    }
+    desk.done(STORE);
+    assertThat(format(desk)).isEqualTo(3);
+    assertThat(desk.state().holdings().ingress()).isPresent();
+    assertThat(NetworkUpgrade.isAwaited(desk.state())).isFalse();
+  }
+
+  @Test
+  void a_manager_that_has_just_joined_counts_by_its_request() {
+    Desk desk = new Desk(ofFormat(2));
+    desk.done(join("m2", Role.MANAGER, UPGRADED));
+    assertThat(StateFormat.refusal(desk.state(), "", "this")).isEmpty();
+    desk.done(join("m3", Role.MANAGER, OLDER));
+    assertThat(desk.refused(() -> STORE)).contains("have not reported");
+  }
+
+  @Test
+  void afterwards_an_older_node_can_only_be_a_worker() {
+    Desk desk =
+        new Desk(
+            ofFormat(3), member("old", Role.WORKER, OLDER), member("new", Role.WORKER, UPGRADED));
+    assertThat(desk.refused(() -> join("m2", Role.MANAGER, OLDER))).contains("join as a worker");
+    desk.done(join("w2", Role.WORKER, OLDER));
+    desk.done(join("m3", Role.MANAGER, UPGRADED));
+    assertThat(OlderManagers.refusal(desk.state(), node(desk, "old"), Role.MANAGER)).isPresent();
+    assertThat(OlderManagers.refusal(desk.state(), node(desk, "old"), Role.WORKER)).isEmpty();
+    assertThat(OlderManagers.refusal(desk.state(), node(desk, "new"), Role.MANAGER)).isEmpty();
+  }
+}
