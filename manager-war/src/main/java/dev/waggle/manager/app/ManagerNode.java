@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.GateConfig;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.events.EventSources;
+import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.history.HistoryFollowing;
 import dev.waggle.manager.adapter.history.HistoryProjector;
@@ -109,7 +110,7 @@ final class ManagerNode implements AutoCloseable {
             secret);
     gate.callNodesOf(membership.current()::known);
     this.views = membership.newViews();
-    gate.streamViewsOf(views);
+    gate.streamViewsOf(views, ViewStreams.PERIOD);
   }
 
   /**

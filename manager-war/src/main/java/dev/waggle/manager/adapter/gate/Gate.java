@@ -47,7 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
-  private static final Duration VIEW_PERIOD = Duration.ofMillis(500);
   private static final int CONNECTIONS_PER_CALL = 4;
   private static final int IO_THREADS = 2;
   private static final Logger LOG = System.getLogger(Gate.class.getName());
@@ -58,7 +57,7 @@ public final class Gate implements AutoCloseable {
   private final GateContext context;
   private final ServerProbe serverProbe;
   private final NodeCalls calls;
-  private final ViewStreams views = new ViewStreams(VIEW_PERIOD);
+  private final ViewStreams views = new ViewStreams();
   private volatile Optional<SharedSocket> socketForContainers = Optional.empty();
   private Optional<SocketListener> localListener = Optional.empty();
   private Optional<SocketListener> containersListener = Optional.empty();
@@ -183,9 +182,9 @@ public final class Gate implements AutoCloseable {
     calls.follow(state);
   }
 
-  /** Lets clients follow these views. */
-  public void streamViewsOf(ViewSource source) {
-    views.follow(source);
+  /** Lets clients follow these views, which are computed once in each period. */
+  public void streamViewsOf(ViewSource source, Duration period) {
+    views.follow(source, period);
   }
 
   private synchronized void forgetLocal() {

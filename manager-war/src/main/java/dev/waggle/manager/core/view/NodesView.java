@@ -8,6 +8,7 @@ import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.manager.core.view.survey.Texts;
 import dev.waggle.manager.core.view.survey.Units;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
@@ -113,11 +114,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
         Amount.cpu(judged, survey.checks()),
         Amount.memory(judged, survey.checks()),
         survey.placedOn(node.id()).size(),
-        survey
-            .facts()
-            .managers()
-            .filter(any -> !node.hostname().isEmpty())
-            .map(any -> node.bookkeeping().trust().isPresent() ? "current" : "older"),
+        waggle(survey, node),
         node.description().engine().engineVersion().map(Texts::cut),
         platform
             .os()
@@ -125,5 +122,12 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
         Texts.names(judged.labels(), LABELS),
         judged.why(survey),
         judged.since());
+  }
+
+  private static Optional<String> waggle(Survey survey, Node node) {
+    long format = node.bookkeeping().readsFormat().orElse(0);
+    return survey.facts().managers()
+        .filter(any -> !node.hostname().isEmpty())
+        .map(any -> format == Cluster.FORMAT ? "current" : format < Cluster.FORMAT ? "older" : "newer");
   }
 }

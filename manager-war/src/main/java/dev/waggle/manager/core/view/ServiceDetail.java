@@ -64,7 +64,7 @@ public record ServiceDetail(
                 why ->
                     why.refusals().stream()
                         .limit(REFUSALS)
-                        .map(one -> new NodeRefusal(Ref.of(one.node()), why.answer(one))))
+                        .map(one -> new NodeRefusal(Ref.of(one.node()), one.text().get())))
             .toList();
     return new ServiceDetail(
         judged.summary(),

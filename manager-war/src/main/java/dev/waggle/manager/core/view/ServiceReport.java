@@ -1,20 +1,17 @@
 package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.orchestrator.TaskFactory;
-import dev.waggle.manager.core.schedule.NodeChecks;
 import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.Health;
-import dev.waggle.manager.core.view.survey.NodeHealth;
+import dev.waggle.manager.core.view.survey.Refusals;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.SlotChain;
 import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.manager.core.view.survey.Waiting;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.RetainedSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Why a service does not run as wanted, and what would help.
@@ -40,25 +37,8 @@ public record ServiceReport(
   public record NodeAnswer(Ref node, boolean accepts, String text) {}
 
   static ServiceReport of(Survey survey, ServiceHealth service) {
-    RetainedSpec spec = TaskFactory.retainedSpec(service.service());
-    Function<Node, Optional<NodeChecks.Refused>> check = survey.checks().of(spec);
-    List<NodeAnswer> nodes =
-        survey.nodes().stream()
-            .limit(NODES)
-            .map(NodeHealth::node)
-            .map(
-                node ->
-                    check
-                        .apply(node)
-                        .map(
-                            refused ->
-                                new NodeAnswer(
-                                    Ref.of(node),
-                                    false,
-                                    Waiting.answer(
-                                        survey, spec.taskTemplate().reservations(), refused)))
-                        .orElseGet(() -> new NodeAnswer(Ref.of(node), true, "has room for a task")))
-            .toList();
+    Refusals refusals = new Refusals(survey, TaskFactory.retainedSpec(service.service()));
+    List<NodeAnswer> nodes = survey.nodes().stream().limit(NODES).map(one -> answer(one.node(), refusals)).toList();
     List<Attempt> notable =
         service.attempts().stream()
             .filter(
@@ -82,5 +62,10 @@ public record ServiceReport(
             .map(attempt -> TasksView.row(survey, service, attempt))
             .toList(),
         Math.max(0, notable.size() - SLOTS));
+  }
+
+  private static NodeAnswer answer(Node node, Refusals refusals) {
+    Optional<String> refusal = refusals.by(node).map(one -> one.text().get());
+    return new NodeAnswer(Ref.of(node), refusal.isEmpty(), refusal.orElse("has room for a task"));
   }
 }

@@ -19,7 +19,6 @@ import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +32,7 @@ public final class TestHandlers {
     HandlerTable table =
         Handlers.of(
             new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
-            new ViewStreams(Duration.ofSeconds(1)),
+            new ViewStreams(),
             (node, session, beat, answer) -> {},
             GateLimits.DEFAULTS,
             new NodeCalls(1),

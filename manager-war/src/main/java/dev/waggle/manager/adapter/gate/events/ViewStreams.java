@@ -34,6 +34,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * newest answer when it reads again, and none of those in between.
  */
 public final class ViewStreams implements Handler, AutoCloseable {
+  /** Twice a second. */
+  public static final Duration PERIOD = Duration.ofMillis(500);
+
   static final int PLACES = 100;
   static final String EVENT_STREAM = "text/event-stream";
 
@@ -44,7 +47,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
   private final EventExecutor thread =
       new DefaultEventExecutor(new DefaultThreadFactory("gate-views", true));
   private final AtomicBoolean greeting = new AtomicBoolean();
-  private final Duration period;
+  private volatile Duration period = PERIOD;
   private volatile ViewSource source =
       () -> {
         throw new RejectedException(Rejection.unavailable(LocalSwarm.IN_NO_SWARM));
@@ -57,14 +60,11 @@ public final class ViewStreams implements Handler, AutoCloseable {
   /**
    * Begins no thread before the first stream.
    *
-   * @param period between two rounds
+   * @param between two rounds
    */
-  public ViewStreams(Duration period) {
-    this.period = period;
-  }
-
-  public void follow(ViewSource views) {
+  public void follow(ViewSource views, Duration between) {
     source = views;
+    period = between;
   }
 
   @Override

@@ -2,9 +2,11 @@ package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.model.spec.Resources;
 import java.math.RoundingMode;
-import java.util.Optional;
 
-/** The two resources that every node has, with the words for a lack of them. */
+/**
+ * The two resources that every node has, with the words for a lack of them. Needs are rounded up
+ * and what is free down, so that the two never read the same.
+ */
 enum Scarce {
   MEMORY,
   CPU;
@@ -13,41 +15,35 @@ enum Scarce {
     return Math.max(0, this == MEMORY ? resources.memoryBytesOrZero() : resources.nanoCpusOrZero());
   }
 
-  /** Needs are rounded up and what is free down, so that the two never read the same. */
   private String text(long amount, RoundingMode rounding) {
     return this == MEMORY ? Units.bytes(amount, rounding) : Units.cpus(amount) + " CPU";
   }
 
+  private String ofWhat() {
+    return this == MEMORY ? " of memory" : "";
+  }
+
+  /** "512 MB of memory". */
   String need(Resources needed) {
-    return text(of(needed), RoundingMode.UP) + (this == MEMORY ? " of memory" : "");
+    return text(of(needed), RoundingMode.UP) + ofWhat();
   }
 
   String free(Resources free) {
     return text(of(free), RoundingMode.DOWN);
   }
 
-  /** The share of the need that is missing. */
+  /** The share of the need that is missing; 0 if there is enough. */
   double shortfall(Resources free, Resources needed) {
-    return of(needed) > of(free) ? 1 - (double) of(free) / of(needed) : 0;
+    return of(needed) > of(free) ? (double) (of(needed) - of(free)) / of(needed) : 0;
   }
 
-  /** "290 MB of memory free, 512 MB needed"; empty if there is enough. */
-  Optional<String> lack(Resources free, Resources needed) {
-    return of(needed) > of(free)
-        ? Optional.of(
-            free(free)
-                + (this == MEMORY ? " of memory" : "")
-                + " free, "
-                + text(of(needed), RoundingMode.UP)
-                + " needed")
-        : Optional.empty();
+  /** "290 MB of memory free, 512 MB needed". */
+  String lack(Resources free, Resources needed) {
+    return free(free) + ofWhat() + " free, " + text(of(needed), RoundingMode.UP) + " needed";
   }
 
-  /** "202 MB less memory"; empty if there is enough. */
-  Optional<String> less(Resources free, Resources needed) {
-    long missing = of(needed) - of(free);
-    return missing > 0
-        ? Optional.of(text(missing, RoundingMode.UP) + (this == MEMORY ? " less memory" : " less"))
-        : Optional.empty();
+  /** "202 MB less memory". */
+  String less(Resources free, Resources needed) {
+    return text(of(needed) - of(free), RoundingMode.UP) + (this == MEMORY ? " less memory" : " less");
   }
 }

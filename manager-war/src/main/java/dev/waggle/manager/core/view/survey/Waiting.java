@@ -2,18 +2,14 @@ package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.schedule.FreeResources;
 import dev.waggle.manager.core.schedule.NodeChecks;
-import dev.waggle.model.constraint.Constraint;
-import dev.waggle.model.constraint.ConstraintMatcher;
-import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.manager.core.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.Placement;
-import dev.waggle.model.spec.Resources;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,265 +25,147 @@ import java.util.stream.Stream;
  * there are. Of a service with a task on each node, only the nodes where one waits are asked.
  */
 public final class Waiting {
-  private static final int NODES_IN_A_ROW = 3;
+  private static final int NAMED_NODES = 3;
 
   private final Survey survey;
-  private final ServiceHealth service;
+  private final String service;
   private final Task task;
-  private final Optional<RetainedSpec> spec;
-  private final Resources needed;
-  private final Map<NodeId, NodeChecks.Refused> refusals = new LinkedHashMap<>();
+  private final Map<NodeId, Refusals.Refusal> byNode = new LinkedHashMap<>();
   private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
 
-  /** False where the allocator holds the task back, or a node takes it by now. */
-  private final boolean refusedByAll;
+  /**
+   * Empty where the task's own error tells more: the allocator holds it back, or a node would take
+   * it by now.
+   */
+  private final Optional<Refusals> refusals;
 
   Waiting(Survey survey, ServiceHealth service, Task task) {
     this.survey = survey;
-    this.service = service;
+    this.service = service.name();
     this.task = task;
-    this.spec = survey.state().specOf(task);
-    this.needed = spec.map(known -> known.taskTemplate().reservations()).orElse(Resources.NONE);
-    List<Node> asked = asked();
-    spec.filter(any -> task.state() == TaskState.PENDING)
-        .map(survey.checks()::of)
-        .ifPresent(
-            check ->
-                asked.stream()
-                    .flatMap(node -> check.apply(node).stream())
-                    .sorted(Comparator.comparing(this::isRuledOut))
-                    .forEach(refused -> refusals.put(refused.node().id(), refused)));
-    this.refusedByAll = !asked.isEmpty() && refusals.size() == asked.size();
+    List<Node> asked = asked(survey, service);
+    Optional<Refusals> known =
+        survey.state().specOf(task).filter(any -> task.state() == TaskState.PENDING).map(spec -> new Refusals(survey, spec));
+    List<Refusals.Refusal> all =
+        known.stream().flatMap(of -> asked.stream().flatMap(node -> of.by(node).stream()).sorted(of.nearestFirst())).toList();
+    this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
+    if (refusals.isPresent()) {
+      all.forEach(one -> byNode.put(one.node().id(), one));
+    }
   }
 
-  private List<Node> asked() {
+  private static List<Node> asked(Survey survey, ServiceHealth service) {
     Set<NodeId> bound = new HashSet<>();
-    if (task.nodeId().isPresent()) {
-      service.in(Attempt.Phase.WAITS).forEach(one -> one.task().nodeId().ifPresent(bound::add));
-    }
+    service.in(Attempt.Phase.WAITS).forEach(one -> one.task().nodeId().ifPresent(bound::add));
     return survey.nodes().stream()
         .map(NodeHealth::node)
-        .filter(node -> bound.isEmpty() || bound.contains(node.id()))
+        .filter(node -> !Place.isOnNodes(service.service()) || bound.contains(node.id()))
         .toList();
   }
 
-  /**
-   * The scheduler checks resources before constraints. But a node that the service may not use is
-   * no answer to "where is the most free", so it does not count as short of them.
-   */
-  private NodeChecks.Cause cause(NodeChecks.Refused refused) {
-    return refused.cause() == NodeChecks.Cause.RESOURCES
-            && unmet(refused.node()).findAny().isPresent()
-        ? NodeChecks.Cause.CONSTRAINTS
-        : refused.cause();
-  }
-
-  private boolean isRuledOut(NodeChecks.Refused refused) {
-    NodeChecks.Cause cause = cause(refused);
-    return cause == NodeChecks.Cause.UNAVAILABLE || cause == NodeChecks.Cause.CONSTRAINTS;
-  }
-
-  private Stream<Constraint> unmet(Node node) {
-    return constraints.get().stream().filter(one -> !ConstraintMatcher.matches(node, List.of(one)));
-  }
-
-  private final Once<List<Constraint>> constraints =
-      new Once<>(
-          () -> ConstraintParser.parseAll(placement().constraintsOrEmpty()).orElse(List.of()));
-
-  private Placement placement() {
-    return spec.map(known -> known.taskTemplate().placementOrDefault()).orElse(Placement.ANYWHERE);
-  }
-
-  /** Those that came closest first. */
-  public Collection<NodeChecks.Refused> refusals() {
-    return refusedByAll ? refusals.values() : List.of();
+  /** The nodes' answers, the nearest to taking a task first. */
+  public Collection<Refusals.Refusal> refusals() {
+    return byNode.values();
   }
 
   /** What stands in the row of a task that waits. */
   public String of(Task waiting) {
-    if (!refusedByAll) {
+    if (refusals.isEmpty()) {
       return Texts.error(survey.state(), waiting).orElse("");
     }
-    return waiting.nodeId().map(refusals::get).map(this::named).orElseGet(firstAnswers::get);
+    return waiting.nodeId().map(byNode::get).map(Refusals.Refusal::named).orElseGet(firstAnswers::get);
   }
 
   private String firstAnswers() {
-    int more = refusals.size() - NODES_IN_A_ROW;
-    return Texts.cut(
-            refusals.values().stream()
-                .limit(NODES_IN_A_ROW)
-                .map(this::named)
-                .collect(Collectors.joining(" · ")))
+    int more = byNode.size() - NAMED_NODES;
+    return Texts.cut(refusals().stream().limit(NAMED_NODES).map(Refusals.Refusal::named).collect(Collectors.joining(" · ")))
         + (more > 0 ? " · " + Units.count(more, "more node") : "");
   }
 
-  private String named(NodeChecks.Refused refused) {
-    return Texts.name(refused.node()) + ": " + answer(survey, needed, refused);
-  }
-
-  public String answer(NodeChecks.Refused refused) {
-    return answer(survey, needed, refused);
-  }
-
-  /** One node's answer with its numbers. */
-  public static String answer(Survey survey, Resources needed, NodeChecks.Refused refused) {
-    if (refused.cause() == NodeChecks.Cause.UNAVAILABLE) {
-      return NodeHealth.of(refused.node(), survey.facts()).state();
-    }
-    List<String> lacks =
-        Stream.of(Scarce.values())
-            .filter(any -> refused.cause() == NodeChecks.Cause.RESOURCES)
-            .flatMap(scarce -> scarce.lack(survey.checks().free(refused.node()), needed).stream())
-            .toList();
-    return lacks.isEmpty() ? Texts.cut(refused.detail().get()) : String.join("; ", lacks);
-  }
-
   /** The end of "2 of 5 tasks wait: …". */
-  public String summary() {
-    if (!refusedByAll) {
-      return Texts.error(survey.state(), task).orElse("");
+  String summary() {
+    if (refusals.isEmpty() || task.nodeId().isPresent()) {
+      return of(task);
     }
-    NodeChecks.Refused closest = closest();
-    if (task.nodeId().isPresent()) {
-      return named(closest);
+    Refusals of = refusals.get();
+    Refusals.Refusal nearest = nearest();
+    boolean allCount = refusals().stream().allMatch(one -> one.eligible() && !one.isUnavailable());
+    String node = allCount ? "node" : "eligible node";
+    if (!nearest.eligible()) {
+      return "no node meets " + unmet(of);
     }
-    String others =
-        refusals.values().stream().anyMatch(this::isRuledOut) ? "eligible node" : "node";
-    return switch (cause(closest)) {
+    return switch (nearest.cause()) {
       case UNAVAILABLE ->
-          isOnlyMatch(closest)
-              ? "only " + named(closest).replaceFirst(": ", " meets the constraints, and it is ")
-              : "no node is Ready and active";
-      case RESOURCES ->
-          scarce(closest)
-              .map(
-                  scarce ->
-                      "no %s has %s free; the most is %s on %s"
-                          .formatted(
-                              others,
-                              scarce.need(needed),
-                              scarce.free(free(closest)),
-                              Texts.name(closest.node())))
-              .orElseGet(() -> "no " + others + " has enough free; " + named(closest));
-      case CONSTRAINTS -> "no node meets " + Texts.cut(unmetByAll());
-      case MAX_REPLICAS ->
-          "each "
-              + others
-              + " has the limit of "
-              + Units.count(placement().maxReplicasOrZero(), "replica");
-      case HOST_PORT -> "its host port is taken on each " + others;
-      case PLATFORM, OTHER -> named(closest);
+          refusals().stream().filter(Refusals.Refusal::eligible).count() == 1
+              ? "only %s is eligible, and it is %s".formatted(nearest.name(), nearest.text().get())
+              : "no eligible node is Ready and active";
+      case RESOURCES -> shortage(of, node);
+      case MAX_REPLICAS -> "each " + node + " has the limit of " + Units.count(of.placement().maxReplicasOrZero(), "replica");
+      case HOST_PORT -> "its host port is taken on each " + node;
+      case CONSTRAINTS, PLATFORM, OTHER -> "no node takes it; " + nearest.named();
     };
   }
 
-  private boolean isOnlyMatch(NodeChecks.Refused refused) {
-    return !constraints.get().isEmpty()
-        && refusals.values().stream()
-            .filter(one -> unmet(one.node()).findAny().isEmpty())
-            .toList()
-            .equals(List.of(refused));
-  }
-
-  private String unmetByAll() {
-    List<Constraint> nowhere =
-        constraints.get().stream()
-            .filter(
-                one ->
-                    refusals.values().stream()
-                        .noneMatch(
-                            refused -> ConstraintMatcher.matches(refused.node(), List.of(one))))
-            .toList();
-    return (nowhere.isEmpty() ? constraints.get() : nowhere)
-        .stream().map(Constraint::toString).collect(Collectors.joining(" and "));
-  }
-
-  /** The node that is nearest to taking a task: one that meets the constraints, if there is one. */
-  private NodeChecks.Refused closest() {
-    return refusals.values().stream()
-        .min(
-            Comparator.<NodeChecks.Refused, Boolean>comparing(
-                    one -> unmet(one.node()).findAny().isPresent())
-                .thenComparing(one -> one.cause() == NodeChecks.Cause.UNAVAILABLE)
-                .thenComparingDouble(this::shortfall))
-        .orElseThrow();
-  }
-
-  private double shortfall(NodeChecks.Refused refused) {
-    return refused.cause() != NodeChecks.Cause.RESOURCES
-        ? Double.MAX_VALUE
-        : Stream.of(Scarce.values())
-            .mapToDouble(scarce -> scarce.shortfall(free(refused), needed))
-            .sum();
-  }
-
-  private Optional<Scarce> scarce(NodeChecks.Refused refused) {
-    return Stream.of(Scarce.values())
-        .filter(scarce -> scarce.lack(free(refused), needed).isPresent())
-        .findFirst();
-  }
-
-  private Resources free(NodeChecks.Refused refused) {
-    return survey.checks().free(refused.node());
+  /** One resource is named only if it is short on every node that counts. */
+  private String shortage(Refusals of, String node) {
+    List<Refusals.Refusal> candidates = refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
+    for (Scarce scarce : Scarce.values()) {
+      Refusals.Refusal most = Collections.min(candidates, Comparator.comparingDouble(one -> scarce.shortfall(of.free(one.node()), of.needed())));
+      if (of.scarce(most.node()).contains(scarce)) {
+        return "no %s has %s free; the most is %s on %s".formatted(node, scarce.need(of.needed()), scarce.free(of.free(most.node())), most.name());
+      }
+    }
+    return "no " + node + " has room; " + nearest().named();
   }
 
   /** What would help, a sentence each. */
   public List<String> help() {
-    if (!refusedByAll) {
-      return List.of();
+    return refusals.map(of -> Stream.concat(comebacks(of), changes(of)).toList()).orElse(List.of());
+  }
+
+  private Stream<String> comebacks(Refusals of) {
+    return refusals().stream()
+        .filter(one -> one.isUnavailable() && one.eligible() && isLargeEnough(of, one))
+        .limit(NAMED_NODES)
+        .map(one -> one.node().spec().availabilityOrDefault() == Availability.ACTIVE ? "Bring " + one.name() + " back." : "Set " + one.name() + " to active.");
+  }
+
+  private Stream<String> changes(Refusals of) {
+    Refusals.Refusal nearest = nearest();
+    return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {
+      case RESOURCES -> Stream.concat(reserveLess(of, nearest).stream(), Stream.of(moreRoom(of)));
+      case CONSTRAINTS -> Stream.of("Label or add a node so that it meets " + unmet(of) + ".", "Change the constraints of " + service + ".");
+      case MAX_REPLICAS -> Stream.of("Raise --replicas-max-per-node.", "Add a node.");
+      case HOST_PORT -> Stream.of("Publish the port in ingress mode.", "Add a node.");
+      case PLATFORM -> Stream.of("Use an image that exists for the nodes' platform.");
+      case UNAVAILABLE, OTHER -> Stream.of();
+    };
+  }
+
+  private Optional<String> reserveLess(Refusals of, Refusals.Refusal nearest) {
+    String less =
+        of.scarce(nearest.node()).stream().map(scarce -> scarce.less(of.free(nearest.node()), of.needed())).collect(Collectors.joining(" and "));
+    return less.isEmpty() ? Optional.empty() : Optional.of("Reserve %s for %s: then %s has room for a task.".formatted(less, service, nearest.name()));
+  }
+
+  private String moreRoom(Refusals of) {
+    Optional<Refusals.Refusal> large =
+        refusals().stream().filter(one -> one.cause() == NodeChecks.Cause.RESOURCES && isLargeEnough(of, one)).findFirst();
+    if (task.nodeId().isPresent()) {
+      return large.map(one -> "Move other tasks off " + one.name() + ".").orElse("Add a constraint that leaves out the nodes that are too small.");
     }
-    NodeChecks.Refused closest = closest();
-    String name = Texts.name(closest.node());
-    Stream<String> own =
-        switch (cause(closest)) {
-          case UNAVAILABLE -> Stream.of();
-          case RESOURCES ->
-              Stream.concat(
-                  Stream.of(Scarce.values())
-                      .flatMap(scarce -> scarce.less(free(closest), needed).stream())
-                      .map(
-                          less ->
-                              "Reserve %s for %s: then a task fits on %s."
-                                  .formatted(less, service.name(), name)),
-                  Stream.of(
-                      task.nodeId().isPresent()
-                          ? "Move other tasks off " + name + "."
-                          : moreNodes()));
-          case CONSTRAINTS ->
-              Stream.of(
-                  "Label or add a node so that it meets " + Texts.cut(unmetByAll()) + ".",
-                  "Change the constraints of " + service.name() + ".");
-          case MAX_REPLICAS -> Stream.of("Raise --replicas-max-per-node.", "Add a node.");
-          case HOST_PORT -> Stream.of("Publish the port in ingress mode.", "Add a node.");
-          case PLATFORM ->
-              Stream.of("Use an image for the nodes' platform, or add a node of the image's.");
-          case OTHER -> Stream.of();
-        };
-    Stream<String> back =
-        refusals.values().stream()
-            .filter(
-                one ->
-                    one.cause() == NodeChecks.Cause.UNAVAILABLE
-                        && unmet(one.node()).findAny().isEmpty()
-                        && wouldHold(one.node()))
-            .limit(NODES_IN_A_ROW)
-            .map(
-                one ->
-                    one.node().spec().availabilityOrDefault() == Availability.ACTIVE
-                        ? "Bring " + Texts.name(one.node()) + " back."
-                        : "Set " + Texts.name(one.node()) + " to active.");
-    return Stream.concat(back, own).toList();
+    return large.map(one -> "Add a node like " + one.name() + ".").orElse("Add a larger node.");
   }
 
-  private String moreNodes() {
-    return refusals.values().stream()
-        .filter(one -> cause(one) == NodeChecks.Cause.RESOURCES && wouldHold(one.node()))
-        .findFirst()
-        .map(one -> "Add a node like " + Texts.name(one.node()) + ".")
-        .orElse("Add a larger node.");
+  private static boolean isLargeEnough(Refusals of, Refusals.Refusal refusal) {
+    return FreeResources.of(refusal.node().description().resources()).has(of.needed());
   }
 
-  private boolean wouldHold(Node node) {
-    return FreeResources.of(node.description().resources()).has(needed);
+  private String unmet(Refusals of) {
+    return of.unmetBy(refusals().stream().map(Refusals.Refusal::node).toList());
+  }
+
+  private Refusals.Refusal nearest() {
+    return refusals().iterator().next();
   }
 }

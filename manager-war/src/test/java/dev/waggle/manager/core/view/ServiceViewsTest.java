@@ -1,0 +1,152 @@
+package dev.waggle.manager.core.view;
+
+import static dev.waggle.manager.core.Clusters.clusterWith;
+import static dev.waggle.manager.core.Clusters.node;
+import static dev.waggle.manager.core.Clusters.service;
+import static dev.waggle.manager.core.Clusters.task;
+import static dev.waggle.manager.core.Clusters.taskOn;
+import static dev.waggle.manager.core.view.Viewing.decided;
+import static dev.waggle.manager.core.view.Viewing.failing;
+import static dev.waggle.manager.core.view.Viewing.view;
+import static dev.waggle.manager.core.view.Viewing.web;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectRef;
+import dev.waggle.manager.core.view.survey.Authors;
+import dev.waggle.manager.core.view.survey.Facts;
+import dev.waggle.manager.core.view.survey.Health;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Red is for now only. */
+class ServiceViewsTest {
+  @Test
+  void old_failures_are_a_chain_and_no_problem() {
+    ClusterState state =
+        clusterWith(
+            node("host2"),
+            node("host3"),
+            node("host4").down(),
+            service("web"),
+            failing(task("web", 1).named("a").on("host2"), "out of memory"),
+            task("web", 1).named("b").on("host4").createdAt(1).desired(TaskState.SHUTDOWN),
+            task("web", 1).named("c").on("host3").createdAt(2));
+
+    ServiceView web = web(state);
+    assertThat(web.service().health()).isEqualTo(Health.OK);
+    assertThat(web.service().why()).isEmpty();
+    assertThat(web.rows()).hasSize(1);
+    assertThat(web.rows().get(0).chain()).hasValue("Try 3: failed on host2 (out of memory) → host4 went Down → host3");
+    assertThat(view(state, "tasks?service=web&slot=1&state=all", TasksView.class).rows())
+        .extracting(row -> row.state() + " " + row.health().apiName())
+        .containsExactly("running ok", "unknown idle", "failed idle");
+  }
+
+  @Test
+  void a_task_that_waits_for_its_restart_shows_the_error_before_it() {
+    ServiceView web =
+        web(
+            clusterWith(
+                node("n1"),
+                service("web").replicas(2),
+                task("web", 1).on("n1"),
+                failing(task("web", 2).named("a").on("n1"), "task: non-zero exit (1)"),
+                task("web", 2).on("n1").createdAt(1).observed(TaskState.READY).startingAt(9, 9)));
+
+    assertThat(web.service().health()).isEqualTo(Health.WARN);
+    assertThat(web.service().why()).hasValue("1 of 2 tasks failed and starts again: task: non-zero exit (1).");
+    assertThat(web.rows().get(1).state()).isEqualTo("waiting");
+  }
+
+  @Test
+  void a_failure_that_is_not_restarted_stays_red() {
+    ServiceView web = web(decided(node("n1"), service("web").restart("none"), failing(task("web", 1).on("n1"), "no such image")));
+
+    assertThat(web.service().health()).isEqualTo(Health.BAD);
+    assertThat(web.service().why()).hasValue("1 of 1 task failed and is not restarted: no such image.");
+  }
+
+  @Test
+  void a_global_service_misses_no_node_that_it_has_left() {
+    ServiceView web =
+        web(
+            decided(
+                node("n1").label("a", "b"),
+                node("n2"),
+                node("n3").label("a", "b").drained(),
+                service("web").global().constraints("node.labels.a==b"),
+                taskOn("web", "n1"),
+                failing(taskOn("web", "n2"), "assigned node no longer meets constraints"),
+                failing(taskOn("web", "n3"), "exit")));
+
+    assertThat(web.service().count()).isEqualTo("1 of 1");
+    assertThat(web.service().health()).isEqualTo(Health.OK);
+  }
+
+  @Test
+  void starting_is_busy_and_a_finished_job_is_idle() {
+    ClusterState state =
+        decided(node("n1"), service("web").replicas(2), service("job").job(1, 1).run(0), task("job", 0).run(0).on("n1").observed(TaskState.COMPLETE), service("off").replicas(0));
+
+    ServicesView all = view(state, "services", ServicesView.class);
+    assertThat(all.rows())
+        .extracting(row -> row.name() + " " + row.health().apiName() + " " + row.count())
+        .containsExactly("job idle 1 of 1 done", "off idle 0 of 0", "web busy 0 of 2");
+    assertThat(all.frame().headline()).isEqualTo("2 of 3 services run as wanted, 1 is changing.");
+    assertThat(all.frame().counts().problems()).isZero();
+    assertThat(view(state, "services?state=trouble", ServicesView.class).rows()).extracting(ServicesView.Row::name).containsExactly("web");
+  }
+
+  @Test
+  void an_update_counts_the_slots_whose_new_task_runs_and_tells_the_way_back() {
+    ServiceFixture old = service("web").replicas(3).image("web:2.0@sha256:abc");
+    ServiceFixture now = service("web").replicas(3).image("web:2.1").specVersion(5).previously(old);
+    Clusters.Part[] parts = {
+      node("n1"),
+      old.specOnly(),
+      now.updateState(UpdateState.UPDATING),
+      task("web", 1).on("n1").specVersion(5),
+      task("web", 2).on("n1").specVersion(5).observed(TaskState.STARTING),
+      task("web", 3).on("n1")
+    };
+
+    ServiceView web = web(clusterWith(parts));
+    assertThat(web.service().health()).isEqualTo(Health.BUSY);
+    assertThat(web.service().why()).hasValue("Updating: 1 of 3 replaced.");
+    assertThat(web.service().rollBackTo()).hasValue("web:2.0");
+    assertThat(web.rows()).extracting(TasksView.Row::image).containsExactly("web:2.1", "web:2.1", "web:2.0");
+
+    now.updateState(UpdateState.PAUSED);
+    assertThat(web(clusterWith(parts)).service().health()).isEqualTo(Health.WARN);
+  }
+
+  @Test
+  void the_author_is_who_changed_the_spec_last() {
+    Service before = service("web").build();
+    Service scaled = service("web").replicas(2).build();
+    ClusterState state = clusterWith(node("host1"), service("web"));
+    Authors anna = Authors.NONE.after(applied(state, before, scaled, Optional.of("anna @ " + Clusters.id("host1"))));
+    Service progressed = service("web").replicas(2).updateState(UpdateState.COMPLETED).build();
+
+    assertThat(changedBy(state, anna.after(applied(state, scaled, progressed, Optional.empty())))).hasValue("anna @ host1");
+    assertThat(changedBy(state, anna.after(applied(state, scaled, before, Optional.empty())))).isEmpty();
+  }
+
+  private static Applied applied(ClusterState state, Service before, Service after, Optional<String> by) {
+    return new Applied(state, Optional.empty(), List.of(new ClusterEvent(2, ObjectRef.of(after), Optional.of(before), Optional.of(after), by)));
+  }
+
+  private static Optional<String> changedBy(ClusterState state, Authors authors) {
+    return view(state, new Facts(Optional.empty(), Map.of(), authors), "services/web", ServiceView.class).service().changedBy();
+  }
+}
