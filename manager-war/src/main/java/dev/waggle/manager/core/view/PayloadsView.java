@@ -21,7 +21,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
   /**
    * One secret or config.
    *
-   * @param labels their names
+   * @param labels their names, without the one of the stack
    * @param bytes the size of a config
    */
   public record Row(
@@ -65,7 +65,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
         use.meta().version().index(),
         use.stack(),
         use.health(),
-        Texts.names(use.labels().stream(), LABELS),
+        Texts.names(use.labels().stream().filter(name -> !name.equals(Texts.STACK)), LABELS),
         Some.of(use.services().stream().map(Service::name)),
         use.text(),
         use.bytes(),

@@ -127,8 +127,9 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
     return phase != Phase.OVER;
   }
 
+  /** The scheduler stamps a task that waits anew whenever its reason changes. */
   public Instant since() {
-    return task.status().timestamp();
+    return phase == Phase.WAITS ? task.createdAt() : task.status().timestamp();
   }
 
   public Health health() {

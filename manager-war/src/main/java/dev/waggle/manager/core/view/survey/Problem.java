@@ -18,18 +18,26 @@ public record Problem(
   /** One that is not worded yet: most are only counted. */
   public record Found(Health health, Supplier<Problem> worded) {}
 
-  /** Worst first. Among equals nodes come first: they are the cause of the others. */
+  /**
+   * Worst first. Among equals, nodes that are not Ready come first: they cause the others. Remarks
+   * on Ready nodes come last: all nodes may have the same one.
+   */
   public static List<Found> all(Survey survey) {
     return Stream.of(
-            survey.nodes().stream().map(node -> new Found(node.health(), () -> of(survey, node))),
-            survey.services().stream()
-                .map(service -> new Found(service.health(), () -> of(service))),
-            survey.networks().stream()
-                .map(network -> new Found(network.health(), () -> of(network))))
+            nodes(survey, false),
+            survey.services().stream().map(service -> new Found(service.health(), () -> of(service))),
+            survey.networks().stream().map(network -> new Found(network.health(), () -> of(network))),
+            nodes(survey, true))
         .flatMap(Function.identity())
         .filter(found -> !found.health().isAsWanted())
         .sorted(Comparator.comparing(Found::health))
         .toList();
+  }
+
+  private static Stream<Found> nodes(Survey survey, boolean ready) {
+    return survey.nodes().stream()
+        .filter(node -> node.state().equals(NodeHealth.READY) == ready)
+        .map(node -> new Found(node.health(), () -> of(survey, node)));
   }
 
   private static Problem of(Survey survey, NodeHealth node) {

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.model.spec.Resources;
-import java.math.RoundingMode;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * The two resources that every node has, with the words for a lack of them. Needs are rounded up
@@ -15,7 +15,7 @@ enum Scarce {
     return Math.max(0, this == MEMORY ? resources.memoryBytesOrZero() : resources.nanoCpusOrZero());
   }
 
-  private String text(long amount, RoundingMode rounding) {
+  private String text(long amount, DoubleUnaryOperator rounding) {
     return this == MEMORY ? Units.bytes(amount, rounding) : Units.cpus(amount) + " CPU";
   }
 
@@ -25,11 +25,11 @@ enum Scarce {
 
   /** "512 MB of memory". */
   String need(Resources needed) {
-    return text(of(needed), RoundingMode.UP) + ofWhat();
+    return text(of(needed), Math::ceil) + ofWhat();
   }
 
   String free(Resources free) {
-    return text(of(free), RoundingMode.DOWN);
+    return text(of(free), Math::floor);
   }
 
   /** The share of the need that is missing; 0 if there is enough. */
@@ -39,11 +39,11 @@ enum Scarce {
 
   /** "290 MB of memory free, 512 MB needed". */
   String lack(Resources free, Resources needed) {
-    return free(free) + ofWhat() + " free, " + text(of(needed), RoundingMode.UP) + " needed";
+    return free(free) + ofWhat() + " free, " + text(of(needed), Math::ceil) + " needed";
   }
 
   /** "202 MB less memory". */
   String less(Resources free, Resources needed) {
-    return text(of(needed) - of(free), RoundingMode.UP) + (this == MEMORY ? " less memory" : " less");
+    return text(of(needed) - of(free), Math::ceil) + (this == MEMORY ? " less memory" : " less");
   }
 }

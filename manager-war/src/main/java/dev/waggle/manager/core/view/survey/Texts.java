@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class Texts {
   static final int LONGEST = 200;
 
-  private static final String STACK = "com.docker.stack.namespace";
+  public static final String STACK = "com.docker.stack.namespace";
   private static final String MORE = "…";
 
   private Texts() {}

@@ -1,24 +1,24 @@
 package dev.waggle.manager.core.view.survey;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.DoubleUnaryOperator;
 
 /** Numbers as people read them. */
 public final class Units {
   private static final List<String> BYTES = List.of("B", "KB", "MB", "GB", "TB", "PB", "EB");
   private static final int SHIFT = 10;
-  private static final int NANO = 9;
+  private static final double NANO = 1e9;
 
   private Units() {}
 
   /** "512 MB", "7.7 GB": powers of 1024, as {@code --reserve-memory} reads them. */
   public static String bytes(long bytes) {
-    return bytes(bytes, RoundingMode.HALF_UP);
+    return bytes(bytes, Math::rint);
   }
 
-  public static String bytes(long bytes, RoundingMode rounding) {
+  public static String bytes(long bytes, DoubleUnaryOperator rounding) {
     int unit = unitOf(bytes);
     return in(unit, bytes, rounding) + " " + BYTES.get(unit);
   }
@@ -27,12 +27,12 @@ public final class Units {
   public static String bytesOf(long part, long whole) {
     int unit = unitOf(whole);
     boolean alike = part == 0 || unitOf(part) == unit;
-    return (alike ? in(unit, part, RoundingMode.HALF_UP) : bytes(part)) + " of " + bytes(whole);
+    return (alike ? in(unit, part, Math::rint) : bytes(part)) + " of " + bytes(whole);
   }
 
   /** "2.4", "0.25". */
   public static String cpus(long nanoCpus) {
-    return plain(BigDecimal.valueOf(nanoCpus, NANO).setScale(3, RoundingMode.HALF_UP));
+    return plain(nanoCpus / NANO, 1_000, Math::rint);
   }
 
   /** "1 task", "3 tasks". */
@@ -55,13 +55,14 @@ public final class Units {
     return bytes <= 0 ? 0 : (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / SHIFT;
   }
 
-  private static String in(int unit, long bytes, RoundingMode rounding) {
-    long size = 1L << (SHIFT * unit);
-    int decimals = bytes / size < 100 ? 1 : 0;
-    return plain(BigDecimal.valueOf(bytes).divide(BigDecimal.valueOf(size), decimals, rounding));
+  private static String in(int unit, long bytes, DoubleUnaryOperator rounding) {
+    double number = (double) bytes / (1L << (SHIFT * unit));
+    return plain(number, number < 100 ? 10 : 1, rounding);
   }
 
-  private static String plain(BigDecimal number) {
-    return number.stripTrailingZeros().toPlainString();
+  /** In steps of one {@code parts}th, without zeros at the end. */
+  private static String plain(double number, int parts, DoubleUnaryOperator rounding) {
+    return String.format(Locale.ROOT, "%.3f", rounding.applyAsDouble(number * parts) / parts)
+        .replaceFirst("\\.?0*$", "");
   }
 }
