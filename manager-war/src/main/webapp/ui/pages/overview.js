@@ -7,7 +7,7 @@ import { load } from "../parts/load.js";
 import { mark, toneClass } from "../parts/mark.js";
 import { emptyState, loaded } from "../parts/states.js";
 import { pager } from "../parts/table.js";
-import { count, number, text, visible } from "../parts/text.js";
+import { count, number, sentence, text, visible } from "../parts/text.js";
 import { since } from "../parts/time.js";
 import { href, listQuery, route, setQuery } from "../router.js";
 
@@ -35,7 +35,7 @@ function problem({ Kind, Name, Health, Text, Since }) {
   return html`<li>
     <a href=${to}>
       <strong>${mark(Health, text(Name))}</strong>
-      <span>${text(Text)}</span>
+      <span>${sentence(Text)}</span>
       <span class="muted small">${Since ? since(Since) : nothing}</span>
       ${icon("chevron-right")}
     </a>

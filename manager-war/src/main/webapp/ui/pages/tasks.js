@@ -6,7 +6,7 @@ import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
 import { loaded } from "../parts/states.js";
 import { pager, table } from "../parts/table.js";
-import { capital, count, text, titled, visible } from "../parts/text.js";
+import { capital, count, sentence, text, titled, visible } from "../parts/text.js";
 import { ago, since } from "../parts/time.js";
 import { redraw } from "../redraw.js";
 import { href } from "../router.js";
@@ -132,7 +132,7 @@ function diagnosis({ Health, Why }, { Help, Refusals, MoreRefusals }) {
   const help = html`<div>
     <h2>What would help</h2>
     <ul>
-      ${Help.map((line) => html`<li>${text(line)}</li>`)}
+      ${Help.map((line) => html`<li>${sentence(line)}</li>`)}
     </ul>
   </div>`;
   const nodesSaying = (/** @type {string} */ answer) =>

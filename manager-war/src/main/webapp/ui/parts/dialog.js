@@ -30,13 +30,17 @@ export function closeDialog() {
 export function dialog() {
   const shown = current;
   if (!shown) return nothing;
+  // A file field that is cancelled fires "cancel", too.
+  const dismissed = (/** @type {Event} */ { target }) =>
+    target instanceof HTMLDialogElement && isOpen(shown) && closeDialog();
   return keyed(
     shown,
     html`<dialog
       id="dialog"
       class=${shown.wide ? "wide" : ""}
       aria-labelledby="dialog-title"
-      @cancel=${closeDialog}
+      @cancel=${dismissed}
+      @close=${dismissed}
     >
       <div class="dialog-head">
         <h2 id="dialog-title" tabindex="-1">${text(shown.title)}</h2>

@@ -3,7 +3,7 @@ import { html, nothing } from "../lit.js";
 import { command, quoted } from "./command.js";
 import { notice } from "./controls.js";
 import { icon } from "./icons.js";
-import { capital, number, text } from "./text.js";
+import { capital, number, sentence, text } from "./text.js";
 import { clockTime } from "./time.js";
 
 /** @typedef {import("../types.js").Plan} Plan */
@@ -90,9 +90,9 @@ export function forecast(plan, current) {
         ><span>${current ? `as of ${clockTime(plan.At)}` : "planning…"}</span>
       </p>
       <p>
-        <strong>${text(plan.Summary[0])}</strong> ${text(
+        <strong>${sentence(plan.Summary[0])}</strong> ${sentence(
           plan.Summary.slice(1)
-            .filter((sentence) => sentence !== Managers?.Text)
+            .filter((line) => line !== Managers?.Text)
             .join(" "),
         )}
       </p>
@@ -101,7 +101,7 @@ export function forecast(plan, current) {
         warnings.length
           ? notice(
               "warn",
-              warnings.map((warning) => html`<p>${text(warning)}</p>`),
+              warnings.map((warning) => html`<p>${sentence(warning)}</p>`),
             )
           : nothing
       }

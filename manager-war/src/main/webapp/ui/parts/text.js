@@ -20,6 +20,14 @@ export const text = (value) => html`<bdi>${visible(value)}</bdi>`;
 /** The same where it may be cut short: the pointer shows all of it. @param {unknown} value */
 export const titled = (value) => html`<bdi title=${visible(value)}>${visible(value)}</bdi>`;
 
+/** A text in which no line breaks between a number and its unit. @param {unknown} value */
+export function sentence(value) {
+  const parts = visible(value).split(/\b(\d+ (?:s|min|h|[KMGT]B))\b/);
+  return html`<bdi
+    >${parts.map((part, index) => (index % 2 ? html`<span class="whole">${part}</span>` : part))}</bdi
+  >`;
+}
+
 /** @param {string} value */
 export const capital = (value) => value.charAt(0).toUpperCase() + value.slice(1);
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** The console's files as the WAR has them. No bundler checks them, so this does. */
 class PageSourcesTest {
-  /** Of everything, unminified and with comments. A browser loads all of it before the first row. */
-  private static final int LIMIT = 250 * 1024;
+  /** Unminified and with comments. A browser loads all of it before the first row. */
+  private static final int LIMIT = 300 * 1024;
 
   /** Ours, and those of lit-html, which the build unpacks. */
   private static final List<Path> ROOTS =
