@@ -57,8 +57,8 @@ class ForecastSimTest {
     if (Seeds.areMany()) {
       List<Plan> busy = plans.stream().filter(plan -> plan.start() > 0).toList();
       long all = busy.size();
-      assertThat(busy.stream().filter(Plan::exact).count()).isGreaterThan(all * 6 / 10);
-      assertThat(busy.stream().filter(Plan::nodesExact).count()).isGreaterThan(all / 2);
+      assertThat(busy.stream().filter(Plan::exact).count()).isGreaterThan(all * 3 / 4);
+      assertThat(busy.stream().filter(Plan::nodesExact).count()).isGreaterThan(all * 2 / 3);
       assertThat(busy).anyMatch(plan -> plan.exact() && plan.waitingTotal() > 0);
     }
   }

@@ -56,6 +56,7 @@ final class Races {
   private boolean hasRemoval;
   private boolean hasFullNode;
   private boolean holdsRoom;
+  private boolean othersFreeRoom;
 
   Races(ClusterState first, long beginMillis, Predicate<ServiceId> hasFailedLately) {
     this.hasFailedLately = hasFailedLately;
@@ -80,6 +81,8 @@ final class Races {
           decided(state, task, nowMillis > beginMillis);
           task.nodeId().ifPresent(filled::add);
         }
+      } else if (after instanceof Task other) {
+        othersFreeRoom |= other.state().isTerminal() && holdsRoom(state, other);
       }
     }
     fullNodes.add(() -> filled.stream().anyMatch(node -> isFull(state, node)));
@@ -158,6 +161,7 @@ final class Races {
 
   private boolean isOrderFixed() {
     return !dependsOnIds()
+        && !(othersFreeRoom && holdsRoom)
         && lostNodes <= 1 // the leader finds each lost node at its own time
         && scheduled.keySet().stream().noneMatch(hasFailedLately)
         && (!hasLateDecision || isOneAfterTheOther());

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.forecast;
 
 import dev.waggle.manager.core.forecast.Moves.Move;
 import dev.waggle.manager.core.forecast.Plan.PlannedService;
+import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
@@ -52,7 +53,7 @@ record ServiceEffect(
               // Whoever empties a node is told of all its tasks, also of those that an update
               // would have replaced later.
               boolean isVacated =
-                  own.stops().stream().anyMatch(stop -> asked.namedNodes().contains(stop.node()));
+                  own.stops().stream().map(Move::node).filter(asked.namedNodes()::contains).anyMatch(node -> NodeStanding.losesTasks(asked.last(), node));
               if (isVacated || !own.areLike(otherMoves.getOrDefault(place, Moves.none()))) {
                 moves.add(own);
               }

@@ -268,6 +268,39 @@ class PlanTest {
   }
 
   @Test
+  void the_nodes_are_not_certain_while_another_service_frees_room() {
+    ClusterState state =
+        swarm(
+            service("web").replicas(0).reserve(0, 5 * GB),
+            service("old").replicas(0).reserve(0, 5 * GB),
+            task("old", 1).on("n1").desired(TaskState.REMOVE));
+
+    assertThat(plan(state, scale("web", 1)).nodesExact()).isFalse();
+  }
+
+  @Test
+  void a_pause_is_not_blamed_for_an_update_that_is_under_way() {
+    ClusterState state = after(web, image("web", "alpine:2"));
+
+    assertThat(plan(state, set("n1", Availability.PAUSE)).stop()).isZero();
+    assertThat(plan(state, set("n1", Availability.DRAIN)).stop()).isEqualTo(2);
+  }
+
+  @Test
+  void a_task_on_a_node_that_does_not_answer_is_waited_for() {
+    Plan plan =
+        Futures.of(
+                swarm(running(service("db"), 1)),
+                node -> !node.equals(nodeId("n1")),
+                ControlLimits.DEFAULT,
+                () -> 0)
+            .plan(image("db", "alpine:2"));
+
+    assertThat(plan.takes()).as("stop grace period, patience, start").hasSeconds(72);
+    assertThat(plan.warnings().get(0)).startsWith("The leader gets no answer from n1.");
+  }
+
+  @Test
   void a_removal_lets_waiting_tasks_of_another_service_start() {
     ClusterState state =
         swarm(

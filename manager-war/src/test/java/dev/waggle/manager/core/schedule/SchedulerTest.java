@@ -75,6 +75,19 @@ class SchedulerTest {
   }
 
   @Test
+  void between_equal_groups_the_service_decides_and_not_the_tasks_id() {
+    Draft draft =
+        decide(
+            service("api"),
+            service("web"),
+            node("n1"),
+            node("n2"),
+            pending("api", 1).named("z"),
+            pending("web", 1).named("a"));
+    assertThat(find(draft.state(), "z").nodeId()).contains(nodeId("n1"));
+  }
+
+  @Test
   void tasks_go_to_the_nodes_with_the_fewest_tasks_of_the_service() {
     Draft draft =
         decideWithPending(
