@@ -209,8 +209,10 @@ final class Invariants {
         () -> live.size() + " tasks are wanted in slot " + place);
   }
 
+  /** In updates or in rollbacks: each has an order of its own. */
   static boolean startsFirst(Service service) {
-    return service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST;
+    return service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
+        || service.spec().rollbackOrDefault().orderOrDefault() == UpdateOrder.START_FIRST;
   }
 
   /** Where the task stands in its service; in a slot if nobody knows the service any more. */

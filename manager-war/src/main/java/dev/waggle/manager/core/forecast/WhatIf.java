@@ -106,6 +106,7 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
         !references.isEmpty() || !more.isEmpty(),
         "nothing is asked: name nodes in Lose, or in Add as {\"Like\":NODE,\"Count\":N}");
     require(references.size() <= MOST_LOST, "invalid Lose: name at most " + MOST_LOST + " nodes");
+    require(!references.contains(""), "invalid Lose: a name is empty");
     List<Node> models = new ArrayList<>();
     for (MoreNodes some : more) {
       long count = some.count().orElse(1L);

@@ -103,6 +103,7 @@ class WhatIfTest {
   @Test
   void a_faulty_question_is_refused() {
     assertThatThrownBy(() -> ask(lose())).hasMessageStartingWith("nothing is asked");
+    assertThatThrownBy(() -> ask(lose(""))).hasMessageStartingWith("invalid Lose");
     assertThatThrownBy(() -> ask(lose("n9"))).hasMessage("node n9 not found");
     assertThatThrownBy(() -> ask(add("", 1))).hasMessageStartingWith("invalid Like");
     for (long count : new long[] {0, -1, 101, Long.MAX_VALUE}) {
