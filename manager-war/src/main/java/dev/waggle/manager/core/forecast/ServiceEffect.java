@@ -53,7 +53,10 @@ record ServiceEffect(
               // Whoever empties a node is told of all its tasks, also of those that an update
               // would have replaced later.
               boolean isVacated =
-                  own.stops().stream().map(Move::node).filter(asked.namedNodes()::contains).anyMatch(node -> NodeStanding.losesTasks(asked.last(), node));
+                  own.stops().stream()
+                      .map(Move::node)
+                      .filter(asked.namedNodes()::contains)
+                      .anyMatch(node -> NodeStanding.losesTasks(asked.last(), node));
               if (isVacated || !own.areLike(otherMoves.getOrDefault(place, Moves.none()))) {
                 moves.add(own);
               }
