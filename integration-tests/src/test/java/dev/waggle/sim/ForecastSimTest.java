@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  * to its lower bound, and most plans must call themselves exact.
  */
 class ForecastSimTest {
-  private static final int RUNS = 32;
+  private static final int RUNS = 64;
   private static final int QUESTIONS = 12;
 
   /** Longer than the deciders wait for anything here: the next node, or the restart delay. */
