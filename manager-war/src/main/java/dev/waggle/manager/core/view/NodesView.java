@@ -126,8 +126,12 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
 
   private static Optional<String> waggle(Survey survey, Node node) {
     long format = node.bookkeeping().readsFormat().orElse(0);
-    return survey.facts().managers()
+    return survey
+        .facts()
+        .managers()
         .filter(any -> !node.hostname().isEmpty())
-        .map(any -> format == Cluster.FORMAT ? "current" : format < Cluster.FORMAT ? "older" : "newer");
+        .map(
+            any ->
+                format == Cluster.FORMAT ? "current" : format < Cluster.FORMAT ? "older" : "newer");
   }
 }

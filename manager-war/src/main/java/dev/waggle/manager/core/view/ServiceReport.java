@@ -38,7 +38,8 @@ public record ServiceReport(
 
   static ServiceReport of(Survey survey, ServiceHealth service) {
     Refusals refusals = new Refusals(survey, TaskFactory.retainedSpec(service.service()));
-    List<NodeAnswer> nodes = survey.nodes().stream().limit(NODES).map(one -> answer(one.node(), refusals)).toList();
+    List<NodeAnswer> nodes =
+        survey.nodes().stream().limit(NODES).map(one -> answer(one.node(), refusals)).toList();
     List<Attempt> notable =
         service.attempts().stream()
             .filter(

@@ -20,14 +20,18 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LeaderRemarksTest {
   private static final ManagerAddress LEADER = new ManagerAddress(Clusters.nodeId("n1"), "n1:1");
-  private static final Map<NodeId, ShownStatus> NO_ENGINE = Map.of(Clusters.nodeId("n2"), new ShownStatus(NodeState.UNKNOWN, "no engine"));
+  private static final Map<NodeId, ShownStatus> NO_ENGINE =
+      Map.of(Clusters.nodeId("n2"), new ShownStatus(NodeState.UNKNOWN, "no engine"));
 
   @Test
   void a_leader_is_asked_once_a_second_and_one_that_hangs_is_not_waited_for() {
     AtomicLong nanos = new AtomicLong();
     AtomicInteger asked = new AtomicInteger();
     CompletableFuture<Optional<Map<NodeId, ShownStatus>>> never = new CompletableFuture<>();
-    LeaderRemarks remarks = new LeaderRemarks(leader -> asked.incrementAndGet() == 1 ? Optional.of(NO_ENGINE) : never.join(), nanos::get);
+    LeaderRemarks remarks =
+        new LeaderRemarks(
+            leader -> asked.incrementAndGet() == 1 ? Optional.of(NO_ENGINE) : never.join(),
+            nanos::get);
     try {
       await().pollInSameThread().until(() -> remarks.of(LEADER).equals(NO_ENGINE));
       assertThat(remarks.of(new ManagerAddress(Clusters.nodeId("n3"), "n3:1"))).isEmpty();

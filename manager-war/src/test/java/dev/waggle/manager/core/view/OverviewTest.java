@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 
 class OverviewTest {
   private static final ClusterState QUIET =
-      clusterWith(node("host1"), node("host2"), node("host3"), service("web"), task("web", 1).on("host1"));
+      clusterWith(
+          node("host1"), node("host2"), node("host3"), service("web"), task("web", 1).on("host1"));
 
   private static Facts managers(Optional<String> leader, String... answering) {
     return new Facts(
@@ -49,10 +50,21 @@ class OverviewTest {
 
   @Test
   void a_swarm_that_is_well_says_how_many_managers_may_fail() {
-    OverviewView all = view(QUIET, managers(Optional.of("host2"), "host1", "host2", "host3"), "overview", OverviewView.class);
-    OverviewView two = view(QUIET, managers(Optional.of("host2"), "host1", "host2"), "overview", OverviewView.class);
+    OverviewView all =
+        view(
+            QUIET,
+            managers(Optional.of("host2"), "host1", "host2", "host3"),
+            "overview",
+            OverviewView.class);
+    OverviewView two =
+        view(
+            QUIET,
+            managers(Optional.of("host2"), "host1", "host2"),
+            "overview",
+            OverviewView.class);
 
-    assertThat(all.frame().headline()).isEqualTo("1 service runs as wanted. 3 managers: one may fail.");
+    assertThat(all.frame().headline())
+        .isEqualTo("1 service runs as wanted. 3 managers: one may fail.");
     assertThat(all.frame().health()).isEqualTo(Health.OK);
     assertThat(all.problems()).isEmpty();
     assertThat(all.rows().get(1).role()).isEqualTo("leader");
@@ -64,13 +76,23 @@ class OverviewTest {
   void without_a_leader_every_view_tells_since_when_and_whom_to_start() {
     for (ViewKind kind : ViewKind.values()) {
       if (kind != ViewKind.NETWORK) {
-        Frame frame = view(QUIET, managers(Optional.empty(), "host1"), kind.path().replace("{id}", "web"), ViewAnswer.class).frame();
+        Frame frame =
+            view(
+                    QUIET,
+                    managers(Optional.empty(), "host1"),
+                    kind.path().replace("{id}", "web"),
+                    ViewAnswer.class)
+                .frame();
 
         assertThat(frame.health()).isEqualTo(Health.BAD);
         assertThat(frame.leaderless())
             .hasValue(
                 new Frame.NoLeader(
-                    Clusters.WALL_CLOCK, 1, 3, 2, List.of("host2", "host3"),
+                    Clusters.WALL_CLOCK,
+                    1,
+                    3,
+                    2,
+                    List.of("host2", "host3"),
                     "1 of 3 managers answers, and a quorum needs 2. Running tasks keep running. Start them."));
       }
     }
@@ -93,17 +115,27 @@ class OverviewTest {
 
     OverviewView overview = view(state, "overview", OverviewView.class);
 
-    assertThat(overview.frame().headline()).isEqualTo("1 of 4 services runs as wanted, 1 is changing. 1 of 3 nodes is Down.");
-    assertThat(overview.problems()).extracting(one -> one.name() + " " + one.health().apiName()).containsExactly("host4 bad", "db bad", "api warn", "busy busy");
-    assertThat(overview.problems().get(0).text()).isEqualTo("Down: heartbeat failure. Its 1 task runs elsewhere.");
+    assertThat(overview.frame().headline())
+        .isEqualTo("1 of 4 services runs as wanted, 1 is changing. 1 of 3 nodes is Down.");
+    assertThat(overview.problems())
+        .extracting(one -> one.name() + " " + one.health().apiName())
+        .containsExactly("host4 bad", "db bad", "api warn", "busy busy");
+    assertThat(overview.problems().get(0).text())
+        .isEqualTo("Down: heartbeat failure. Its 1 task runs elsewhere.");
     assertThat(overview.frame().counts().problems()).isEqualTo(3);
   }
 
   @Test
   void what_only_the_leader_knows_of_a_node_is_a_problem() {
-    Facts facts = new Facts(Optional.empty(), Map.of(nodeId("host2"), new ShownStatus(NodeState.UNKNOWN, "no engine")), Authors.NONE);
+    Facts facts =
+        new Facts(
+            Optional.empty(),
+            Map.of(nodeId("host2"), new ShownStatus(NodeState.UNKNOWN, "no engine")),
+            Authors.NONE);
 
-    assertThat(view(QUIET, facts, "overview", OverviewView.class).problems()).extracting(Problem::text).containsExactly("Unknown: no engine.");
+    assertThat(view(QUIET, facts, "overview", OverviewView.class).problems())
+        .extracting(Problem::text)
+        .containsExactly("Unknown: no engine.");
   }
 
   @Test
@@ -126,8 +158,14 @@ class OverviewTest {
     assertThat(n1.cpu().text()).isEqualTo("2.25 of 4");
     assertThat(n1.memory().text()).isEqualTo("3.1 of 8 GB");
     assertThat(n1.chips())
-        .containsExactly(new TopologyView.Chip("web", 2, Health.OK, Optional.of(true)), new TopologyView.Chip("api", 1, Health.OK, Optional.empty()));
-    assertThat(view(state, "nodes?sort=-cpu", NodesView.class).rows()).extracting(NodesView.Row::name).containsExactly("n2", "n1");
-    assertThat(view(state, "nodes?service=web", NodesView.class).rows()).extracting(NodesView.Row::tasks).containsExactly(3);
+        .containsExactly(
+            new TopologyView.Chip("web", 2, Health.OK, Optional.of(true)),
+            new TopologyView.Chip("api", 1, Health.OK, Optional.empty()));
+    assertThat(view(state, "nodes?sort=-cpu", NodesView.class).rows())
+        .extracting(NodesView.Row::name)
+        .containsExactly("n2", "n1");
+    assertThat(view(state, "nodes?service=web", NodesView.class).rows())
+        .extracting(NodesView.Row::tasks)
+        .containsExactly(3);
   }
 }

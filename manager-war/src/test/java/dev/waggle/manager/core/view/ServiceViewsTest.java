@@ -46,7 +46,8 @@ class ServiceViewsTest {
     assertThat(web.service().health()).isEqualTo(Health.OK);
     assertThat(web.service().why()).isEmpty();
     assertThat(web.rows()).hasSize(1);
-    assertThat(web.rows().get(0).chain()).hasValue("Try 3: failed on host2 (out of memory) → host4 went Down → host3");
+    assertThat(web.rows().get(0).chain())
+        .hasValue("Try 3: failed on host2 (out of memory) → host4 went Down → host3");
     assertThat(view(state, "tasks?service=web&slot=1&state=all", TasksView.class).rows())
         .extracting(row -> row.state() + " " + row.health().apiName())
         .containsExactly("running ok", "unknown idle", "failed idle");
@@ -64,16 +65,23 @@ class ServiceViewsTest {
                 task("web", 2).on("n1").createdAt(1).observed(TaskState.READY).startingAt(9, 9)));
 
     assertThat(web.service().health()).isEqualTo(Health.WARN);
-    assertThat(web.service().why()).hasValue("1 of 2 tasks failed and starts again: task: non-zero exit (1).");
+    assertThat(web.service().why())
+        .hasValue("1 of 2 tasks failed and starts again: task: non-zero exit (1).");
     assertThat(web.rows().get(1).state()).isEqualTo("waiting");
   }
 
   @Test
   void a_failure_that_is_not_restarted_stays_red() {
-    ServiceView web = web(decided(node("n1"), service("web").restart("none"), failing(task("web", 1).on("n1"), "no such image")));
+    ServiceView web =
+        web(
+            decided(
+                node("n1"),
+                service("web").restart("none"),
+                failing(task("web", 1).on("n1"), "no such image")));
 
     assertThat(web.service().health()).isEqualTo(Health.BAD);
-    assertThat(web.service().why()).hasValue("1 of 1 task failed and is not restarted: no such image.");
+    assertThat(web.service().why())
+        .hasValue("1 of 1 task failed and is not restarted: no such image.");
   }
 
   @Test
@@ -96,7 +104,12 @@ class ServiceViewsTest {
   @Test
   void starting_is_busy_and_a_finished_job_is_idle() {
     ClusterState state =
-        decided(node("n1"), service("web").replicas(2), service("job").job(1, 1).run(0), task("job", 0).run(0).on("n1").observed(TaskState.COMPLETE), service("off").replicas(0));
+        decided(
+            node("n1"),
+            service("web").replicas(2),
+            service("job").job(1, 1).run(0),
+            task("job", 0).run(0).on("n1").observed(TaskState.COMPLETE),
+            service("off").replicas(0));
 
     ServicesView all = view(state, "services", ServicesView.class);
     assertThat(all.rows())
@@ -104,7 +117,9 @@ class ServiceViewsTest {
         .containsExactly("job idle 1 of 1 done", "off idle 0 of 0", "web busy 0 of 2");
     assertThat(all.frame().headline()).isEqualTo("2 of 3 services run as wanted, 1 is changing.");
     assertThat(all.frame().counts().problems()).isZero();
-    assertThat(view(state, "services?state=trouble", ServicesView.class).rows()).extracting(ServicesView.Row::name).containsExactly("web");
+    assertThat(view(state, "services?state=trouble", ServicesView.class).rows())
+        .extracting(ServicesView.Row::name)
+        .containsExactly("web");
   }
 
   @Test
@@ -124,7 +139,9 @@ class ServiceViewsTest {
     assertThat(web.service().health()).isEqualTo(Health.BUSY);
     assertThat(web.service().why()).hasValue("Updating: 1 of 3 replaced.");
     assertThat(web.service().rollBackTo()).hasValue("web:2.0");
-    assertThat(web.rows()).extracting(TasksView.Row::image).containsExactly("web:2.1", "web:2.1", "web:2.0");
+    assertThat(web.rows())
+        .extracting(TasksView.Row::image)
+        .containsExactly("web:2.1", "web:2.1", "web:2.0");
 
     now.updateState(UpdateState.PAUSED);
     assertThat(web(clusterWith(parts)).service().health()).isEqualTo(Health.WARN);
@@ -135,18 +152,33 @@ class ServiceViewsTest {
     Service before = service("web").build();
     Service scaled = service("web").replicas(2).build();
     ClusterState state = clusterWith(node("host1"), service("web"));
-    Authors anna = Authors.NONE.after(applied(state, before, scaled, Optional.of("anna @ " + Clusters.id("host1"))));
+    Authors anna =
+        Authors.NONE.after(
+            applied(state, before, scaled, Optional.of("anna @ " + Clusters.id("host1"))));
     Service progressed = service("web").replicas(2).updateState(UpdateState.COMPLETED).build();
 
-    assertThat(changedBy(state, anna.after(applied(state, scaled, progressed, Optional.empty())))).hasValue("anna @ host1");
-    assertThat(changedBy(state, anna.after(applied(state, scaled, before, Optional.empty())))).isEmpty();
+    assertThat(changedBy(state, anna.after(applied(state, scaled, progressed, Optional.empty()))))
+        .hasValue("anna @ host1");
+    assertThat(changedBy(state, anna.after(applied(state, scaled, before, Optional.empty()))))
+        .isEmpty();
   }
 
-  private static Applied applied(ClusterState state, Service before, Service after, Optional<String> by) {
-    return new Applied(state, Optional.empty(), List.of(new ClusterEvent(2, ObjectRef.of(after), Optional.of(before), Optional.of(after), by)));
+  private static Applied applied(
+      ClusterState state, Service before, Service after, Optional<String> by) {
+    return new Applied(
+        state,
+        Optional.empty(),
+        List.of(
+            new ClusterEvent(2, ObjectRef.of(after), Optional.of(before), Optional.of(after), by)));
   }
 
   private static Optional<String> changedBy(ClusterState state, Authors authors) {
-    return view(state, new Facts(Optional.empty(), Map.of(), authors), "services/web", ServiceView.class).service().changedBy();
+    return view(
+            state,
+            new Facts(Optional.empty(), Map.of(), authors),
+            "services/web",
+            ServiceView.class)
+        .service()
+        .changedBy();
   }
 }

@@ -4,9 +4,7 @@ import static dev.waggle.manager.core.view.Viewing.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.adapter.gate.upstream.Target;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.payload.ConfigCommands;
 import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.manager.core.service.ServiceCommands;
@@ -16,11 +14,7 @@ import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ConfigSpec;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.Healthcheck;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.task.TaskState;
@@ -37,8 +31,10 @@ class StackViewsTest {
   /** In every value that a viewer must not read. */
   private static final String MARK = "hush";
 
-  private static final String SHOP = "'Labels':{'com.docker.stack.namespace':'shop','proxy':'hush-label'}";
-  private static final String DATA = Base64.getEncoder().encodeToString("hush-data".getBytes(StandardCharsets.UTF_8));
+  private static final String SHOP =
+      "'Labels':{'com.docker.stack.namespace':'shop','proxy':'hush-label'}";
+  private static final String DATA =
+      Base64.getEncoder().encodeToString("hush-data".getBytes(StandardCharsets.UTF_8));
 
   private final NetworkedSwarm swarm = new NetworkedSwarm();
 
@@ -63,9 +59,18 @@ class StackViewsTest {
   private SecretId deploy() {
     swarm.agent("n1").report = Optional.of(NetworkFixtures.report("n1"));
     swarm.with("n2", "n3");
-    swarm.create(NetworkFixtures.overlay("shop_net", "10.9.0.0/28").withLabels(Optional.of(Map.of("com.docker.stack.namespace", "shop"))));
-    SecretId secret = swarm.done(SecretCommands.create(json("{'Name':'shop_password'," + SHOP + ",'Data':'" + DATA + "'}", SecretSpec.class)));
-    swarm.done(ConfigCommands.create(json("{'Name':'shop_old'," + SHOP + ",'Data':'" + DATA + "'}", ConfigSpec.class)));
+    swarm.create(
+        NetworkFixtures.overlay("shop_net", "10.9.0.0/28")
+            .withLabels(Optional.of(Map.of("com.docker.stack.namespace", "shop"))));
+    SecretId secret =
+        swarm.done(
+            SecretCommands.create(
+                json(
+                    "{'Name':'shop_password'," + SHOP + ",'Data':'" + DATA + "'}",
+                    SecretSpec.class)));
+    swarm.done(
+        ConfigCommands.create(
+            json("{'Name':'shop_old'," + SHOP + ",'Data':'" + DATA + "'}", ConfigSpec.class)));
     swarm.done(ServiceCommands.create(web(secret, "hush-first"), Optional.of("hush-registry")));
     swarm.work();
     return secret;
@@ -76,9 +81,13 @@ class StackViewsTest {
     deploy();
 
     NetworksView networks = view(swarm.state(), "networks", NetworksView.class);
-    assertThat(networks.rows()).extracting(NetworksView.Row::name).containsExactly("ingress", "shop_net");
+    assertThat(networks.rows())
+        .extracting(NetworksView.Row::name)
+        .containsExactly("ingress", "shop_net");
     assertThat(networks.rows().get(1).text()).isEqualTo("3 of 13 addresses used");
-    assertThat(networks.ports()).extracting(port -> port.published() + " " + port.text()).containsExactly("53 Open on 2 of 3 nodes", "8080 Open on all 3 nodes");
+    assertThat(networks.ports())
+        .extracting(port -> port.published() + " " + port.text())
+        .containsExactly("53 Open on 2 of 3 nodes", "8080 Open on all 3 nodes");
     assertThat(view(swarm.state(), "networks/shop_net", NetworkView.class).rows())
         .allMatch(row -> row.address().orElseThrow().startsWith("10.9.0."))
         .extracting(NetworkView.Row::name)
@@ -94,7 +103,9 @@ class StackViewsTest {
     assertThat(view(swarm.state(), "overview", OverviewView.class).problems())
         .extracting(Problem::text)
         .satisfiesExactly(
-            text -> assertThat(text).startsWith("3 of 12 tasks wait: network shop_net: no free address"),
+            text ->
+                assertThat(text)
+                    .startsWith("3 of 12 tasks wait: network shop_net: no free address"),
             text -> assertThat(text).startsWith("13 of 13 addresses used"));
   }
 
@@ -105,18 +116,30 @@ class StackViewsTest {
     StacksView.Row shop = view(swarm.state(), "stacks", StacksView.class).rows().get(0);
     assertThat(shop.text()).isEqualTo("1 of 1 service runs as wanted");
     assertThat(shop.unused().names()).containsExactly("shop_old");
-    assertThat(view(swarm.state(), "search?q=SHOP", SearchView.class).rows()).extracting(SearchView.Row::kind).containsExactly("stack", "service", "network", "secret", "config");
+    assertThat(view(swarm.state(), "search?q=SHOP", SearchView.class).rows())
+        .extracting(SearchView.Row::kind)
+        .containsExactly("stack", "service", "network", "secret", "config");
     assertThat(view(swarm.state(), "search", SearchView.class).rows()).isEmpty();
   }
 
   @Test
   void a_replaced_secret_is_one_row_with_its_users() {
     deploy();
-    swarm.write(draft -> draft.put(swarm.state().cluster().map(one -> one.withBookkeeping(one.bookkeeping().withFormat(Cluster.FORMAT))).orElseThrow()));
-    swarm.done(SecretCommands.replace("shop_password", Payload.of(new byte[] {1}), Optional.empty()));
+    swarm.write(
+        draft ->
+            draft.put(
+                swarm
+                    .state()
+                    .cluster()
+                    .map(one -> one.withBookkeeping(one.bookkeeping().withFormat(Cluster.FORMAT)))
+                    .orElseThrow()));
+    swarm.done(
+        SecretCommands.replace("shop_password", Payload.of(new byte[] {1}), Optional.empty()));
 
     assertThat(swarm.state().secrets().size()).isEqualTo(2);
-    assertThat(view(swarm.state(), "secrets", PayloadsView.class).rows()).extracting(row -> row.usedBy().names()).containsExactly(List.of("shop_web"));
+    assertThat(view(swarm.state(), "secrets", PayloadsView.class).rows())
+        .extracting(row -> row.usedBy().names())
+        .containsExactly(List.of("shop_web"));
   }
 
   @Test
@@ -126,10 +149,28 @@ class StackViewsTest {
     swarm.write(
         draft -> {
           Cluster cluster = draft.state().cluster().orElseThrow();
-          draft.put(cluster.withBookkeeping(cluster.bookkeeping().withWorkerToken("hush-worker").withManagerToken("hush-manager").withUnlockKey(Optional.of("hush-key"))));
+          draft.put(
+              cluster.withBookkeeping(
+                  cluster
+                      .bookkeeping()
+                      .withWorkerToken("hush-worker")
+                      .withManagerToken("hush-manager")
+                      .withUnlockKey(Optional.of("hush-key"))));
           for (Task task : draft.state().tasks()) {
-            String own = draft.state().specOf(task).orElseThrow().taskTemplate().containerOrEmpty().env().orElseThrow().get(0);
-            String error = task.slot() == 1 ? "exec: \"hush-command\": not found: hush-argument " + own : "expanding env failed: expanding env \"A=hush{{\"";
+            String own =
+                draft
+                    .state()
+                    .specOf(task)
+                    .orElseThrow()
+                    .taskTemplate()
+                    .containerOrEmpty()
+                    .env()
+                    .orElseThrow()
+                    .get(0);
+            String error =
+                task.slot() == 1
+                    ? "exec: \"hush-command\": not found: hush-argument " + own
+                    : "expanding env failed: expanding env \"A=hush{{\"";
             draft.put(task.withStatus(task.status().withState(TaskState.FAILED).withErr(error)));
           }
         });
@@ -138,10 +179,17 @@ class StackViewsTest {
     StringBuilder all = new StringBuilder(EngineJson.api().toJson(views.explain("shop_web")));
     for (ViewKind kind : ViewKind.values()) {
       String path = kind.path().replace("{id}", kind == ViewKind.NETWORK ? "shop_net" : "shop_web");
-      all.append(EngineJson.api().toJson(views.answer(Viewing.query(path + "?state=all" + (kind == ViewKind.SEARCH ? "&q=shop" : "")))));
+      all.append(
+          EngineJson.api()
+              .toJson(
+                  views.answer(
+                      Viewing.query(
+                          path + "?state=all" + (kind == ViewKind.SEARCH ? "&q=shop" : "")))));
     }
 
-    assertThat(all).contains("\"PASSWORD\"", "\"proxy\"", "not found", "cannot be expanded").doesNotContain(MARK, DATA);
+    assertThat(all)
+        .contains("\"PASSWORD\"", "\"proxy\"", "not found", "cannot be expanded")
+        .doesNotContain(MARK, DATA);
     assertThat(view(swarm.state(), "services?q=" + MARK, ServicesView.class).rows()).isEmpty();
   }
 }

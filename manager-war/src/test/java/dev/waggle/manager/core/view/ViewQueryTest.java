@@ -49,18 +49,28 @@ class ViewQueryTest {
   void a_wrong_question_is_refused(String address, Rejection.EngineKind kind, String message) {
     assertThatThrownBy(() -> view(clusterWith(node("n1")), address, ViewAnswer.class))
         .hasMessageContaining(message)
-        .isInstanceOfSatisfying(RejectedException.class, e -> assertThat(((Rejection.ByEngine) e.rejection()).kind()).isEqualTo(kind));
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            e -> assertThat(((Rejection.ByEngine) e.rejection()).kind()).isEqualTo(kind));
   }
 
   @Test
   void pages_keep_their_order_and_one_beyond_the_end_is_the_last() {
-    ClusterState state = clusterWith(Stream.of("e", "a", "d", "c", "b").map(name -> service(name).replicas(0)).toList());
+    ClusterState state =
+        clusterWith(
+            Stream.of("e", "a", "d", "c", "b").map(name -> service(name).replicas(0)).toList());
 
     assertThat(query("services?q=&page=")).isEqualTo(query("services"));
-    assertThat(view(state, "services?sort=state&limit=2&page=2", ServicesView.class).rows()).extracting(ServicesView.Row::name).containsExactly("c", "d");
-    assertThat(view(state, "services?sort=-name&limit=2", ServicesView.class).rows()).extracting(ServicesView.Row::name).containsExactly("e", "d");
-    assertThat(view(state, "services?limit=2&page=2147483647", ServicesView.class).window()).isEqualTo(new Window(5, 5, 3, 3, 2, 5, 5));
-    assertThat(view(state, "services?q=x", ServicesView.class).window()).isEqualTo(new Window(0, 5, 1, 1, 100, 0, 0));
+    assertThat(view(state, "services?sort=state&limit=2&page=2", ServicesView.class).rows())
+        .extracting(ServicesView.Row::name)
+        .containsExactly("c", "d");
+    assertThat(view(state, "services?sort=-name&limit=2", ServicesView.class).rows())
+        .extracting(ServicesView.Row::name)
+        .containsExactly("e", "d");
+    assertThat(view(state, "services?limit=2&page=2147483647", ServicesView.class).window())
+        .isEqualTo(new Window(5, 5, 3, 3, 2, 5, 5));
+    assertThat(view(state, "services?q=x", ServicesView.class).window())
+        .isEqualTo(new Window(0, 5, 1, 1, 100, 0, 0));
   }
 
   @Test
@@ -69,7 +79,11 @@ class ViewQueryTest {
     IntStream.range(0, 1_000).forEach(n -> parts.add(node("worker" + n + "x")));
     for (int s = 0; s < 200; s++) {
       String name = "shopservice" + s + "x";
-      parts.add(service(name).replicas(50).image("registry.example.com/shop/" + name + ":2.1.0").reserve(0, s < 100 ? 9_000 * MB : MB));
+      parts.add(
+          service(name)
+              .replicas(50)
+              .image("registry.example.com/shop/" + name + ":2.1.0")
+              .reserve(0, s < 100 ? 9_000 * MB : MB));
       for (int slot = 1; slot <= 50; slot++) {
         Task pending = task(name, slot).observed(TaskState.PENDING).build();
         parts.add(
@@ -80,7 +94,13 @@ class ViewQueryTest {
     }
     Views views = new Views(clusterWith(parts), Facts.NONE);
 
-    for (String address : List.of("overview?q=worker1", "services?sort=state", "services/shopservice0x", "tasks?state=warn", "nodes?sort=memory")) {
+    for (String address :
+        List.of(
+            "overview?q=worker1",
+            "services?sort=state",
+            "services/shopservice0x",
+            "tasks?state=warn",
+            "nodes?sort=memory")) {
       ViewAnswer answer = views.answer(query(address));
       assertThat(answer.rows().size()).as(address).isGreaterThanOrEqualTo(50);
       assertThat(answer.frame().counts().tasks()).isEqualTo(10_000);

@@ -34,7 +34,11 @@ final class Viewing {
   static ClusterState decided(Clusters.Part... parts) {
     Draft draft = draftOf(clusterWith(parts));
     TestContext context = at(1_000);
-    List.of(new ReplicatedOrchestrator(), new GlobalOrchestrator(), new Allocator(), new Scheduler(node -> true, now -> true))
+    List.of(
+            new ReplicatedOrchestrator(),
+            new GlobalOrchestrator(),
+            new Allocator(),
+            new Scheduler(node -> true, now -> true))
         .forEach(decider -> decider.decide(draft, context));
     return committed(draft, context);
   }
@@ -51,7 +55,8 @@ final class Viewing {
     Stream.of(parts)
         .skip(1)
         .map(pair -> pair.split("=", 2))
-        .forEach(pair -> parameters.computeIfAbsent(pair[0], first -> new ArrayList<>()).add(pair[1]));
+        .forEach(
+            pair -> parameters.computeIfAbsent(pair[0], first -> new ArrayList<>()).add(pair[1]));
     return ViewQuery.parse(parts[0], parameters);
   }
 

@@ -29,12 +29,17 @@ class WaitingTest {
 
     ServiceView web = web(state);
     assertThat(web.service().health()).isEqualTo(Health.WARN);
-    assertThat(web.service().why()).hasValue("2 of 4 tasks wait: no node has 512 MB of memory free; the most is 310 MB on host2.");
+    assertThat(web.service().why())
+        .hasValue(
+            "2 of 4 tasks wait: no node has 512 MB of memory free; the most is 310 MB on host2.");
     assertThat(web.detail().help())
-        .containsExactly("Reserve 202 MB less memory for web: then host2 has room for a task.", "Add a node like host2.");
+        .containsExactly(
+            "Reserve 202 MB less memory for web: then host2 has room for a task.",
+            "Add a node like host2.");
     assertThat(web.rows().get(2).state()).isEqualTo("waiting");
     assertThat(web.rows().get(2).why())
-        .hasValue("host2: 310 MB of memory free, 512 MB needed · host1: 290 MB of memory free, 512 MB needed");
+        .hasValue(
+            "host2: 310 MB of memory free, 512 MB needed · host1: 290 MB of memory free, 512 MB needed");
   }
 
   @Test
@@ -47,7 +52,8 @@ class WaitingTest {
                 service("web").constraints("node.labels.disk==ssd").reserve(0, 512 * MB)));
 
     assertThat(web.service().health()).isEqualTo(Health.BAD);
-    assertThat(web.service().why().orElseThrow()).endsWith("no eligible node has 512 MB of memory free; the most is 100 MB on ssd.");
+    assertThat(web.service().why().orElseThrow())
+        .endsWith("no eligible node has 512 MB of memory free; the most is 100 MB on ssd.");
     assertThat(web.detail().refusals().get(1).text()).startsWith("does not meet node.labels.disk");
     assertThat(web.detail().help()).contains("Add a larger node.");
   }
@@ -55,31 +61,52 @@ class WaitingTest {
   @Test
   void no_resource_is_blamed_that_some_node_has_enough_of() {
     ServiceView web =
-        web(decided(node("a").resources(CPU, 4_096 * MB), node("b").resources(4 * CPU, 400 * MB), service("web").reserve(2 * CPU, 512 * MB)));
+        web(
+            decided(
+                node("a").resources(CPU, 4_096 * MB),
+                node("b").resources(4 * CPU, 400 * MB),
+                service("web").reserve(2 * CPU, 512 * MB)));
 
-    assertThat(web.service().why()).hasValue("1 of 1 task waits: no node has room; b: 400 MB of memory free, 512 MB needed.");
+    assertThat(web.service().why())
+        .hasValue("1 of 1 task waits: no node has room; b: 400 MB of memory free, 512 MB needed.");
   }
 
   @Test
   void only_the_constraint_that_no_node_meets_is_named() {
-    ServiceView web = web(decided(node("a"), node("b").down(), service("web").constraints("node.role==worker", "node.labels.gpu==yes")));
+    ServiceView web =
+        web(
+            decided(
+                node("a"),
+                node("b").down(),
+                service("web").constraints("node.role==worker", "node.labels.gpu==yes")));
 
-    assertThat(web.service().why().orElseThrow()).contains("no node meets node.labels.gpu").doesNotContain("role");
+    assertThat(web.service().why().orElseThrow())
+        .contains("no node meets node.labels.gpu")
+        .doesNotContain("role");
     assertThat(web.detail().help()).noneMatch(help -> help.contains("Bring"));
   }
 
   @Test
   void the_one_eligible_node_is_named_when_it_is_drained() {
-    ServiceView web = web(decided(node("a"), node("b").drained(), service("web").constraints("node.hostname==b")));
+    ServiceView web =
+        web(
+            decided(
+                node("a"), node("b").drained(), service("web").constraints("node.hostname==b")));
 
-    assertThat(web.service().why()).hasValue("1 of 1 task waits: only b is eligible, and it is Drained.");
+    assertThat(web.service().why())
+        .hasValue("1 of 1 task waits: only b is eligible, and it is Drained.");
     assertThat(web.detail().help()).containsExactly("Set b to active.");
   }
 
   @Test
   void a_global_task_gets_the_answer_of_its_own_node() {
     ServiceView web =
-        web(decided(node("a"), node("b").resources(CPU, 100 * MB), node("c").resources(CPU, 200 * MB), service("web").global().reserve(0, 512 * MB)));
+        web(
+            decided(
+                node("a"),
+                node("b").resources(CPU, 100 * MB),
+                node("c").resources(CPU, 200 * MB),
+                service("web").global().reserve(0, 512 * MB)));
 
     assertThat(web.rows())
         .extracting(TasksView.Row::name, row -> row.why().orElse(""))
@@ -91,13 +118,21 @@ class WaitingTest {
 
   @Test
   void explain_tells_each_nodes_answer_also_of_a_service_that_is_well() {
-    ClusterState state = decided(node("a"), node("b"), node("c").down(), service("web").maxReplicasPerNode(1), task("web", 1).on("a"));
+    ClusterState state =
+        decided(
+            node("a"),
+            node("b"),
+            node("c").down(),
+            service("web").maxReplicasPerNode(1),
+            task("web", 1).on("a"));
 
     ServiceReport report = new Views(state, Facts.NONE).explain("web");
 
     assertThat(report.why()).isEmpty();
     assertThat(report.slots()).isEmpty();
-    assertThat(report.nodes()).extracting(ServiceReport.NodeAnswer::accepts).containsExactly(false, true, false);
+    assertThat(report.nodes())
+        .extracting(ServiceReport.NodeAnswer::accepts)
+        .containsExactly(false, true, false);
     assertThat(report.nodes().get(2).text()).isEqualTo("Down");
   }
 }

@@ -42,12 +42,20 @@ public record PayloadUse(
     return byName(
         state.configs().values(),
         config -> state.servicesUsing(config.id()),
-        (config, users) -> of(config.key(), config.meta(), config.spec(), config.spec().data().map(data -> (long) data.size()), users));
+        (config, users) ->
+            of(
+                config.key(),
+                config.meta(),
+                config.spec(),
+                config.spec().data().map(data -> (long) data.size()),
+                users));
   }
 
   /** One that was replaced is not listed, and its users count for the one that has its name. */
   private static <T extends PayloadObject<T>> List<PayloadUse> byName(
-      Collection<T> all, Function<T, List<Service>> using, BiFunction<T, List<Service>, PayloadUse> use) {
+      Collection<T> all,
+      Function<T, List<Service>> using,
+      BiFunction<T, List<Service>, PayloadUse> use) {
     Map<String, Map<ServiceId, Service>> users = new HashMap<>();
     for (T one : all) {
       Map<ServiceId, Service> ofName = users.computeIfAbsent(one.name(), first -> new TreeMap<>());
@@ -60,9 +68,11 @@ public record PayloadUse(
         .toList();
   }
 
-  private static PayloadUse of(String id, Meta meta, PayloadSpec spec, Optional<Long> bytes, List<Service> services) {
+  private static PayloadUse of(
+      String id, Meta meta, PayloadSpec spec, Optional<Long> bytes, List<Service> services) {
     Map<String, String> labels = spec.labelsOrEmpty();
-    return new PayloadUse(id, spec.nameOrEmpty(), meta, Texts.stack(labels), labels.keySet(), bytes, services);
+    return new PayloadUse(
+        id, spec.nameOrEmpty(), meta, Texts.stack(labels), labels.keySet(), bytes, services);
   }
 
   public Health health() {

@@ -25,8 +25,10 @@ public record Problem(
   public static List<Found> all(Survey survey) {
     return Stream.of(
             nodes(survey, false),
-            survey.services().stream().map(service -> new Found(service.health(), () -> of(service))),
-            survey.networks().stream().map(network -> new Found(network.health(), () -> of(network))),
+            survey.services().stream()
+                .map(service -> new Found(service.health(), () -> of(service))),
+            survey.networks().stream()
+                .map(network -> new Found(network.health(), () -> of(network))),
             nodes(survey, true))
         .flatMap(Function.identity())
         .filter(found -> !found.health().isAsWanted())

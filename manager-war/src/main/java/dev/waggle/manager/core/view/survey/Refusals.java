@@ -29,7 +29,8 @@ public final class Refusals {
    * @param eligible whether the node meets the constraints
    * @param text worded only for nodes that are shown
    */
-  public record Refusal(Node node, NodeChecks.Cause cause, boolean eligible, Supplier<String> text) {
+  public record Refusal(
+      Node node, NodeChecks.Cause cause, boolean eligible, Supplier<String> text) {
     String name() {
       return Texts.name(node);
     }
@@ -47,7 +48,8 @@ public final class Refusals {
   public Refusals(Survey survey, RetainedSpec spec) {
     this.survey = survey;
     this.spec = spec;
-    this.constraints = ConstraintParser.parseAll(placement().constraintsOrEmpty()).orElse(List.of());
+    this.constraints =
+        ConstraintParser.parseAll(placement().constraintsOrEmpty()).orElse(List.of());
     this.check = survey.checks().of(spec);
   }
 
@@ -60,11 +62,17 @@ public final class Refusals {
     Node node = refused.node();
     boolean eligible = ConstraintMatcher.matches(node, constraints);
     if (refused.cause() == NodeChecks.Cause.UNAVAILABLE) {
-      return new Refusal(node, refused.cause(), eligible, () -> NodeHealth.of(node, survey.facts()).state());
+      return new Refusal(
+          node, refused.cause(), eligible, () -> NodeHealth.of(node, survey.facts()).state());
     }
-    // The scheduler checks resources first, but more of them would not help a node that is ruled out.
+    // The scheduler checks resources first, but more of them would not help a node that is ruled
+    // out.
     if (!eligible) {
-      return new Refusal(node, NodeChecks.Cause.CONSTRAINTS, false, () -> "does not meet " + unmetBy(List.of(node)));
+      return new Refusal(
+          node,
+          NodeChecks.Cause.CONSTRAINTS,
+          false,
+          () -> "does not meet " + unmetBy(List.of(node)));
     }
     return new Refusal(node, refused.cause(), true, () -> text(refused));
   }
@@ -73,16 +81,22 @@ public final class Refusals {
     List<Scarce> scarce = scarce(refused.node());
     return scarce.isEmpty()
         ? Texts.cut(refused.detail().get())
-        : scarce.stream().map(one -> one.lack(free(refused.node()), needed())).collect(Collectors.joining("; "));
+        : scarce.stream()
+            .map(one -> one.lack(free(refused.node()), needed()))
+            .collect(Collectors.joining("; "));
   }
 
   /** The constraints that none of the nodes meets; all, if each is met somewhere. */
   String unmetBy(List<Node> nodes) {
     List<Constraint> nowhere =
         constraints.stream()
-            .filter(one -> nodes.stream().noneMatch(node -> ConstraintMatcher.matches(node, List.of(one))))
+            .filter(
+                one ->
+                    nodes.stream().noneMatch(node -> ConstraintMatcher.matches(node, List.of(one))))
             .toList();
-    return Texts.cut((nowhere.isEmpty() ? constraints : nowhere).stream().map(Constraint::toString).collect(Collectors.joining(" and ")));
+    return Texts.cut(
+        (nowhere.isEmpty() ? constraints : nowhere)
+            .stream().map(Constraint::toString).collect(Collectors.joining(" and ")));
   }
 
   /** The node that is nearest to taking a task comes first. */
@@ -102,7 +116,9 @@ public final class Refusals {
 
   /** What the node has too little of. */
   List<Scarce> scarce(Node node) {
-    return Stream.of(Scarce.values()).filter(one -> one.shortfall(free(node), needed()) > 0).toList();
+    return Stream.of(Scarce.values())
+        .filter(one -> one.shortfall(free(node), needed()) > 0)
+        .toList();
   }
 
   Resources free(Node node) {

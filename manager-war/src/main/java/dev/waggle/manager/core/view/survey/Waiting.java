@@ -45,9 +45,17 @@ public final class Waiting {
     this.task = task;
     List<Node> asked = asked(survey, service);
     Optional<Refusals> known =
-        survey.state().specOf(task).filter(any -> task.state() == TaskState.PENDING).map(spec -> new Refusals(survey, spec));
+        survey
+            .state()
+            .specOf(task)
+            .filter(any -> task.state() == TaskState.PENDING)
+            .map(spec -> new Refusals(survey, spec));
     List<Refusals.Refusal> all =
-        known.stream().flatMap(of -> asked.stream().flatMap(node -> of.by(node).stream()).sorted(of.nearestFirst())).toList();
+        known.stream()
+            .flatMap(
+                of ->
+                    asked.stream().flatMap(node -> of.by(node).stream()).sorted(of.nearestFirst()))
+            .toList();
     this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
     if (refusals.isPresent()) {
       all.forEach(one -> byNode.put(one.node().id(), one));
@@ -73,12 +81,20 @@ public final class Waiting {
     if (refusals.isEmpty()) {
       return Texts.error(survey.state(), waiting).orElse("");
     }
-    return waiting.nodeId().map(byNode::get).map(Refusals.Refusal::named).orElseGet(firstAnswers::get);
+    return waiting
+        .nodeId()
+        .map(byNode::get)
+        .map(Refusals.Refusal::named)
+        .orElseGet(firstAnswers::get);
   }
 
   private String firstAnswers() {
     int more = byNode.size() - NAMED_NODES;
-    return Texts.cut(refusals().stream().limit(NAMED_NODES).map(Refusals.Refusal::named).collect(Collectors.joining(" · ")))
+    return Texts.cut(
+            refusals().stream()
+                .limit(NAMED_NODES)
+                .map(Refusals.Refusal::named)
+                .collect(Collectors.joining(" · ")))
         + (more > 0 ? " · " + Units.count(more, "more node") : "");
   }
 
@@ -100,7 +116,11 @@ public final class Waiting {
               ? "only %s is eligible, and it is %s".formatted(nearest.name(), nearest.text().get())
               : "no eligible node is Ready and active";
       case RESOURCES -> shortage(of, node);
-      case MAX_REPLICAS -> "each " + node + " has the limit of " + Units.count(of.placement().maxReplicasOrZero(), "replica");
+      case MAX_REPLICAS ->
+          "each "
+              + node
+              + " has the limit of "
+              + Units.count(of.placement().maxReplicasOrZero(), "replica");
       case HOST_PORT -> "its host port is taken on each " + node;
       case CONSTRAINTS, PLATFORM, OTHER -> "no node takes it; " + nearest.named();
     };
@@ -108,11 +128,18 @@ public final class Waiting {
 
   /** One resource is named only if it is short on every node that counts. */
   private String shortage(Refusals of, String node) {
-    List<Refusals.Refusal> candidates = refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
+    List<Refusals.Refusal> candidates =
+        refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
     for (Scarce scarce : Scarce.values()) {
-      Refusals.Refusal most = Collections.min(candidates, Comparator.comparingDouble(one -> scarce.shortfall(of.free(one.node()), of.needed())));
+      Refusals.Refusal most =
+          Collections.min(
+              candidates,
+              Comparator.comparingDouble(
+                  one -> scarce.shortfall(of.free(one.node()), of.needed())));
       if (of.scarce(most.node()).contains(scarce)) {
-        return "no %s has %s free; the most is %s on %s".formatted(node, scarce.need(of.needed()), scarce.free(of.free(most.node())), most.name());
+        return "no %s has %s free; the most is %s on %s"
+            .formatted(
+                node, scarce.need(of.needed()), scarce.free(of.free(most.node())), most.name());
       }
     }
     return "no " + node + " has room; " + nearest().named();
@@ -127,14 +154,21 @@ public final class Waiting {
     return refusals().stream()
         .filter(one -> one.isUnavailable() && one.eligible() && isLargeEnough(of, one))
         .limit(NAMED_NODES)
-        .map(one -> one.node().spec().availabilityOrDefault() == Availability.ACTIVE ? "Bring " + one.name() + " back." : "Set " + one.name() + " to active.");
+        .map(
+            one ->
+                one.node().spec().availabilityOrDefault() == Availability.ACTIVE
+                    ? "Bring " + one.name() + " back."
+                    : "Set " + one.name() + " to active.");
   }
 
   private Stream<String> changes(Refusals of) {
     Refusals.Refusal nearest = nearest();
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {
       case RESOURCES -> Stream.concat(reserveLess(of, nearest).stream(), Stream.of(moreRoom(of)));
-      case CONSTRAINTS -> Stream.of("Label or add a node so that it meets " + unmet(of) + ".", "Change the constraints of " + service + ".");
+      case CONSTRAINTS ->
+          Stream.of(
+              "Label or add a node so that it meets " + unmet(of) + ".",
+              "Change the constraints of " + service + ".");
       case MAX_REPLICAS -> Stream.of("Raise --replicas-max-per-node.", "Add a node.");
       case HOST_PORT -> Stream.of("Publish the port in ingress mode.", "Add a node.");
       case PLATFORM -> Stream.of("Use an image that exists for the nodes' platform.");
@@ -144,15 +178,25 @@ public final class Waiting {
 
   private Optional<String> reserveLess(Refusals of, Refusals.Refusal nearest) {
     String less =
-        of.scarce(nearest.node()).stream().map(scarce -> scarce.less(of.free(nearest.node()), of.needed())).collect(Collectors.joining(" and "));
-    return less.isEmpty() ? Optional.empty() : Optional.of("Reserve %s for %s: then %s has room for a task.".formatted(less, service, nearest.name()));
+        of.scarce(nearest.node()).stream()
+            .map(scarce -> scarce.less(of.free(nearest.node()), of.needed()))
+            .collect(Collectors.joining(" and "));
+    return less.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Reserve %s for %s: then %s has room for a task."
+                .formatted(less, service, nearest.name()));
   }
 
   private String moreRoom(Refusals of) {
     Optional<Refusals.Refusal> large =
-        refusals().stream().filter(one -> one.cause() == NodeChecks.Cause.RESOURCES && isLargeEnough(of, one)).findFirst();
+        refusals().stream()
+            .filter(one -> one.cause() == NodeChecks.Cause.RESOURCES && isLargeEnough(of, one))
+            .findFirst();
     if (task.nodeId().isPresent()) {
-      return large.map(one -> "Move other tasks off " + one.name() + ".").orElse("Add a constraint that leaves out the nodes that are too small.");
+      return large
+          .map(one -> "Move other tasks off " + one.name() + ".")
+          .orElse("Add a constraint that leaves out the nodes that are too small.");
     }
     return large.map(one -> "Add a node like " + one.name() + ".").orElse("Add a larger node.");
   }

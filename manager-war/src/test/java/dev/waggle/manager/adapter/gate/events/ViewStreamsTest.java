@@ -42,8 +42,10 @@ class ViewStreamsTest {
 
   /** Real views, which note what they are asked. */
   private ViewSource.Moment moment(long index, String... services) {
-    List<StoredObject> objects = Stream.of(services).flatMap(name -> Clusters.service(name).objects()).toList();
-    Views views = new Views(ClusterState.of(new Snapshot(index, 1, 0, List.of(), objects)), Facts.NONE);
+    List<StoredObject> objects =
+        Stream.of(services).flatMap(name -> Clusters.service(name).objects()).toList();
+    Views views =
+        new Views(ClusterState.of(new Snapshot(index, 1, 0, List.of(), objects)), Facts.NONE);
     return new ViewSource.Moment() {
       @Override
       public ViewAnswer answer(ViewQuery query) {
@@ -109,7 +111,9 @@ class ViewStreamsTest {
 
       now.set(moment(2));
 
-      assertThat(event(client)).isEqualTo("event: error\ndata: {\"Status\":404,\"message\":\"service web not found\"}\n\n");
+      assertThat(event(client))
+          .isEqualTo(
+              "event: error\ndata: {\"Status\":404,\"message\":\"service web not found\"}\n\n");
       assertThat(chunk(client)).isEmpty();
     }
   }
@@ -149,7 +153,10 @@ class ViewStreamsTest {
   @Test
   void nothing_is_computed_for_a_reader_that_stalls_and_it_is_cut_off() throws IOException {
     AtomicInteger rounds = new AtomicInteger();
-    String[] many = IntStream.range(0, 500).mapToObj(n -> "s" + n + "x" + "y".repeat(1_000)).toArray(String[]::new);
+    String[] many =
+        IntStream.range(0, 500)
+            .mapToObj(n -> "s" + n + "x" + "y".repeat(1_000))
+            .toArray(String[]::new);
     List<ViewSource.Moment> turns = List.of(moment(1, many), moment(2, Arrays.copyOf(many, 499)));
     try (TestNode node = node(() -> turns.get(rounds.getAndIncrement() % 2));
         Wire client = follow(node, "services?limit=500")) {

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 class UnitsTest {
   @Test
   void numbers_have_the_digits_that_matter() {
-    assertThat(LongStream.of(0, 1_000, 100L << 20, 1_536L << 20, 10L << 30, Long.MAX_VALUE).mapToObj(Units::bytes))
+    assertThat(
+            LongStream.of(0, 1_000, 100L << 20, 1_536L << 20, 10L << 30, Long.MAX_VALUE)
+                .mapToObj(Units::bytes))
         .containsExactly("0 B", "1000 B", "100 MB", "1.5 GB", "10 GB", "8 EB");
     assertThat(LongStream.of(0, 1_000_000, 250_000_000, 10_000_000_000L).mapToObj(Units::cpus))
         .containsExactly("0", "0.001", "0.25", "10");
