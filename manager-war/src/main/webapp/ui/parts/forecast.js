@@ -29,7 +29,8 @@ function changes({ Changes, ChangesTotal }) {
         ? "changes"
         : html`<span class="muted">${text(From ?? "not set")}</span> ${to}
             <strong>${text(To ?? "not set")}</strong>`;
-    return html`<dt>${text(several ? `${Name}: ${Field}` : Field)}</dt>
+    const short = Field.replace(/^TaskTemplate\.(ContainerSpec\.)?/, "");
+    return html`<dt>${text(several ? `${Name}: ${short}` : short)}</dt>
       <dd>${values}</dd>`;
   };
   return html`<div>
