@@ -36,7 +36,7 @@ function status({ Health, Update, Why }, summary) {
       `${summary} ${Update?.Text}`,
       html`${mark(Health, html`<strong>${text(summary)}</strong>`)}
       ${Update ? html`<span class="load busy"><meter aria-label="Update" max=${Update.Total} value=${Update.Done}></meter><span>${text(Update.Text)}</span></span>` : nothing}
-      ${Why ? html`<span class="muted clip">${titled(Why)}</span>` : nothing}`,
+      ${Why && !(Update && Why.endsWith(`${Update.Text}.`)) ? html`<span class="muted clip">${titled(Why)}</span>` : nothing}`,
     )}
   </p>`;
 }

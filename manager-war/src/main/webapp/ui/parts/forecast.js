@@ -24,6 +24,9 @@ function changes({ Changes, ChangesTotal }) {
     if (!Field)
       return html`<dt>${capital(Action)} ${Type}</dt>
         <dd>${text(Name)}</dd>`;
+    if (Field === "Restart")
+      return html`<dt>${text(Name)}</dt>
+        <dd>restarts its tasks</dd>`;
     const values =
       From === undefined && To === undefined
         ? "changes"

@@ -181,7 +181,8 @@ class PlanDialog {
       ${confirmOrCancel(label, {
         off: !!off || this.sending || !current || plan?.Empty,
         danger: proposal.danger || plan?.Destructive,
-        press: () => this.confirm(),
+        // The second click of a double click could confirm a plan that came after the first.
+        press: (event) => /** @type {MouseEvent} */ (event).detail < 2 && this.confirm(),
       })}
     </form>`;
   }
