@@ -12,7 +12,7 @@ RELEASED_DIR = target/released/$(RELEASED)
 # Runs the ITs that -Dit.test names, and no other test.
 ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
 
-.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade bench jmh format reproducible
+.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade screenshot bench jmh format reproducible
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -68,6 +68,9 @@ $(RELEASED_DIR)/built:
 	git archive $(RELEASED) | tar -x -C $(@D)
 	cd $(@D) && $(MVN) -Dfast -pl ear -am package -DskipTests && { bin/waggle prepare || true; }
 	touch $@
+
+screenshot: ## write docs/console.png, the README's picture (needs chromium and chromedriver)
+	$(ITS) -Dit.test=ConsolePictureIT
 
 bench: ## measure the documented figures on Waggle and on a real Docker swarm (needs dockerd and root)
 	bench/run

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The TCP ports on which a process listens, as the kernel tells it (Linux). */
-final class ListeningPorts {
+public final class ListeningPorts {
   private static final Pattern LISTENING =
       Pattern.compile(" *\\d+: ([0-9A-F]+):([0-9A-F]{4}) \\S+ 0A (?:\\S+ +){5}(\\d+).*");
   private static final Pattern SOCKET = Pattern.compile("socket:\\[(\\d+)]");
@@ -21,7 +21,7 @@ final class ListeningPorts {
   private ListeningPorts() {}
 
   /** The bound addresses, in the kernel's hexadecimal form, by port. */
-  static Map<Integer, String> of(long pid) throws IOException {
+  public static Map<Integer, String> of(long pid) throws IOException {
     Set<String> sockets = sockets(pid);
     Map<Integer, String> ports = new TreeMap<>();
     for (String table : new String[] {"tcp", "tcp6"}) {

@@ -1,0 +1,160 @@
+package dev.waggle.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.it.container.ListeningPorts;
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Links, sessions and roles. The last scene leaves anna signed in. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class AccessScenes {
+  private final Shop shop;
+  private final Browser browser;
+
+  AccessScenes(Shop shop) {
+    this.shop = shop;
+    this.browser = shop.browser;
+  }
+
+  @Test
+  @Order(1)
+  void the_link_of_up_opens_the_console_once() {
+    browser.open(shop.firstLink);
+    browser.shows("#headline", "services");
+    assertThat(browser.address()).doesNotContain(URI.create(shop.firstLink).getFragment());
+
+    browser.run("localStorage.clear()");
+    browser.open(shop.firstLink);
+
+    browser.shows("dialog#sign-in", "has been used", "bin/waggle console");
+    browser.assertAccessible("link-used");
+  }
+
+  @Test
+  @Order(2)
+  void a_manager_listens_only_while_there_is_a_link_or_a_session_and_only_on_loopback()
+      throws IOException {
+    long pid = shop.swarm.process(1).pid();
+    int port = URI.create(shop.firstLink).getPort();
+
+    shop.swarm.send("DELETE", "/waggle/v1/console/sessions", "");
+    Browser.soon("the listener to close").until(() -> !ListeningPorts.of(pid).containsKey(port));
+
+    assertThat(URI.create(shop.swarm.link(1, "ben", "viewer"))).hasPort(port);
+    assertThat(ListeningPorts.of(pid).get(port)).as("127.0.0.1").endsWith("0100007F");
+  }
+
+  @Test
+  @Order(3)
+  void a_viewer_has_no_button_that_changes_something() {
+    shop.signIn("vera", "viewer");
+    for (String page : List.of("services", "services/web", "nodes", "secrets", "stacks")) {
+      browser.visit(page);
+      browser.shows("main tbody tr[data-key]");
+      assertThat(browser.text("main button").lines())
+          .as(page)
+          .doesNotContain("Scale", "Update", "Restart", "Roll back", "Remove", "Drain", "Replace")
+          .noneMatch(label -> label.startsWith("Create "));
+      assertThat(browser.text("body")).doesNotContain("hunter2");
+    }
+  }
+
+  @Test
+  @Order(4)
+  void nor_can_a_viewer_change_something_without_the_page() throws Exception {
+    String before = shop.spec("web").toString();
+    // At a follower too, which forwards in the person's name.
+    for (int node : List.of(1, 2)) {
+      Curl viewer = new Curl(shop.swarm.link(node, "vera", "viewer"));
+
+      assertThat(viewer.send("GET", "/waggle/v1/view/services/web", "").body())
+          .contains("PASSWORD")
+          .doesNotContain("hunter2");
+      for (String request :
+          List.of(
+              "POST /waggle/v1/services/web/update",
+              "POST /waggle/v1/nodes/waggle-1/update",
+              "POST /waggle/v1/apply",
+              "POST /waggle/v1/secrets/db-password/replace",
+              "POST /waggle/v1/settings",
+              "POST /waggle/v1/console/links",
+              "POST /services/web/update",
+              "DELETE /services/web",
+              "GET /services/web",
+              "GET /swarm",
+              "GET /containers/json")) {
+        String[] words = request.split(" ");
+        assertThat(viewer.send(words[0], words[1], "{\"Replicas\":0}").statusCode()).as(request).isEqualTo(403);
+      }
+    }
+    assertThat(shop.spec("web").toString()).isEqualTo(before);
+  }
+
+  @Test
+  @Order(5)
+  void a_session_that_is_ended_elsewhere_leaves_the_page_under_a_box() {
+    shop.signIn("olga", "operator");
+    browser.click("Services");
+    browser.shows("table[aria-label=Services]", "web");
+
+    shop.swarm.get("/waggle/v1/console/sessions")
+        .forEach(
+            session -> {
+              if (session.path("Name").asText().equals("olga")) {
+                shop.swarm.send("DELETE", "/waggle/v1/console/sessions/" + session.path("ID").asText(), "");
+              }
+            });
+
+    browser.shows("dialog#sign-in[open]", "bin/waggle console");
+    assertThat(browser.text("table[aria-label=Services]")).contains("web");
+    browser.assertAccessible("session-over");
+
+    browser.fill("Link", shop.swarm.link(1, "anna", "administrator"));
+    browser.click("Sign in");
+    browser.shows("#who", "anna");
+    browser.shows("#connection", "Live");
+  }
+
+  /** A program that has opened a link. */
+  private static final class Curl {
+    private final HttpClient client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .cookieHandler(new CookieManager())
+            .build();
+    private final URI link;
+    private String key = "none";
+
+    Curl(String link) throws Exception {
+      this.link = URI.create(link);
+      HttpResponse<String> opened =
+          send("POST", "/waggle/v1/console/session", "{\"Code\":\"" + this.link.getFragment() + "\"}");
+      assertThat(opened.statusCode()).as(opened.body()).isEqualTo(201);
+      key = new ObjectMapper().readTree(opened.body()).path("Key").asText();
+    }
+
+    HttpResponse<String> send(String method, String path, String json) throws Exception {
+      return client.send(
+          HttpRequest.newBuilder(link.resolve(path))
+              .header("Content-Type", "application/json")
+              .header("X-Waggle-Key", key)
+              .method(method, method.equals("POST") ? HttpRequest.BodyPublishers.ofString(json) : HttpRequest.BodyPublishers.noBody())
+              .build(),
+          HttpResponse.BodyHandlers.ofString());
+    }
+  }
+}
