@@ -171,3 +171,5 @@ document.addEventListener("visibilitychange", () => {
     hiding = setTimeout(() => feeds.forEach((feed) => feed.running.abort()), HIDDEN_MS);
   else for (const feed of feeds.values()) if (feed.running.signal.aborted) feed.run();
 });
+// A page that the browser keeps for "back" is frozen: no timer would give its connections back.
+addEventListener("pagehide", () => feeds.forEach((feed) => feed.running.abort()));

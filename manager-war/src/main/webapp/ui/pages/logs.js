@@ -44,6 +44,8 @@ document.addEventListener("visibilitychange", () => {
   else redraw();
 });
 
+addEventListener("pagehide", () => shown?.reader.hold((unseen = true)));
+
 function close() {
   shown?.reader.close();
   shown = undefined;
