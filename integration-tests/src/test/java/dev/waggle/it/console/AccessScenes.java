@@ -1,7 +1,6 @@
 package dev.waggle.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.it.container.ListeningPorts;
@@ -11,9 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -98,7 +95,9 @@ abstract class AccessScenes {
               "GET /swarm",
               "GET /containers/json")) {
         String[] words = request.split(" ");
-        assertThat(viewer.send(words[0], words[1], "{\"Replicas\":0}").statusCode()).as(request).isEqualTo(403);
+        assertThat(viewer.send(words[0], words[1], "{\"Replicas\":0}").statusCode())
+            .as(request)
+            .isEqualTo(403);
       }
     }
     assertThat(shop.spec("web").toString()).isEqualTo(before);
@@ -111,11 +110,13 @@ abstract class AccessScenes {
     browser.click("Services");
     browser.shows("table[aria-label=Services]", "web");
 
-    shop.swarm.get("/waggle/v1/console/sessions")
+    shop.swarm
+        .get("/waggle/v1/console/sessions")
         .forEach(
             session -> {
               if (session.path("Name").asText().equals("olga")) {
-                shop.swarm.send("DELETE", "/waggle/v1/console/sessions/" + session.path("ID").asText(), "");
+                shop.swarm.send(
+                    "DELETE", "/waggle/v1/console/sessions/" + session.path("ID").asText(), "");
               }
             });
 
@@ -142,7 +143,10 @@ abstract class AccessScenes {
     Curl(String link) throws Exception {
       this.link = URI.create(link);
       HttpResponse<String> opened =
-          send("POST", "/waggle/v1/console/session", "{\"Code\":\"" + this.link.getFragment() + "\"}");
+          send(
+              "POST",
+              "/waggle/v1/console/session",
+              "{\"Code\":\"" + this.link.getFragment() + "\"}");
       assertThat(opened.statusCode()).as(opened.body()).isEqualTo(201);
       key = new ObjectMapper().readTree(opened.body()).path("Key").asText();
     }
@@ -152,7 +156,11 @@ abstract class AccessScenes {
           HttpRequest.newBuilder(link.resolve(path))
               .header("Content-Type", "application/json")
               .header("X-Waggle-Key", key)
-              .method(method, method.equals("POST") ? HttpRequest.BodyPublishers.ofString(json) : HttpRequest.BodyPublishers.noBody())
+              .method(
+                  method,
+                  method.equals("POST")
+                      ? HttpRequest.BodyPublishers.ofString(json)
+                      : HttpRequest.BodyPublishers.noBody())
               .build(),
           HttpResponse.BodyHandlers.ofString());
     }

@@ -59,19 +59,31 @@ class ConsoleTimesIT {
     int watched = leader % 3 + 1;
     browser.open(shop.swarm.link(watched, "anna", "viewer"));
     browser.shows("#connection", "Live");
-    time("leader killed → the page names it", 3, 1, round -> {
-      shop.swarm.kill(leader);
-      browser.shows("#problems li", UpSwarm.name(leader));
-    });
+    time(
+        "leader killed → the page names it",
+        3,
+        1,
+        round -> {
+          shop.swarm.kill(leader);
+          browser.shows("#problems li", UpSwarm.name(leader));
+        });
     browser.shows("#connection", "Live");
-    time("second manager killed → the page says that there is no leader", 3, 1, round -> {
-      shop.swarm.kill(watched % 3 + 1);
-      browser.shows("#band-leader");
-    });
-    time("the page's manager killed → the page says that it is disconnected", 3, 1, round -> {
-      shop.swarm.kill(watched);
-      browser.shows("#band-disconnected");
-    });
+    time(
+        "second manager killed → the page says that there is no leader",
+        3,
+        1,
+        round -> {
+          shop.swarm.kill(watched % 3 + 1);
+          browser.shows("#band-leader");
+        });
+    time(
+        "the page's manager killed → the page says that it is disconnected",
+        3,
+        1,
+        round -> {
+          shop.swarm.kill(watched);
+          browser.shows("#band-disconnected");
+        });
   }
 
   /** Adds the median of the rounds. */
@@ -87,6 +99,11 @@ class ConsoleTimesIT {
             .sorted()
             .toArray();
     table.add(
-        String.format(Locale.ROOT, "| %s | < %d s | %.2f s |", what, promisedSeconds, nanos[rounds / 2] / 1e9));
+        String.format(
+            Locale.ROOT,
+            "| %s | < %d s | %.2f s |",
+            what,
+            promisedSeconds,
+            nanos[rounds / 2] / 1e9));
   }
 }

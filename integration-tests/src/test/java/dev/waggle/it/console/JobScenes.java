@@ -81,7 +81,9 @@ abstract class JobScenes {
     browser.click("Update");
     browser.fill("Image", "web:2.2");
     browser.shows("#plan", "web:2.1", "web:2.2", "3 tasks");
-    assertThat(shop.spec("web").at(IMAGE).asText()).as("a plan changes nothing").isEqualTo("web:2.1");
+    assertThat(shop.spec("web").at(IMAGE).asText())
+        .as("a plan changes nothing")
+        .isEqualTo("web:2.1");
     confirm();
 
     assertThat(browser.clicks()).isEqualTo(4);
@@ -111,7 +113,10 @@ abstract class JobScenes {
     assertThat(browser.clicks()).isEqualTo(3);
     soon("new tasks")
         .untilAsserted(
-            () -> assertThat(ids(shop.running("web"))).hasSize(3).doesNotContainAnyElementsOf(before));
+            () ->
+                assertThat(ids(shop.running("web")))
+                    .hasSize(3)
+                    .doesNotContainAnyElementsOf(before));
   }
 
   private static List<String> ids(List<JsonNode> tasks) {
@@ -139,7 +144,8 @@ abstract class JobScenes {
     browser.shows("#map .node", "waggle-1", "waggle-2", "waggle-3", "api", "web");
     browser.clickAt("#map button.chip");
 
-    soon("the service on each node").until(() -> browser.count("#map .chip[aria-pressed=true]") == 3);
+    soon("the service on each node")
+        .until(() -> browser.count("#map .chip[aria-pressed=true]") == 3);
     assertThat(browser.clicks()).isOne();
   }
 
@@ -172,7 +178,8 @@ abstract class JobScenes {
                     .noneMatch(task -> task.path("NodeID").asText().equals(node)));
     browser.click("Activate waggle-3");
     confirm();
-    assertThat(shop.swarm.get("/nodes/waggle-3").at("/Spec/Availability").asText()).isEqualTo("active");
+    assertThat(shop.swarm.get("/nodes/waggle-3").at("/Spec/Availability").asText())
+        .isEqualTo("active");
   }
 
   @Test
@@ -228,7 +235,7 @@ abstract class JobScenes {
 
       assertThat(browser.clicks()).isEqualTo(2);
       browser.shows("#band-past");
-browser.open(browser.address()); // as somebody who is sent the address
+      browser.open(browser.address()); // as somebody who is sent the address
       browser.shows("#band-past");
       browser.shows("#map", "api");
       assertThat(browser.text("#map")).doesNotContain("later");
@@ -247,7 +254,8 @@ browser.open(browser.address()); // as somebody who is sent the address
     browser.fill("Image", "worker:1");
     browser.fill("Command", "sleep 3600");
     browser.shows(".field-error", "name");
-    assertThat(browser.run("return document.querySelector('[name=Command]').value")).isEqualTo("sleep 3600");
+    assertThat(browser.run("return document.querySelector('[name=Command]').value"))
+        .isEqualTo("sleep 3600");
     browser.assertAccessible("refused");
 
     browser.fill("Name", "worker");

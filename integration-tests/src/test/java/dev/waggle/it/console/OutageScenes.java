@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The page tells what is wrong with the managers, and recovers without a reload. */
@@ -52,7 +51,9 @@ abstract class OutageScenes {
     browser.shows("#band-past");
     browser.shows("#map .node");
     browser.click("Back to now");
-    assertThat(swarm.link(watched, "ben", "viewer")).as("a link without a leader").contains("/ui/#");
+    assertThat(swarm.link(watched, "ben", "viewer"))
+        .as("a link without a leader")
+        .contains("/ui/#");
 
     swarm.up();
     browser.lacks("#band-leader");

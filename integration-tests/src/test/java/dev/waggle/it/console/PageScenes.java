@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +43,7 @@ abstract class PageScenes {
   void a_page_is_accessible(String name, String page, String loaded) {
     browser.visit(page);
     browser.shows(loaded);
-browser.lacks(".skeleton");
+    browser.lacks(".skeleton");
 
     browser.assertAccessible(name);
   }
@@ -89,7 +88,8 @@ browser.lacks(".skeleton");
 
     browser.shows("#changed-meanwhile");
     browser.shows("#plan", "postgres:16", "postgres:18");
-    assertThat(shop.spec("db").at("/TaskTemplate/ContainerSpec/Image").asText()).isEqualTo("postgres:16");
+    assertThat(shop.spec("db").at("/TaskTemplate/ContainerSpec/Image").asText())
+        .isEqualTo("postgres:16");
     browser.assertAccessible("changed-meanwhile");
   }
 
@@ -98,7 +98,9 @@ browser.lacks(".skeleton");
     JsonNode node = shop.swarm.get("/nodes/waggle-1");
     ((ObjectNode) node.path("Spec")).putObject("Labels").put("note", MARKUP);
     shop.swarm.send(
-        "POST", "/nodes/waggle-1/update?version=" + node.at("/Version/Index"), node.path("Spec").toString());
+        "POST",
+        "/nodes/waggle-1/update?version=" + node.at("/Version/Index"),
+        node.path("Spec").toString());
     shop.create(
         "odd",
         "odd:1",
@@ -128,7 +130,7 @@ browser.lacks(".skeleton");
   @Test
   void ten_thousand_tasks_come_in_pages_and_nothing_jumps() {
     shop.deployUnplaceable("many", 10_000);
-try {
+    try {
       browser.visit("services/many");
       browser.shows(".pager", "1–100 of 10,000");
       assertThat(browser.count("table[aria-label=Tasks] tbody tr[data-key]")).isEqualTo(100);

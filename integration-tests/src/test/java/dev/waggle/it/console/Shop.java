@@ -38,7 +38,10 @@ final class Shop implements AutoCloseable {
   }
 
   void deploy() {
-    swarm.send("POST", "/networks/create", "{\"Name\":\"shop_default\",\"Driver\":\"overlay\",%s}".formatted(STACK));
+    swarm.send(
+        "POST",
+        "/networks/create",
+        "{\"Name\":\"shop_default\",\"Driver\":\"overlay\",%s}".formatted(STACK));
     String secret = store("secrets", "db-password", "first");
     store("configs", "nginx.conf", "worker_processes 2;\n");
     create("web", "web:2.1", 3, "while :; do echo 'GET /cart 200'; sleep 5; done", "", "");
@@ -71,13 +74,22 @@ final class Shop implements AutoCloseable {
 
   /** Tasks that cost nothing, since no node meets their constraint. */
   void deployUnplaceable(String name, int replicas) {
-    create(name, "many:1", replicas, "exec sleep 1", "", ",\"Placement\":{\"Constraints\":[\"node.labels.none==1\"]}");
+    create(
+        name,
+        "many:1",
+        replicas,
+        "exec sleep 1",
+        "",
+        ",\"Placement\":{\"Constraints\":[\"node.labels.none==1\"]}");
   }
 
   private String store(String kind, String name, String content) {
     String data = Base64.getEncoder().encodeToString(content.getBytes(UTF_8));
     return swarm
-        .send("POST", "/" + kind + "/create", "{\"Name\":\"%s\",\"Data\":\"%s\",%s}".formatted(name, data, STACK))
+        .send(
+            "POST",
+            "/" + kind + "/create",
+            "{\"Name\":\"%s\",\"Data\":\"%s\",%s}".formatted(name, data, STACK))
         .path("ID")
         .asText();
   }
@@ -86,7 +98,8 @@ final class Shop implements AutoCloseable {
    * @param container more members of the container's spec, each behind a comma
    * @param task the same for the task's
    */
-  void create(String name, String image, int replicas, String script, String container, String task) {
+  void create(
+      String name, String image, int replicas, String script, String container, String task) {
     swarm.send(
         "POST",
         "/services/create",
@@ -102,7 +115,8 @@ final class Shop implements AutoCloseable {
   }
 
   void scale(String service, int replicas) {
-    swarm.send("POST", "/waggle/v1/services/" + service + "/update", "{\"Replicas\":" + replicas + "}");
+    swarm.send(
+        "POST", "/waggle/v1/services/" + service + "/update", "{\"Replicas\":" + replicas + "}");
   }
 
   void remove(String service) {

@@ -41,7 +41,7 @@ final class UpSwarm implements AutoCloseable {
   /** Starts the nodes that do not run, and returns the link with which the command ends. */
   String up() throws IOException {
     ProcessBuilder builder = new ProcessBuilder(SCRIPT.toString(), "up").redirectErrorStream(true);
-builder.environment().keySet().removeIf(name -> name.startsWith("WAGGLE_"));
+    builder.environment().keySet().removeIf(name -> name.startsWith("WAGGLE_"));
     builder.environment().putAll(environment());
     Process up = builder.start();
     ups.add(up);
@@ -160,7 +160,7 @@ builder.environment().keySet().removeIf(name -> name.startsWith("WAGGLE_"));
 
   @Override
   public void close() {
-    
+
     try {
       ups.forEach(up -> up.toHandle().destroy());
       for (Process up : ups) {
