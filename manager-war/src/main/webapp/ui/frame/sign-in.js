@@ -28,7 +28,11 @@ async function submit(event) {
 }
 
 export function signInBox() {
-  if (!signIn.needed && !early) return nothing;
+  if (!signIn.needed && !early) {
+    // Only a dialog that is closed gives the focus back; one that is removed does not.
+    /** @type {HTMLDialogElement | null} */ (document.querySelector("#sign-in"))?.close();
+    return nothing;
+  }
   const over = session() && signIn.needed && !signIn.refusal;
   const refusal = signIn.refusal ? { field: "Link", message: signIn.refusal } : undefined;
   return html`<dialog
