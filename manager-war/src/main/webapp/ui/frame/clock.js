@@ -4,14 +4,14 @@ import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
 import { button } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
-import { text } from "../parts/text.js";
+import { capital, text } from "../parts/text.js";
 import { clockTime, dateTime } from "../parts/time.js";
 import { redraw, redrawAndFocus } from "../redraw.js";
 import { route, setQuery } from "../router.js";
 
 const STEP_MS = 60_000;
 
-/** `value` is what the field begins with; then the field owns what is typed. @type {{value: string, error: string} | undefined} */
+/** `value` is what the field begins with; then the field owns what is typed. @type {{value: string, error: string, busy?: boolean} | undefined} */
 let panel;
 let asking = 0;
 
@@ -40,7 +40,9 @@ function toggle() {
 async function travel(ms) {
   const mine = ++asking;
   let error = Number.isNaN(ms) ? "Enter a date and a time." : "";
-  if (!error) {
+  if (!error && panel) {
+    Object.assign(panel, { error, busy: true });
+    redraw();
     const at = new Date(ms).toISOString().replace(".000", "");
     error = await request("GET", url("/waggle/v1/past/frame", { at })).then(
       () => "",
@@ -49,6 +51,7 @@ async function travel(ms) {
     if (mine === asking && !error) setQuery({ at });
   }
   if (mine !== asking || !panel) return false;
+  panel.busy = false;
   // The manager's times are in UTC, and the field's are not.
   panel.error = error.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, dateTime);
   redraw();
@@ -69,8 +72,9 @@ function step(byMs) {
 }
 
 /** @param {NonNullable<typeof panel>} state */
-function form({ value, error }) {
+function form({ value, error, busy }) {
   const since = read("/waggle/v1/past/reach", {}, { everyMs: 0 }).data?.Since;
+  const reach = since ? `The history begins on ${dateTime(since)}.` : "In this browser's zone.";
   return html`<form id="clock-panel" novalidate aria-label="Time" @submit=${show}>
     <div class="field">
       <label for="clock-at">Show the swarm as it was at</label>
@@ -84,7 +88,7 @@ function form({ value, error }) {
         aria-describedby="clock-about"
       />
       <div id="clock-about" aria-live="polite">
-        ${error ? html`<p class="field-error">${text(error)}</p>` : html`<p class="muted small">${since ? `The history begins on ${dateTime(since)}.` : "In this browser's time zone."}</p>`}
+        ${error ? html`<p class="field-error">${text(capital(error))}</p>` : html`<p class="muted small">${busy ? "Reading the history…" : reach}</p>`}
       </div>
     </div>
     <div class="row">
@@ -129,7 +133,7 @@ export function notKnown() {
   const sentences = view("frame").data?.Past?.Unknown ?? [];
   if (!sentences.length) return nothing;
   return html`<details id="past-unknown" class="band past">
-    <summary>${icon("chevron-right")}Some things about that time are not known</summary>
+    <summary>Not everything is known</summary>
     <ul>
       ${sentences.map((sentence) => html`<li>${text(sentence)}</li>`)}
     </ul>

@@ -7,7 +7,7 @@ import { readable } from "./reader.js";
 
 /** @typedef {import("./lines.js").Kept} Kept */
 
-const TASK_INKS = ["blue", "magenta", "cyan", "green", "yellow", "violet"];
+const TASK_INKS = ["blue", "magenta", "green", "yellow", "cyan", "violet"];
 /** So near the end counts as at the end. */
 const NEAR_PX = 8;
 

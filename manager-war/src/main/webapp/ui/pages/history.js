@@ -38,7 +38,7 @@ const when = ({ At }) =>
 /** @param {NonNullable<Story["Tasks"]>} tasks */
 const folded = ({ Total, Text, Lines }) =>
   html`<details class="history-tasks">
-    <summary>${icon("chevron-right")}${text(Text)}</summary>
+    <summary>${text(Text)}</summary>
     <ul>
       ${Lines.map((line) => html`<li>${text(line)}</li>`)}
       ${Total > Lines.length ? html`<li class="muted">and ${number(Total - Lines.length)} more</li>` : nothing}
