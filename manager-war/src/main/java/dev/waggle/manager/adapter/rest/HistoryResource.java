@@ -5,26 +5,36 @@ import dev.waggle.manager.adapter.rest.console.RecentSearches;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryReader;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.story.Stories;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.ConsoleRole;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.StreamSupport;
 
 /**
  * {@code GET /waggle/v1/history}: what this manager has written down, newest first. Parameters:
@@ -56,30 +66,47 @@ public class HistoryResource {
   }
 
   @GET
-  public Object page(@Context UriInfo uri) {
+  public Object page(@Context UriInfo uri, @Context SecurityContext caller) {
     Function<String, Optional<String>> said =
         name ->
             Optional.ofNullable(uri.getQueryParameters().getFirst(name))
                 .filter(value -> !value.isEmpty());
-    return answer(said);
+    return answer(said, caller.isUserInRole(ConsoleRole.ADMINISTRATOR.apiName()));
   }
 
-  Object answer(Function<String, Optional<String>> said) {
+  /**
+   * @param readsSpecs whether the caller may see what errors quote
+   */
+  Object answer(Function<String, Optional<String>> said, boolean readsSpecs) {
+    UnaryOperator<HistoryRow> shown = readsSpecs ? row -> row : TaskErrors::unquoted;
     HistoryQuery query = query(said);
     Optional<String> by = said.apply("by").map(value -> part("by", value));
     Optional<String> text = said.apply("text").map(value -> part("text", value));
     boolean fold = QueryFlag.strictShort("fold", said.apply("fold").orElse(""));
     if (!fold && by.isEmpty() && text.isEmpty()) {
-      return history.page(query).orThrow();
+      HistoryPage page = history.page(query).orThrow();
+      return new HistoryPage(page.rows().stream().map(shown).toList(), page.next());
     }
     ClusterState now = state.get();
     Stories stories = new Stories(now, by, text, query.type(), query.limit());
     return recent.answer(
-        List.of(now.cluster().map(Cluster::key), now.appliedIndex(), query, by, text, fold),
+        List.of(
+            now.cluster().map(Cluster::key), now.appliedIndex(), query, by, text, fold, readsSpecs),
         () ->
             fold
-                ? history.backwards(query.ofAnyType(), stories::folded).orThrow()
-                : history.backwards(query, stories::rows).orThrow());
+                ? history
+                    .backwards(query.ofAnyType(), rows -> stories.folded(each(rows, shown)))
+                    .orThrow()
+                : history.backwards(query, rows -> stories.rows(each(rows, shown))).orThrow());
+  }
+
+  /** Before the search, which would otherwise tell what is hidden. */
+  private static Iterator<HistoryRow> each(
+      Iterator<HistoryRow> rows, UnaryOperator<HistoryRow> shown) {
+    return StreamSupport.stream(
+            Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false)
+        .map(shown)
+        .iterator();
   }
 
   /** A node that has left its swarm still has the history. */

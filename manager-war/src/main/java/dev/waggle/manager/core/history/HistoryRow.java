@@ -41,6 +41,10 @@ public record HistoryRow(
         HistoryFacts.NONE.withMessage("entries " + from + " to " + to + " " + why));
   }
 
+  public HistoryRow withFacts(HistoryFacts other) {
+    return new HistoryRow(key, at, by, type, action, id, other);
+  }
+
   public boolean isCreation() {
     return action.equals("create");
   }

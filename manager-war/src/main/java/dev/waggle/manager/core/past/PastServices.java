@@ -3,6 +3,7 @@ package dev.waggle.manager.core.past;
 import dev.waggle.manager.core.history.ChangedPart;
 import dev.waggle.manager.core.history.HistoryFacts;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.history.TaskRow;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -79,7 +80,7 @@ final class PastServices {
   /** Without an earlier row a task had been as it was for long: running, or waiting for a node. */
   private TaskRow then(Trace trace) {
     if (trace.then().isPresent()) {
-      return new TaskRow(trace.then().get());
+      return new TaskRow(TaskErrors.unquoted(trace.then().get()));
     }
     unknowns.add(Unknowns.Kind.INFERRED, "task " + trace.name());
     TaskRow next = new TaskRow(trace.after());
@@ -93,8 +94,7 @@ final class PastServices {
                 Optional.of((next.isWanted() ? next.desired() : TaskState.RUNNING).apiName()))
             .withNodeId(row.facts().nodeId().filter(any -> ran || row.facts().slot().isEmpty()))
             .withMessage(Optional.empty());
-    return new TaskRow(
-        new HistoryRow(row.key(), row.at(), row.by(), row.type(), row.action(), row.id(), facts));
+    return new TaskRow(row.withFacts(facts));
   }
 
   private Service service(Trace trace, List<TaskRow> tasks, Instant at) {

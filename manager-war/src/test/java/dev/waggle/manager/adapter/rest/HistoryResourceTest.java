@@ -24,18 +24,44 @@ class HistoryResourceTest {
     return HistoryResource.query(name -> Optional.ofNullable(said.get(name)));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "starting: exec: \"a \\\"hush\": stat a \"hush: no such file|starting: exec: \"…\": stat …: no such file",
+        "starting: exec: \"./hush\": stat ./hush: no such file|starting: exec: \"…\": stat …: no such file",
+        "preparing: expanding env failed: KEY={{hush}}|preparing: the template in an environment variable cannot be expanded"
+      })
+  void what_an_old_row_quotes_is_neither_shown_to_a_viewer_nor_found(String stored, String shown) {
+    Recording log = new Recording();
+    log.put(Clusters.task("web", 1).on("n1").message(stored));
+    HistoryResource resource = new HistoryResource(log, log::state);
+    Function<String, Optional<String>> search =
+        name -> Optional.of("hush").filter(any -> name.equals("text"));
+
+    assertThat(((HistoryPage) resource.answer(search, true)).rows()).hasSize(1);
+    assertThat(((HistoryPage) resource.answer(search, false)).rows()).isEmpty();
+    assertThat(
+            ((HistoryPage) resource.answer(name -> Optional.empty(), false))
+                .rows()
+                .get(0)
+                .facts()
+                .message())
+        .contains(shown);
+  }
+
   @Test
   void a_search_is_repeated_only_after_an_entry() {
     Recording log = new Recording();
     HistoryResource resource = new HistoryResource(log, log::state);
     Function<String, Optional<String>> said =
         name -> Optional.of("web").filter(any -> name.equals("text"));
-    resource.answer(said);
-    resource.answer(said);
+    resource.answer(said, true);
+    resource.answer(said, true);
     assertThat(log.reads()).isEqualTo(1);
 
     log.put(Clusters.service("web"));
-    assertThat(((HistoryPage) resource.answer(said)).rows()).hasSize(1);
+    assertThat(((HistoryPage) resource.answer(said, true)).rows()).hasSize(1);
   }
 
   @Test
@@ -45,7 +71,8 @@ class HistoryResourceTest {
     HistoryResource resource = new HistoryResource(log, log::state);
     Function<Map<String, String>, String> answer =
         said ->
-            EngineJson.api().toJson(resource.answer(name -> Optional.ofNullable(said.get(name))));
+            EngineJson.api()
+                .toJson(resource.answer(name -> Optional.ofNullable(said.get(name)), true));
 
     assertThat(answer.apply(Map.of("text", "web.1")))
         .contains("\"Type\":\"task\"")

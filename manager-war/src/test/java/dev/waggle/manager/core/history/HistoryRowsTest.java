@@ -110,9 +110,12 @@ class HistoryRowsTest {
     Task task = task("web", 1).on("n1").message("starting").build();
 
     HistoryRow row =
-        row(log.put(task.withStatus(task.status().withErr("cannot set KEY=hunter22"))));
+        row(
+            log.put(
+                task.withStatus(
+                    task.status().withErr("cannot set KEY=hunter22 or \"a\\tb\" on \"n1\""))));
 
-    assertThat(row.facts().message()).contains("starting: cannot set KEY=…");
+    assertThat(row.facts().message()).contains("starting: cannot set KEY=… or \"…\" on \"n1\"");
   }
 
   @Test

@@ -167,7 +167,8 @@ public final class Routes {
           new Row("GET", Paths.OPENAPI, Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", "events", Open.OPERATORS, Served.HERE),
-          new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HERE, Console.VIEWER),
+          // It sends rows as they are stored, and old ones may quote a service's environment.
+          new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HERE, Console.ADMINISTRATOR),
           // A client or a person that made certificates or links would outlast its own.
           new Row("POST", Paths.CLIENTS + "/**", Open.PEERS, Served.AT_LEADER),
           new Row("POST", Paths.CONSOLE_LINKS, Open.LOCAL, Served.HERE, Console.ADMINISTRATOR),

@@ -38,7 +38,7 @@ class RoutesTest {
       POST   /waggle/v1/view/services             none          -
       GET    /waggle/v1/past/overview?at=1        viewer        H
       GET    /waggle/v1/history                   viewer        H
-      GET    /waggle/v1/events                    viewer        H
+      GET    /waggle/v1/events                    administrator H
       GET    /waggle/v1/openapi                   viewer        H
       GET    /waggle/v1/tasks/x/explain           viewer        L
       GET    /waggle/v1/services/x/explain        viewer        L
