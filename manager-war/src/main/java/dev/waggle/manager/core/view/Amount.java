@@ -11,7 +11,7 @@ public record Amount(long reserved, long total, String text) {
   static Amount cpu(NodeHealth node, NodeChecks checks) {
     long total = node.node().description().resources().nanoCpusOrZero();
     long reserved = reserved(node, checks, Resources::nanoCpusOrZero);
-    return new Amount(reserved, total, Units.cpus(reserved) + " of " + Units.cpus(total));
+    return new Amount(reserved, total, Units.cpusOf(reserved, total));
   }
 
   static Amount memory(NodeHealth node, NodeChecks checks) {

@@ -179,12 +179,13 @@ public final class Routes {
           new Row("*", Paths.CONSOLE_CHANGES, Open.PEERS, Served.AT_LEADER_ONCE),
           new Row("GET", Paths.V1 + "/view/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", Paths.V1 + "/past/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
+          // It holds the raw error of the task, which may quote a variable or an argument.
           new Row(
               "GET",
               Paths.V1 + "/tasks/*/explain",
               Open.MANAGERS,
               Served.AT_LEADER,
-              Console.VIEWER),
+              Console.ADMINISTRATOR),
           new Row(
               "GET",
               Paths.V1 + "/services/*/explain",

@@ -8,8 +8,8 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.spec.Placement;
 import dev.waggle.model.spec.Resources;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -99,16 +99,20 @@ public final class Refusals {
             .stream().map(Constraint::toString).collect(Collectors.joining(" and ")));
   }
 
-  /** The node that is nearest to taking a task comes first. */
-  Comparator<Refusal> nearestFirst() {
-    return Comparator.<Refusal, Boolean>comparing(one -> !one.eligible())
-        .thenComparing(Refusal::isUnavailable)
-        .thenComparingDouble(this::shortfall);
+  /** The refusals of these nodes; the node that is nearest to taking a task comes first. */
+  List<Refusal> by(List<Node> nodes) {
+    return nodes.stream()
+        .flatMap(node -> by(node).stream())
+        .map(refusal -> Map.entry(distance(refusal), refusal))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
-  private double shortfall(Refusal refusal) {
+  /** Two shortfalls are 2 at most, so each other kind of refusal is farther than any of them. */
+  private double distance(Refusal refusal) {
     if (refusal.cause() != NodeChecks.Cause.RESOURCES) {
-      return Double.MAX_VALUE;
+      return 3 + (refusal.eligible() ? 0 : 2) + (refusal.isUnavailable() ? 1 : 0);
     }
     Resources free = free(refusal.node());
     return Scarce.MEMORY.shortfall(free, needed()) + Scarce.CPU.shortfall(free, needed());

@@ -35,6 +35,11 @@ public final class Units {
     return plain(nanoCpus / NANO, 1_000, Math::rint);
   }
 
+  /** "0.15 of 0.67". */
+  public static String cpusOf(long part, long whole) {
+    return plain(part / NANO, 100, Math::rint) + " of " + plain(whole / NANO, 100, Math::rint);
+  }
+
   /** "1 task", "3 tasks". */
   public static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");

@@ -50,12 +50,7 @@ public final class Waiting {
             .specOf(task)
             .filter(any -> task.state() == TaskState.PENDING)
             .map(spec -> new Refusals(survey, spec));
-    List<Refusals.Refusal> all =
-        known.stream()
-            .flatMap(
-                of ->
-                    asked.stream().flatMap(node -> of.by(node).stream()).sorted(of.nearestFirst()))
-            .toList();
+    List<Refusals.Refusal> all = known.map(of -> of.by(asked)).orElse(List.of());
     this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
     if (refusals.isPresent()) {
       all.forEach(one -> byNode.put(one.node().id(), one));

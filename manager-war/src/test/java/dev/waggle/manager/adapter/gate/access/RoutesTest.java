@@ -40,7 +40,7 @@ class RoutesTest {
       GET    /waggle/v1/history                   viewer        H
       GET    /waggle/v1/events                    administrator H
       GET    /waggle/v1/openapi                   viewer        H
-      GET    /waggle/v1/tasks/x/explain           viewer        L
+      GET    /waggle/v1/tasks/x/explain           administrator L
       GET    /waggle/v1/services/x/explain        viewer        L
       GET    /waggle/v1/settings                  viewer        L
       POST   /waggle/v1/plan                      viewer        L

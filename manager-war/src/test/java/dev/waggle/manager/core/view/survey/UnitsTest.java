@@ -15,6 +15,7 @@ class UnitsTest {
         .containsExactly("0 B", "1000 B", "100 MB", "1.5 GB", "10 GB", "8 EB");
     assertThat(LongStream.of(0, 1_000_000, 250_000_000, 10_000_000_000L).mapToObj(Units::cpus))
         .containsExactly("0", "0.001", "0.25", "10");
+    assertThat(Units.cpusOf(150_000_000, 666_000_000)).isEqualTo("0.15 of 0.67");
   }
 
   @Test
