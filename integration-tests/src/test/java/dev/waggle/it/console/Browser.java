@@ -40,7 +40,7 @@ final class Browser implements AutoCloseable {
   private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
   private static final Duration PATIENCE =
-      Duration.ofSeconds(Long.getLong("waggle.console.patience", 120));
+      Duration.ofMinutes(2);
   private static final int MOST_TABS = 150;
 
   /** The visible control of that name that is switched on; in an open dialog if there is one. */

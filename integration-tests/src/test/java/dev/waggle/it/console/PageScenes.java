@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +13,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each page and state for axe-core, users' texts, and a large service. */
 abstract class PageScenes {
   private static final String MARKUP = "<img src=x onerror=alert(1)><b>\"it's\"</b>&amp;";
+
+  /** Adds up how far the table and its rows move. */
+  private static final String WATCH_ROWS =
+      """
+      new PerformanceObserver((list) => {
+        window.band ||= !!document.querySelector('[id^=band-]');
+        for (const entry of list.getEntries())
+          if (entry.sources.some(({node}) => node?.matches?.('tr, tbody, :has(table), table')))
+            window.shift += entry.value;
+      }).observe({type: 'layout-shift'});""";
 
   private final Shop shop;
   private final Browser browser;
@@ -137,18 +148,21 @@ abstract class PageScenes {
       assertThat(browser.count("*")).isLessThan(3_000);
       browser.shows("main", "waggle-1");
 
-      browser.run(
-          """
-          window.shift = 0;
-          new PerformanceObserver((list) => list.getEntries().forEach((e) => { shift += e.value; }))
-            .observe({type: 'layout-shift'});""");
-      shop.scale("many", 10_500);
-      browser.shows(".pager", "1–100 of 10,500");
+      browser.run(WATCH_ROWS);
+      int tasks = 10_000;
+      // On a busy machine the managers may lose their leader, and the band for that moves the page.
+      do {
+        assertThat(tasks).as("tries with a band").isLessThan(10_500);
+        browser.lacks("[id^=band-]");
+        browser.run("Object.assign(window, {shift: 0, band: false})");
+        tasks += 100;
+        shop.scale("many", tasks);
+        browser.shows(".pager", String.format(Locale.ROOT, "1–100 of %,d", tasks));
+      } while (Boolean.TRUE.equals(browser.run("return band")));
 
-      // Digits that change inside a line move the words behind them by a pixel.
-      assertThat(browser.number("return shift").doubleValue()).isLessThan(0.001);
+      assertThat(browser.number("return shift").doubleValue()).isZero();
       browser.click("Next page");
-      browser.shows(".pager", "101–200 of 10,500");
+      browser.shows(".pager", "101–200 of");
     } finally {
       shop.remove("many");
     }
