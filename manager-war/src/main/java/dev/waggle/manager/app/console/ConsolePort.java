@@ -1,11 +1,13 @@
 package dev.waggle.manager.app.console;
 
+import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.ConsoleTls;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +29,9 @@ import java.util.stream.Stream;
 
 /** The console's listener, which is open only while there is a link or a session. Thread-safe. */
 public final class ConsolePort implements AutoCloseable {
-  /** The cluster port, and the port that the console got beside it. */
+  /**
+   * The cluster port, the port that the console got beside it, and the sessions that it refuses.
+   */
   static final String FILE = "console.port";
 
   private static final Logger LOG = System.getLogger(ConsolePort.class.getName());
@@ -136,25 +141,53 @@ public final class ConsolePort implements AutoCloseable {
   private InetSocketAddress openOnLoopback() {
     int cluster = gate.get().clusterAddress().orElseThrow(ConsolePort::notReady).getPort();
     int first = Math.min(cluster + ABOVE_CLUSTER_PORT, HIGHEST_PORT - PORTS_TRIED + 1);
-    String prefix = cluster + " ";
-    Optional<String> before = KeptFile.read(kept);
+    List<String> words = List.of(KeptFile.read(kept).orElse("").strip().split(" "));
+    String before =
+        words.size() >= 2 && words.get(0).equals(Integer.toString(cluster)) ? words.get(1) : "";
+    Set<String> exposed = new TreeSet<>(words.stream().skip(2).toList());
+    sessions.distrust(exposed);
     Set<Integer> ofNodes = portsOfNodes();
     List<Integer> ports =
         IntStream.range(first, first + PORTS_TRIED)
             .boxed()
             .filter(port -> !ofNodes.contains(port))
-            .sorted(Comparator.comparing(port -> !before.equals(Optional.of(prefix + port + "\n"))))
+            .sorted(Comparator.comparing(port -> !before.equals(port.toString())))
             .toList();
     for (int port : ports) {
       Optional<InetSocketAddress> free = tryPort(port);
       if (free.isPresent()) {
-        KeptFile.write(kept, prefix + port + "\n");
+        KeptFile.write(
+            kept, (cluster + " " + port + " " + String.join(" ", exposed)).strip() + "\n");
         return free.get();
+      }
+      if (before.equals(Integer.toString(port))) {
+        exposed = distrustOpenSessions(port);
       }
     }
     throw new IllegalArgumentException(
         "no port from %d to %d is free on %s: start the node with --console ADDR:PORT"
             .formatted(first, first + PORTS_TRIED - 1, LOOPBACK));
+  }
+
+  /** A page that is open keeps sending both halves of its session to whoever has the port. */
+  private Set<String> distrustOpenSessions(int port) {
+    Set<String> open =
+        sessions
+            .all()
+            .filter(ConsoleSession::isOpened)
+            .map(ConsoleSession::key)
+            .collect(Collectors.toCollection(TreeSet::new));
+    sessions.distrust(open);
+    if (!open.isEmpty()) {
+      LOG.log(
+          Level.WARNING,
+          "another program has taken the console's port "
+              + port
+              + ", and open pages may have sent it their sessions. This manager refuses those sessions; unless you trust that program, end them everywhere with DELETE "
+              + Paths.CONSOLE_SESSIONS
+              + " on the API socket");
+    }
+    return open;
   }
 
   /** A node on this machine may be stopped now, and needs its ports back. */

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,6 +39,7 @@ public final class KnownSessions implements People {
   private final String hostname;
   private final InstantSource clock;
   private final Map<ConsoleSessionId, Local> local = new ConcurrentHashMap<>();
+  private volatile Set<String> exposed = Set.of();
   private final AtomicLong refusals = new AtomicLong();
   private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
 
@@ -115,6 +117,11 @@ public final class KnownSessions implements People {
     local.keySet().removeIf(which);
   }
 
+  /** Refuses the sessions with these ids at this manager's listener. */
+  void distrust(Set<String> ids) {
+    exposed = Set.copyOf(ids);
+  }
+
   Caller.Person person(ConsoleSession session) {
     return new Caller.Person(
         session.name(), session.role(), session.id(), hostname, isLocal(session.id()));
@@ -131,7 +138,11 @@ public final class KnownSessions implements People {
   @Override
   public Optional<Caller.Person> identify(String cookie, String key) {
     Optional<String> proof = Optional.of(Secrets.proof(cookie, key));
-    return all().filter(session -> session.proofHash().equals(proof)).findFirst().map(this::person);
+    return all()
+        .filter(session -> session.proofHash().equals(proof))
+        .filter(session -> !exposed.contains(session.key()))
+        .findFirst()
+        .map(this::person);
   }
 
   @Override

@@ -240,6 +240,7 @@ public final class Reception implements ConsoleDesk {
 
   @Override
   public void endAll() {
+    sessions.endLocal(any -> true);
     ClusterState before = parts.state().get();
     List<ConsoleSessionId> stored =
         before.consoleSessions().stream().map(ConsoleSession::id).toList();
@@ -247,7 +248,7 @@ public final class Reception implements ConsoleDesk {
     if (before.cluster().filter(one -> one.bookkeeping().format() >= Cluster.FORMAT).isPresent()) {
       parts.leader().accept(new SessionChange.End(Optional.empty(), asker));
     }
-    sessions.endLocal(any -> true);
+
     await(() -> stored.stream().allMatch(id -> sessions.find(id).isEmpty()));
   }
 

@@ -18,7 +18,13 @@ public final class Promotion implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     for (NodeId id : draft.dirtyNodes()) {
-      Optional<Node> node = draft.state().nodes().get(id).filter(Promotion::isDue);
+      Optional<Node> node =
+          draft
+              .state()
+              .nodes()
+              .get(id)
+              .filter(Promotion::isDue)
+              .filter(due -> StateFormat.canManage(draft.state(), due));
       node.ifPresent(worker -> promote(draft, worker, context));
     }
   }

@@ -66,7 +66,7 @@ public final class StateFormat {
   /** Why the node cannot be given that role; empty if it can. */
   static Optional<Rejection> refusal(ClusterState state, Node node, Role wanted) {
     boolean promoted = wanted == Role.MANAGER && node.spec().wantedRole() != wanted;
-    return promoted && isNewest(state) && !reads(node.bookkeeping().readsFormat())
+    return promoted && !canManage(state, node)
         ? Optional.of(
             Rejection.failedPrecondition(
                 "node "
@@ -102,6 +102,11 @@ public final class StateFormat {
                         return Verdict.accepted(admitted);
                       }));
     };
+  }
+
+  /** Whether the version that the node last reported can read the state. */
+  static boolean canManage(ClusterState state, Node node) {
+    return !isNewest(state) || reads(node.bookkeeping().readsFormat());
   }
 
   private static boolean isNewest(ClusterState state) {

@@ -13,8 +13,13 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Lines as Docker's clients read them: frame header, time, details, text. */
-record LogForm(LogOrder order) {
+/**
+ * Lines as Docker's clients read them: frame header, time, details, text.
+ *
+ * @param idsOnly whether the details leave out what the log driver adds, which are values of the
+ *     environment and of labels
+ */
+record LogForm(LogOrder order, boolean idsOnly) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z' ", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -50,7 +55,7 @@ record LogForm(LogOrder order) {
   private String details(String node, LogPiece piece) {
     SortedMap<String, String> all = new TreeMap<>();
     for (String detail : piece.details().split(",", -1)) {
-      if (DETAIL.matcher(detail).matches()) {
+      if (!idsOnly && DETAIL.matcher(detail).matches()) {
         int equals = detail.indexOf('=');
         all.put(detail.substring(0, equals), detail.substring(equals + 1));
       }

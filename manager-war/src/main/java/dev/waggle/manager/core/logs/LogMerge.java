@@ -59,9 +59,10 @@ public final class LogMerge {
   /**
    * @param news asks for a {@link #turn} soon
    */
-  public LogMerge(LogOrder order, Calls calls, Output out, Runnable news, Instant began) {
+  public LogMerge(
+      LogOrder order, boolean idsOnly, Calls calls, Output out, Runnable news, Instant began) {
     this.order = order;
-    this.form = new LogForm(order);
+    this.form = new LogForm(order, idsOnly);
     this.calls = calls;
     this.out = out;
     this.news = news;

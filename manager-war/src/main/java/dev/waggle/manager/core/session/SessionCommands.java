@@ -65,8 +65,8 @@ public final class SessionCommands {
       if (asking.isEmpty()) {
         return Verdict.refused(NO_SESSION);
       }
-      if (terms.role() == ConsoleRole.ADMINISTRATOR) {
-        // Otherwise a session could renew itself for ever.
+      if (terms.role() != ConsoleRole.VIEWER) {
+        // Otherwise a session could keep its right to write for ever.
         terms = terms.atMost(Duration.between(now, asking.get().expiresAt()));
       }
     }

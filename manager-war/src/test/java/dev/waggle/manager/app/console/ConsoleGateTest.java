@@ -134,6 +134,18 @@ class ConsoleGateTest {
   }
 
   @Test
+  void a_write_whose_body_comes_after_the_session_is_refused() throws IOException {
+    ConsoleManager.Browser anna = manager.signIn(ConsoleRole.ADMINISTRATOR);
+    try (Wire wire = manager.connect()) {
+      wire.request(
+          "POST", "/waggle/v1/apply", anna.with("Content-Length: 2", "Expect: 100-continue"));
+      assertThat(Answer.readHead(wire.in).status()).isEqualTo(100);
+      manager.desk(ROOT).end(anna.id());
+      assertThat(wire.send("{}").answer().status()).isEqualTo(401);
+    }
+  }
+
+  @Test
   void the_request_that_signs_out_gets_its_answer() throws IOException {
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.VIEWER);
     manager.node.server.on(

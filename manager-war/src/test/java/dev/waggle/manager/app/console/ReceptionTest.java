@@ -15,6 +15,7 @@ import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
 import dev.waggle.manager.core.session.SessionChange;
 import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.session.SessionSummary;
 import dev.waggle.manager.core.session.SignIn;
 import dev.waggle.manager.core.session.Swarms;
 import dev.waggle.manager.core.state.ClusterState;
@@ -115,6 +116,33 @@ class ReceptionTest {
     try (Wire wire = Wire.tcp(new InetSocketAddress(HERE, cluster + 7))) {
       assertThat(wire.get("/waggle/v1/history", anna.with()).status()).isEqualTo(200);
     }
+  }
+
+  @Test
+  void sessions_whose_pages_may_have_reached_another_program_on_its_port_are_refused()
+      throws IOException {
+    ConsoleManager.Browser before = manager.signIn(ConsoleRole.ADMINISTRATOR);
+    manager.close();
+    ConsoleManager.Browser after;
+    try (ServerSocket taken = new ServerSocket(cluster + 5, 1, HERE)) {
+      start(manager.state);
+      after = manager.signIn(ConsoleRole.VIEWER);
+      assertThat(manager.port.open().address().getPort()).isEqualTo(taken.getLocalPort() + 1);
+      assertThat(manager.get("/waggle/v1/history", before.with()).status()).isEqualTo(401);
+    }
+    manager.close();
+    start(manager.state);
+    assertThat(manager.get("/waggle/v1/history", before.with()).status()).isEqualTo(401);
+    assertThat(manager.get("/waggle/v1/history", after.with()).status()).isEqualTo(200);
+  }
+
+  @Test
+  void ending_all_ends_the_local_ones_also_without_a_leader() {
+    manager.link(ConsoleRole.VIEWER);
+    manager.hasLeader = false;
+    manager.link(ConsoleRole.VIEWER);
+    assertThatThrownBy(manager.desk(ROOT)::endAll).hasMessageContaining("does not have a leader");
+    assertThat(manager.desk(ROOT).list()).extracting(SessionSummary::local).containsExactly(false);
   }
 
   @Test

@@ -11,12 +11,15 @@ import dev.waggle.manager.core.Desk;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.NetworkUpgrade;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StateFormatTest {
@@ -99,6 +102,17 @@ class StateFormatTest {
     assertThat(StateFormat.refusal(desk.state(), "", "this")).isEmpty();
     desk.done(join("m3", Role.MANAGER, OLDER));
     assertThat(desk.refused(() -> STORE)).contains("have not reported");
+  }
+
+  @Test
+  void a_promotion_waits_for_a_node_that_came_back_with_an_older_version() {
+    for (OptionalLong reads : List.of(OLDER, UPGRADED)) {
+      Node worker = node(new Desk(member("w", Role.WORKER, reads)), "w");
+      Node wanted = worker.withSpec(worker.spec().withRole(Role.MANAGER));
+      ClusterState state = Clusters.clusterWith(ofFormat(3), () -> Stream.of(wanted));
+      assertThat(Clusters.decided(new Promotion(), state, Clusters.at(1)).isUnchanged())
+          .isEqualTo(reads.isEmpty());
+    }
   }
 
   @Test

@@ -232,7 +232,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   private LogMerge merge(LogWish wish, boolean prefixed, boolean terminal) {
     LogOrder order =
         new LogOrder(serviceId("web"), Optional.empty(), wish, prefixed, prefixed, terminal, 1);
-    return new LogMerge(order, this, this, () -> {}, Clusters.WALL_CLOCK);
+    return new LogMerge(order, false, this, this, () -> {}, Clusters.WALL_CLOCK);
   }
 
   private boolean turn(long millis) {

@@ -115,11 +115,14 @@ class SessionCommandsTest {
   }
 
   @Test
-  void an_administrator_cannot_renew_itself_but_may_give_a_longer_lower_role() {
+  void an_administrator_cannot_renew_itself_and_only_a_viewers_link_outlasts_it() {
     session("anna", ConsoleRole.ADMINISTRATOR);
     context.advanceTo(1_000_000);
     link("again", ConsoleRole.ADMINISTRATOR, Duration.ofHours(24), asker("anna"));
     link("wall", ConsoleRole.VIEWER, Duration.ofDays(30), asker("anna"));
+    link("bob", ConsoleRole.OPERATOR, Duration.ofDays(30), asker("anna"));
+    assertThat(state.consoleSessions().get(id("bob")).orElseThrow().lifetime())
+        .isEqualTo(Duration.ofSeconds(2_600));
 
     assertThat(state.consoleSessions().get(id("again")).orElseThrow().lifetime())
         .isEqualTo(Duration.ofSeconds(2_600));

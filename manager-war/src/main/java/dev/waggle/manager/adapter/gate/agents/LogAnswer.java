@@ -51,7 +51,12 @@ final class LogAnswer implements Responder, LogMerge.Output {
   private boolean writing;
   private boolean due;
 
-  LogAnswer(ClientConnection client, HttpVersion protocol, NodeCalls calls, HttpResponse ordered) {
+  LogAnswer(
+      ClientConnection client,
+      HttpVersion protocol,
+      NodeCalls calls,
+      HttpResponse ordered,
+      boolean idsOnly) {
     this.client = client;
     this.protocol = protocol;
     this.ordered = ordered;
@@ -60,6 +65,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     this.merge =
         new LogMerge(
             EngineJson.log().fromJson(order, LogOrder.class),
+            idsOnly,
             calls.from(client.loop()),
             this,
             this::soon,

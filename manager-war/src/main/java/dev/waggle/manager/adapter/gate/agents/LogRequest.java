@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.model.object.ConsoleRole;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.Optional;
@@ -36,6 +37,9 @@ public record LogRequest(NodeCalls calls) implements Handler {
       return Optional.empty();
     }
     HttpVersion protocol = request.head().protocolVersion();
-    return Optional.of(NextHop.takenOver(client -> new LogAnswer(client, protocol, calls, answer)));
+    // Decided here: an older leader takes a person for the manager that forwards the request.
+    boolean idsOnly = !request.caller().has(ConsoleRole.ADMINISTRATOR);
+    return Optional.of(
+        NextHop.takenOver(client -> new LogAnswer(client, protocol, calls, answer, idsOnly)));
   }
 }

@@ -15,6 +15,7 @@ import dev.waggle.manager.adapter.gate.upstream.Target;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.manager.adapter.gate.upstream.WithoutEngine;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.session.SessionCommands;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import java.lang.System.Logger;
@@ -169,7 +170,11 @@ final class Routing implements HandlerChain.Client {
   }
 
   private void sendToManager(Route route) {
-    if (route instanceof Route.AtLeader at && backends.isFollower()) {
+    // Again, because the body may have taken longer than the session.
+    if (asked.caller() instanceof Caller.Person person
+        && !asked.context().trust().people().holds(person)) {
+      exchange.refuse(401, SessionCommands.NO_SESSION.message());
+    } else if (route instanceof Route.AtLeader at && backends.isFollower()) {
       delivery.searchLeader(at.repeatable());
     } else {
       delivery.ask(backends.server());
