@@ -115,6 +115,7 @@ const SESSION_COLUMNS = [
     wide: true,
     cell: ({ CreatedBy }) => html`<span class="muted">${titled(CreatedBy)}</span>`,
   },
+  { title: "Created", size: "s", wide: true, cell: ({ CreatedAt }) => html`<span class="muted">${ago(CreatedAt)}</span>` },
   { title: "Expires", size: "s", cell: ({ ExpiresAt }) => expiry(ExpiresAt) },
   {
     title: "Actions",

@@ -24,7 +24,14 @@ const STACK_LABEL = "com.docker.stack.namespace";
 const inUse = ({ UsedBy, Text }) => (UsedBy.Total ? `${Text}. Take it out of each first.` : "");
 
 /** @param {Payload} row */
-const labels = ({ Labels }) => Labels.filter((label) => label !== STACK_LABEL).join(", ");
+const labels = ({ Labels }) => Labels.filter((label) => label !== STACK_LABEL);
+
+/** @param {Kind} kind @param {Payload} row */
+function name(kind, row) {
+  const { Name } = row;
+  return html`${kind === "config" && may(role) ? html`<a href=${href(["configs", Name])}>${titled(Name)}</a>` : html`<span class="object-name">${titled(Name)}</span>`}
+  ${labels(row).map((label) => html`<span class="tag label">${text(label)}</span>`)}`;
+}
 
 /** @param {Kind} kind @returns {import("../parts/table.js").Column<Payload>[]} */
 function columns(kind) {
@@ -33,18 +40,9 @@ function columns(kind) {
     {
       title: "Name",
       sort: "name",
-      cell: ({ Name }) =>
-        kind === "config" && may(role)
-          ? html`<a href=${href(["configs", Name])}>${titled(Name)}</a>`
-          : html`<span class="object-name">${titled(Name)}</span>`,
+      cell: (row) => name(kind, row),
     },
     { title: "Used by", cell: ({ UsedBy }) => serviceLinks(UsedBy, "No service") },
-    {
-      title: "Labels",
-      size: "m",
-      wide: true,
-      cell: (row) => (labels(row) ? html`<span class="muted">${titled(labels(row))}</span>` : ""),
-    },
     { title: "Size", size: "s", wide: true, number: true, cell: ({ Bytes = 0 }) => bytes(Bytes) },
     {
       title: "Created",
@@ -116,8 +114,8 @@ function configPage({ id, query }) {
   );
   const buttons =
     row &&
-    html`${action("Remove", () => remove("config", row), { role, icon: "trash-2", off: inUse(row) })}
-    ${action("Replace", () => replace("config", row), { role, icon: "pencil", primary: true })}`;
+    html`<div class="row">${action("Remove", () => remove("config", row), { role, icon: "trash-2", off: inUse(row) })}
+    ${action("Replace", () => replace("config", row), { role, icon: "pencil", primary: true })}</div>`;
   // Bytes never change under an id, so they are read once.
   const stored = () => read(`/configs/${encodeURIComponent(row?.ID ?? id)}`, {}, { everyMs: 0 });
   return html`${objectHead("configs", "Configs", id, buttons)}
@@ -128,7 +126,7 @@ function configPage({ id, query }) {
       Size: bytes(row.Bytes ?? 0),
       Created: ago(row.Created),
       Stack: row.Stack && text(row.Stack),
-      Labels: labels(row) && text(labels(row)),
+      Labels: labels(row).length && text(labels(row).join(", ")),
     })
   }
   ${

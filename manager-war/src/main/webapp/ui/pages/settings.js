@@ -89,11 +89,10 @@ const reach = () =>
 const MANAGER_COLUMNS = [
   {
     title: "Name",
-    cell: ({ Name, Health }) =>
-      mark(Health, html`<span class="object-name">${titled(Name)}</span>`),
+    cell: ({ Name }) => html`<span class="object-name">${titled(Name)}</span>`,
   },
   { title: "Role", size: "s", cell: ({ Role }) => capital(Role) },
-  { title: "Waggle version", size: "m", cell: ({ Waggle }) => capital(Waggle ?? "unknown") },
+  { title: "Version", size: "m", cell: ({ Waggle }) => mark(Waggle === "current" ? "ok" : Waggle ? "warn" : "off", capital(Waggle ?? "unknown")) },
   { title: "Engine", size: "s", wide: true, cell: ({ Engine }) => titled(Engine ?? "–") },
 ];
 

@@ -82,7 +82,7 @@ const COLUMNS = [
     cell: ({ Running, Wanted }) =>
       html`<span class="count">${number(Running)} of ${number(Wanted)}</span>`,
   },
-  { title: "Also has", wide: true, cell: parts },
+  { title: "Resources", wide: true, cell: parts },
   {
     title: "Changed",
     size: "s",
