@@ -99,8 +99,8 @@ export function invite() {
 }
 
 /** @param {Session} row */
-function who({ ID, Name, Opened }) {
-  const tag = ID === session()?.ID ? "you" : Opened ? "" : "not opened";
+function who({ ID, Name }) {
+  const tag = ID === session()?.ID ? "you" : "";
   return html`<span class="object-name">${titled(Name)}</span>
     ${tag ? html`<span class="tag">${tag}</span>` : nothing}`;
 }
@@ -115,7 +115,13 @@ const SESSION_COLUMNS = [
     wide: true,
     cell: ({ CreatedBy }) => html`<span class="muted">${titled(CreatedBy)}</span>`,
   },
-  { title: "Created", size: "s", wide: true, cell: ({ CreatedAt }) => html`<span class="muted">${ago(CreatedAt)}</span>` },
+  {
+    title: "Created",
+    size: "s",
+    wide: true,
+    cell: ({ CreatedAt, Opened }) =>
+      html`<span class="muted">${Opened ? ago(CreatedAt) : "Not opened"}</span>`,
+  },
   { title: "Expires", size: "s", cell: ({ ExpiresAt }) => expiry(ExpiresAt) },
   {
     title: "Actions",

@@ -114,8 +114,10 @@ function configPage({ id, query }) {
   );
   const buttons =
     row &&
-    html`<div class="row">${action("Remove", () => remove("config", row), { role, icon: "trash-2", off: inUse(row) })}
-    ${action("Replace", () => replace("config", row), { role, icon: "pencil", primary: true })}</div>`;
+    html`<div class="row">
+      ${action("Remove", () => remove("config", row), { role, icon: "trash-2", off: inUse(row) })}
+      ${action("Replace", () => replace("config", row), { role, icon: "pencil", primary: true })}
+    </div>`;
   // Bytes never change under an id, so they are read once.
   const stored = () => read(`/configs/${encodeURIComponent(row?.ID ?? id)}`, {}, { everyMs: 0 });
   return html`${objectHead("configs", "Configs", id, buttons)}

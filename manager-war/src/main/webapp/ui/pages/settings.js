@@ -92,7 +92,12 @@ const MANAGER_COLUMNS = [
     cell: ({ Name }) => html`<span class="object-name">${titled(Name)}</span>`,
   },
   { title: "Role", size: "s", cell: ({ Role }) => capital(Role) },
-  { title: "Version", size: "m", cell: ({ Waggle }) => mark(Waggle === "current" ? "ok" : Waggle ? "warn" : "off", capital(Waggle ?? "unknown")) },
+  {
+    title: "Version",
+    size: "m",
+    cell: ({ Waggle }) =>
+      mark(Waggle === "current" ? "ok" : Waggle ? "warn" : "off", capital(Waggle ?? "unknown")),
+  },
   { title: "Engine", size: "s", wide: true, cell: ({ Engine }) => titled(Engine ?? "–") },
 ];
 

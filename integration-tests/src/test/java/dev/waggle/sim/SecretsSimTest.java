@@ -66,12 +66,15 @@ class SecretsSimTest {
     operator.awaitRunning(KEEPER, 2, Budgets.ATTEMPTS);
     assertThat(knowing(world)).as("nodes that know a secret, seed " + seed).isBetween(1L, 2L);
 
+    replace(operator, first.name(), Payload.of(new byte[] {9}));
+
     world.faults().everything();
     for (int i = 0; i < TROUBLES; i++) {
       work.trouble();
-      Secret next = world.state().secretNamed((i % 2 == 0 ? second : first).name()).orElseThrow();
+      String name = (i % 2 == 0 ? second : first).name();
+      replace(operator, name, Payload.of(new byte[] {(byte) i}));
+      Secret next = world.state().secretNamed(name).orElseThrow();
       operator.update(KEEPER, next.name(), spec -> uses(spec, next), spec -> using(spec, next));
-      replace(operator, next.name(), Payload.of(new byte[] {(byte) i}));
     }
     work.heal();
     operator.remove(KEEPER);

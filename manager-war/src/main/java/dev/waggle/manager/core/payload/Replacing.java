@@ -13,10 +13,13 @@ import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -92,19 +95,62 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
   Verdict<Replaced> everywhere(Draft draft, T stored, T next, DecisionContext context) {
     if (stored.spec().data().equals(next.spec().data())
         && stored.spec().templating().equals(next.spec().templating())) {
-      return Verdict.accepted(new Replaced(stored.key(), false));
+      return relabelled(draft, stored, next.spec().labelsOrEmpty(), context);
     }
     List<T> former = kind.contents(draft.state(), stored);
     Set<String> ids = former.stream().map(T::key).collect(Collectors.toSet());
+    List<Service> users = kind.usersOf(draft.state(), former);
+    Optional<Rejection> refusal =
+        users.stream()
+            .flatMap(
+                user -> SpecChange.justRolledBack(draft, user).or(() -> inUpdate(user)).stream())
+            .findFirst();
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
     return takeOver(draft, stored, next, context)
         .then(
             id -> {
-              for (Service service : kind.usersOf(draft.state(), former)) {
+              for (Service service : users) {
                 ServiceSpec spec = PayloadReferences.moved(service.spec(), ids, next.key());
                 draft.put(SpecChange.onTop(draft, service, spec, context));
               }
               return Verdict.accepted(new Replaced(next.key(), true));
             });
+  }
+
+  private Verdict<Replaced> relabelled(
+      Draft draft, T stored, Map<String, String> labels, DecisionContext context) {
+    if (!labels.equals(stored.spec().labelsOrEmpty())) {
+      T changed = stored.labelled(labels, context.wallClock());
+      Optional<Rejection> full =
+          PayloadRules.full(draft.state(), PayloadSize.of(changed) - PayloadSize.of(stored));
+      if (full.isPresent()) {
+        return Verdict.refused(full.get());
+      }
+      draft.put(changed);
+    }
+    return Verdict.accepted(new Replaced(stored.key(), false));
+  }
+
+  /**
+   * Another update would resume a paused one, and make its unproven spec the one to roll back to. A
+   * rollback is no obstacle, so there is always a way on.
+   */
+  private static Optional<Rejection> inUpdate(Service service) {
+    return service
+        .updateStatus()
+        .map(UpdateStatus::state)
+        .filter(state -> state == UpdateState.UPDATING || state == UpdateState.PAUSED)
+        .map(
+            state ->
+                Rejection.conflict(
+                    "the update of service "
+                        + service.name()
+                        + (state == UpdateState.PAUSED
+                            ? " is paused: fix it"
+                            : " is under way: wait for it")
+                        + " or roll it back, then replace again"));
   }
 
   /** Replaces the object and touches no service. */

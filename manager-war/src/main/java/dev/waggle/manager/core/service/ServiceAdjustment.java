@@ -69,6 +69,7 @@ public record ServiceAdjustment(
   private Verdict<ServiceId> change(Draft draft, Service service, DecisionContext context) {
     Optional<Rejection> refusal =
         Unchanged.since(draft, service, "service " + service.name(), version)
+            .or(() -> SpecChange.justRolledBack(draft, service))
             .or(() -> notReplicated(service))
             .or(() -> otherRepository(service));
     if (refusal.isPresent()) {

@@ -52,6 +52,22 @@ public final class SpecChange {
   }
 
   /**
+   * Why nothing can go {@link #onTop} of the service: this round has rolled it back, and the
+   * committed spec would become the previous one again. Only a rollback sets a status at once.
+   */
+  public static Optional<Rejection> justRolledBack(Draft draft, Service service) {
+    return service
+        .updateStatus()
+        .filter(any -> draft.changes(service))
+        .map(
+            any ->
+                Rejection.conflict(
+                    "service "
+                        + service.name()
+                        + " has just been rolled back: change it in a later request"));
+  }
+
+  /**
    * The service with another spec and the same credentials, also if this round has changed it
    * before. Changes of one round are one update from the committed spec: two would share a spec
    * version, and a rollback would stop half-way.

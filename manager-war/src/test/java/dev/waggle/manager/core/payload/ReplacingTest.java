@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.decision.AllOrNone;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.Stamps;
@@ -20,16 +21,21 @@ import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.SecretList;
 import dev.waggle.manager.core.reap.PayloadReaper;
 import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.service.ServiceRollback;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.PayloadIds;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.ServiceMode;
@@ -45,6 +51,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplacingTest {
@@ -160,6 +167,51 @@ class ReplacingTest {
     desk.done(replace("pw", "new"));
     assertThat(desk.state().cluster().orElseThrow().bookkeeping().format())
         .isEqualTo(Cluster.FORMAT);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UPDATING", "PAUSED"})
+  void a_service_in_an_update_keeps_its_way_back(UpdateState state) {
+    create(user("web", created("pw")));
+    desk.done(replace("pw", "wrong"));
+    UpdateStatus status = new UpdateStatus(state, Optional.empty(), Optional.empty(), "");
+    decide((draft, context) -> draft.put(service("web").withUpdateStatus(status)));
+
+    assertThat(desk.refused(() -> replace("pw", "right"))).contains("service web", "roll it back");
+
+    Command<ServiceId> back = new ServiceRollback(Optional.empty(), true).command("web");
+    assertThat(desk.refused(() -> AllOrNone.of(List.of(back, replace("pw", "right")))))
+        .startsWith("request 2: service web has just been rolled back");
+    desk.done(back);
+    desk.done(replace("pw", "right"));
+  }
+
+  @Test
+  void the_same_bytes_with_other_labels_change_the_labels() {
+    SecretId old = created("pw");
+    Map<String, String> labels = Map.of(Replacing.LABEL, "replace", "owner", "b");
+
+    assertThat(desk.done(SecretCommands.create(secret("pw", "old").withLabels(labels))))
+        .isEqualTo(old);
+    assertThat(current().spec().labelsOrEmpty()).isEqualTo(labels);
+  }
+
+  @Test
+  void the_reaper_checks_only_what_a_round_concerns() {
+    SecretId old = created("pw");
+    desk.done(replace("pw", "new"));
+
+    Draft quiet = new Draft(desk.state());
+    new PayloadReaper().decide(quiet, Clusters.at(0));
+    assertThat(quiet.isUnchanged()).isTrue();
+
+    desk.done(
+        (draft, context) -> {
+          Verdict<Replaced> replaced = replace("pw", "newer").decide(draft, context);
+          new PayloadReaper().decide(draft, context);
+          return replaced;
+        });
+    assertThat(desk.state().supersededSecrets()).extracting(Secret::id).containsExactly(old);
   }
 
   @Test

@@ -167,6 +167,8 @@ class OperatorChangesTest {
     assertThat(web().spec().replicas()).isEqualTo(2);
     assertThat(desk.refused(() -> AllOrNone.of(List.of(image("web:4"), back(true)))))
         .startsWith("request 2: service web has changed");
+    assertThat(desk.refused(() -> AllOrNone.of(List.of(back(true), image("web:4")))))
+        .startsWith("request 2: service web has just been rolled back");
   }
 
   @Test
