@@ -39,8 +39,7 @@ final class Browser implements AutoCloseable {
   /** Kept: a logger that nobody holds forgets its level. It warns of DevTools, which are unused. */
   private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
-  private static final Duration PATIENCE =
-      Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int MOST_TABS = 150;
 
   /** The visible control of that name that is switched on; in an open dialog if there is one. */

@@ -44,7 +44,8 @@ final class Shop implements AutoCloseable {
         "{\"Name\":\"shop_default\",\"Driver\":\"overlay\",%s}".formatted(STACK));
     String secret = store("secrets", "db-password", "first");
     store("configs", "nginx.conf", "worker_processes 2;\n");
-    create("web", "web:2.1", 3, "while :; do echo 'GET /cart 200'; sleep 5; done", "", reserving(256));
+    create(
+        "web", "web:2.1", 3, "while :; do echo 'GET /cart 200'; sleep 5; done", "", reserving(256));
     create("api", "api:9", 4, "exec sleep 3600", "", reserving(128));
     // Plain processes take no secrets, so this one has no task.
     create(
@@ -67,7 +68,8 @@ final class Shop implements AutoCloseable {
   }
 
   private static String reserving(long megabytes) {
-    return ",\"Resources\":{\"Reservations\":{\"NanoCPUs\":50000000,\"MemoryBytes\":%d}}".formatted(megabytes << 20);
+    return ",\"Resources\":{\"Reservations\":{\"NanoCPUs\":50000000,\"MemoryBytes\":%d}}"
+        .formatted(megabytes << 20);
   }
 
   /** Tasks that cost nothing, since no node meets their constraint. */

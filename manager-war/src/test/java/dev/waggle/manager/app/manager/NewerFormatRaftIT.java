@@ -78,7 +78,8 @@ class NewerFormatRaftIT {
       long unreadable = write(NEWER);
       await().atMost(PATIENCE).until(() -> joiner.status().failure().isPresent());
       assertThat(state.appliedIndex()).isEqualTo(unreadable - 1);
-      assertThat(stopped.orElseThrow()).contains("format " + NEWER, "reads up to " + EntryCodec.FORMAT, "newer version");
+      assertThat(stopped.orElseThrow())
+          .contains("format " + NEWER, "reads up to " + EntryCodec.FORMAT, "newer version");
 
       await().atMost(PATIENCE).until(() -> !leader.status().reachable().contains("b.1"));
       assertThatThrownBy(() -> leader.addVoter("b.1").get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
