@@ -85,6 +85,7 @@ class OverviewTest {
                 .frame();
 
         assertThat(frame.health()).isEqualTo(Health.BAD);
+        assertThat(frame.headline()).startsWith("The swarm has no leader.");
         assertThat(frame.leaderless())
             .hasValue(
                 new Frame.NoLeader(

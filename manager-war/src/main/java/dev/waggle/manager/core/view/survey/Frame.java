@@ -57,9 +57,7 @@ public record Frame(
         leaderless.isPresent()
             ? Health.BAD
             : problems.stream().map(Problem.Found::health).findFirst().orElse(Health.OK),
-        Stream.of(Optional.of(services(survey)), nodes(survey), managers.map(Frame::managers))
-            .flatMap(Optional::stream)
-            .collect(Collectors.joining(" ")),
+        headline(survey, leaderless.isPresent()),
         new Counts(
             survey.services().size(),
             survey.services().stream()
@@ -100,6 +98,17 @@ public record Frame(
         down == troubled.size()
             ? Units.of(down, all, "node", "is Down.", "are Down.")
             : Units.of(troubled.size(), all, "node", "needs attention.", "need attention."));
+  }
+
+  /** The page shows the first sentence large, and a missing leader matters most. */
+  private static String headline(Survey survey, boolean leaderless) {
+    Optional<String> services = Optional.of(services(survey));
+    Optional<String> managers = survey.facts().managers().map(Frame::managers);
+    return (leaderless
+            ? Stream.of(managers, services, nodes(survey))
+            : Stream.of(services, nodes(survey), managers))
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(" "));
   }
 
   private static String managers(Facts.Managers managers) {
