@@ -6,11 +6,13 @@ import static dev.waggle.manager.core.forecast.Futures.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.service.ServiceUpdate;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.ServiceSpec;
@@ -82,7 +84,15 @@ class PlanSecrecyTest {
             Optional.empty(),
             Optional.empty(),
             Extra.NONE);
-    ClusterState stored = after(swarm(), SecretCommands.create(secret));
+    ClusterState upgraded =
+        after(
+            swarm(),
+            (draft, context) -> {
+              Cluster cluster = draft.state().cluster().orElseThrow();
+              draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Cluster.FORMAT)));
+              return Verdict.accepted(true);
+            });
+    ClusterState stored = after(upgraded, SecretCommands.create(secret));
     ServiceSpec user =
         spec(
             """
