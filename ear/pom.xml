@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.waggle</groupId>
     <artifactId>waggle</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>ear</artifactId>
   <packaging>ear</packaging>
@@ -110,6 +110,7 @@
             </goals>
             <configuration>
               <outputDirectory>${node.dir}</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
               <overWriteSnapshots>true</overWriteSnapshots>
               <artifactItems>
                 <artifactItem>
