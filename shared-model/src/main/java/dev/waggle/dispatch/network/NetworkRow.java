@@ -47,7 +47,7 @@ public record NetworkRow(
    *
    * @param recalled the nodes that must not begin to use their slices, and are to return them
    * @param refused ids of the requests that got no lease
-   * @param wanted the addresses that those name: a stopped container does not keep such a one
+   * @param wanted the addresses that would serve those: a stopped container does not keep one
    */
   public record Leasing(List<NodeId> recalled, List<String> refused, List<String> wanted) {
     public Leasing {

@@ -122,7 +122,7 @@ final class BridgeOrders {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
-      LOG.log(Level.DEBUG, "the engine has not removed the networks yet", e);
+      LOG.log(Level.DEBUG, "the engine has not answered in time", e);
     }
   }
 

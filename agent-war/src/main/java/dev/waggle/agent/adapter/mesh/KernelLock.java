@@ -21,15 +21,10 @@ import java.util.stream.Stream;
 final class KernelLock {
   private static final Path RUN = Path.of("/run/waggle-networks");
 
+  /** For the files of this kernel's mesh; they end with it. */
   static final Path DIRECTORY = RUN.resolve(namespace());
 
-  private final Path directory = DIRECTORY;
   private Optional<FileChannel> held = Optional.empty();
-
-  /** For the files of this kernel's mesh; they end with it. */
-  Path directory() {
-    return directory;
-  }
 
   /** Whether this node holds it now. */
   boolean take() {
@@ -37,13 +32,13 @@ final class KernelLock {
       return true;
     }
     try {
-      for (Path part : List.of(RUN, directory)) {
+      for (Path part : List.of(RUN, DIRECTORY)) {
         Files.createDirectories(part);
         Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
       FileChannel file =
           FileChannel.open(
-              directory.resolve("lock"),
+              DIRECTORY.resolve("lock"),
               Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       try {
@@ -55,7 +50,7 @@ final class KernelLock {
       }
       return held.isPresent();
     } catch (IOException e) {
-      throw new NetworkFailure("cannot lock " + directory + ": " + e, e);
+      throw new NetworkFailure("cannot lock " + DIRECTORY + ": " + e, e);
     }
   }
 
@@ -66,17 +61,17 @@ final class KernelLock {
       }
       held = Optional.empty();
     } catch (IOException e) {
-      throw new UncheckedIOException("unlocking " + directory, e);
+      throw new UncheckedIOException("unlocking " + DIRECTORY, e);
     }
   }
 
   /** The ids of the swarm, the networks and the members that the kernel is set up for. */
   Set<String> kept() {
-    return HostFiles.read(directory.resolve("kept")).lines().collect(Collectors.toSet());
+    return HostFiles.read(DIRECTORY.resolve("kept")).lines().collect(Collectors.toSet());
   }
 
   void tell(Stream<String> ids) {
-    HostFiles.replace(directory.resolve("kept"), ids.collect(Collectors.joining("\n")));
+    HostFiles.replace(DIRECTORY.resolve("kept"), ids.collect(Collectors.joining("\n")));
   }
 
   private static String namespace() {

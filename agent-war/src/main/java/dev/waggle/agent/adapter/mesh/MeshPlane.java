@@ -41,10 +41,10 @@ public final class MeshPlane implements DataPlane {
    * @param keyFile where the node keeps the private key of its tunnel
    */
   public MeshPlane(Bridges bridges, Path keyFile) {
-    this.bridges = new BridgeOrders(bridges, lock.directory());
+    this.bridges = new BridgeOrders(bridges, KernelLock.DIRECTORY);
     this.tunnel = new WireGuard(keyFile);
-    NameService names = new NameService(lock.directory(), this.bridges);
-    this.kernel = new MeshKernel(lock.directory(), tunnel, names, bridges.needsFirewallRules());
+    NameService names = new NameService(KernelLock.DIRECTORY, this.bridges);
+    this.kernel = new MeshKernel(KernelLock.DIRECTORY, tunnel, names, bridges.needsFirewallRules());
   }
 
   @Override

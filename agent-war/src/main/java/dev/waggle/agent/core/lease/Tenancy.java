@@ -49,6 +49,14 @@ public record Tenancy(Optional<Subnet> range, List<Tenant> tenants) {
         .allMatch(one -> one.state() != State.ACTIVE && one.manual());
   }
 
+  /** Whether a container runs at the address, and one that does not run would start at it. */
+  boolean isContested(String ip) {
+    Optional<String> address = Optional.of(ip);
+    return tenants.stream().anyMatch(one -> one.current().equals(address))
+        && tenants.stream()
+            .anyMatch(one -> one.state() != State.ACTIVE && one.fixed().equals(address));
+  }
+
   Stream<String> fixed() {
     return tenants.stream().flatMap(tenant -> tenant.fixed().stream());
   }

@@ -81,6 +81,9 @@ final class Ticket {
           "invalid config for network %s: invalid endpoint settings:\nno configured subnet or ip-range contain the IP address %s"
               .formatted(network.row().name(), ip));
     }
+    if (wish.step() == Step.START && network.tenancy().isContested(ip)) {
+      return refused(409, network, "Address already in use: a container of this node has " + ip);
+    }
     // A lease that nothing here uses may have ended in a report that is on its way.
     if (network.slice().filter(slice -> slice.contains(Ipv4.number(ip))).isPresent()
         || (now.firm()

@@ -220,6 +220,16 @@ class LeaseBookTest {
   }
 
   @Test
+  void a_stopped_container_does_not_start_at_an_address_that_a_running_one_has_got_since() {
+    lease(3, IP, "");
+    engine(List.of(at(IP, State.EXITED), at(IP, State.ACTIVE)));
+    assertThat(why(open("t", IP, Step.START))).startsWith("409").contains("already in use");
+    assertThat(open("u", IP, Step.CREATE)).isEqualTo(new Granted(Optional.of(IP)));
+    engine(List.of(at(IP, State.ACTIVE)));
+    assertThat(open("started twice", IP, Step.START)).isEqualTo(new Granted(Optional.of(IP)));
+  }
+
+  @Test
   void a_container_that_the_engine_may_restart_yields_nothing() {
     lease(3, IP, "");
     leasing(false, List.of("other"), List.of(IP));

@@ -4,8 +4,10 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.manager.core.network.NewestFormat;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Holding;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.LeaseWishes;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeNetwork;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 
 /** What the table says of leases. */
 final class LeaseRows {
+  /** A node inspects each container whose address is wanted, several times a second. */
+  private static final int MOST_WANTED_OF_A_NODE = 32;
+
   private LeaseRows() {}
 
   /** Those of a node that is Down, too: its containers may still run. */
@@ -46,7 +51,27 @@ final class LeaseRows {
         new NetworkRow.Leasing(
             recalled,
             refused.stream().map(LeaseWishes.Request::id).toList(),
-            refused.stream().flatMap(request -> request.ip().stream()).distinct().toList()));
+            wanted(state, network, refused)));
+  }
+
+  /** A request that names no address is served by that of any container that does not run. */
+  private static List<String> wanted(
+      ClusterState state, NetworkId network, List<LeaseWishes.Request> refused) {
+    boolean isFull = refused.stream().anyMatch(request -> request.ip().isEmpty());
+    return Stream.concat(
+            refused.stream().flatMap(request -> request.ip().stream()),
+            isFull
+                ? state.nodes().stream().flatMap(node -> idle(state, node, network))
+                : Stream.empty())
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<String> idle(ClusterState state, Node node, NetworkId network) {
+    return of(node)
+        .flatMap(lease -> lease.addressOn(network).stream())
+        .filter(ip -> !state.holdings().isHeld(Holding.guests(network), Ipv4.number(ip)))
+        .limit(MOST_WANTED_OF_A_NODE);
   }
 
   /** The allocator runs in the round that stores a request, so one without a lease is refused. */

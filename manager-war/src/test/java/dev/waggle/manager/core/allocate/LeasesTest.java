@@ -143,6 +143,23 @@ class LeasesTest {
   }
 
   @Test
+  void a_full_network_asks_for_the_addresses_of_containers_that_do_not_run() {
+    begin("10.5.0.0/29", 2);
+    wishes("n2", List.of(), any("r", 5));
+    List<String> all = leased("n2");
+    wishes("n2", all, List.of());
+    swarm.reports("n2", report -> report.withGuests(List.of(guest(1, ov, all.get(0)))));
+    assertThat(row().leasing().orElseThrow().wanted()).isEmpty();
+
+    wishes("n1", List.of(), any("s", 1));
+    assertThat(row().leasing().orElseThrow().wanted()).isEqualTo(all.subList(1, 5));
+
+    wishes("n2", all.subList(0, 1), List.of());
+    assertThat(leased("n1")).hasSize(1);
+    assertThat(row().leasing().orElseThrow().wanted()).isEmpty();
+  }
+
+  @Test
   void a_chosen_address_is_refused_if_anything_else_has_it() {
     begin("10.5.0.0/24", 2);
     swarm.create(on("web", 1, "ov"));
