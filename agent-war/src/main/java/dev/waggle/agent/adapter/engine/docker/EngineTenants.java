@@ -56,9 +56,10 @@ record EngineTenants(EngineQuestions questions) implements Tenants {
     // A list has no restart policy, and only an address that is wanted elsewhere depends on it.
     boolean wanted =
         fixed.flatMap(ip -> row.leasing().filter(one -> one.wanted().contains(ip))).isPresent();
+    // Compose names an address at the create, and the engine lists it from then on.
     return new Tenancy.Tenant(
         fixed,
-        address(endpoint.path("IPAddress")),
+        address(endpoint.path("IPAddress")).filter(any -> state == Tenancy.State.ACTIVE),
         state,
         wanted && state != Tenancy.State.ACTIVE && isManual(listed));
   }

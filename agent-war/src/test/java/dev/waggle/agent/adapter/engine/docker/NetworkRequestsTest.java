@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.lease.Tenancy;
 import dev.waggle.agent.core.localnet.LocalSites;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Site;
@@ -107,6 +108,18 @@ class NetworkRequestsTest {
     NetworkRow.Leasing recall = new NetworkRow.Leasing(List.of(own.self()), List.of(), List.of());
     bridges.keep(site(sliced.withLeasing(Optional.of(recall))));
     assertThat(lastBody()).contains("'IPRange':'10.9.1.1/32'");
+  }
+
+  @Test
+  void a_container_that_compose_has_only_created_does_not_run_at_its_address() {
+    answers(
+        "GET /containers/json",
+        "[{'Id':'c2','Names':['/db'],'State':'created','NetworkSettings':{'Networks':{'app':"
+            + "{'IPAddress':'10.9.1.9','IPAMConfig':{'IPv4Address':'10.9.1.9'}}}}}]");
+    assertThat(engine.networked(MESH).tenants().on(List.of(APP)).values())
+        .flatMap(Tenancy::tenants)
+        .containsExactly(
+            new Tenancy.Tenant(Optional.of("10.9.1.9"), Optional.empty(), Tenancy.State.CREATED));
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,7 @@ public final class ContainerStart implements Handler {
     return last;
   }
 
-  /** If somebody else has the address that the gate chose, any other will do. */
+  /** If the address that the gate chose is taken, or not in a recreated network, any will do. */
   private static CompletableFuture<Place> join(
       Attachment attachment,
       InspectedContainer container,
@@ -113,7 +114,8 @@ public final class ContainerStart implements Handler {
         .join(overlay, Attachment.addressOf(settings), Step.START)
         .exceptionallyCompose(
             failure ->
-                ChosenAddress.isMarked(settings) && NextHop.failed(failure).answer().status() == 409
+                ChosenAddress.isMarked(settings)
+                        && Set.of(400, 409).contains(NextHop.failed(failure).answer().status())
                     ? attachment.join(overlay, Optional.empty(), Step.START)
                     : CompletableFuture.<Place>failedFuture(failure));
   }

@@ -61,6 +61,9 @@ class ContainerAddressesTest {
     if (wish.ip().equals(Optional.of("10.0.4.2"))) {
       return DockerAnswer.error(409, "Address already in use");
     }
+    if (wish.ip().equals(Optional.of("10.0.3.2"))) {
+      return DockerAnswer.error(400, "no configured subnet or ip-range contain the IP address");
+    }
     setUp();
     return new DockerAnswer(
         200,
@@ -156,6 +159,17 @@ class ContainerAddressesTest {
     container(false, taken + CHOSEN.formatted(2));
     assertThat(post("/containers/c/start", "")).startsWith("200");
     assertThat(node.sent.get(1)).contains(LEASED, CHOSEN.formatted(7)).doesNotContain("10.0.4.2");
+  }
+
+  @Test
+  void a_start_on_a_network_that_was_recreated_with_another_subnet_gets_an_address_there() {
+    String former = "'IPAMConfig':{'IPv4Address':'10.0.3.2'}";
+    container(false, former);
+    assertThat(post("/containers/c/start", "")).startsWith("400");
+
+    container(false, former + ",'DriverOpts':{'dev.waggle.chosen-address':'10.0.3.2'}");
+    assertThat(post("/containers/c/start", "")).startsWith("200");
+    assertThat(node.sent.get(1)).contains(LEASED);
   }
 
   @Test
