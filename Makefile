@@ -9,10 +9,11 @@ MODULES_UNDER_TEST = shared-model,manager-war,agent-war,ear/launcher
 # The version that `make upgrade` starts from, by its commit.
 RELEASED ?= 3bd6566
 RELEASED_DIR = target/released/$(RELEASED)
+ALL_SERVERS = payara,wildfly,liberty
 # Runs the ITs that -Dit.test names, and no other test.
 ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
 
-.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade screenshot bench jmh format reproducible
+.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade app-servers screenshot bench jmh format reproducible
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -68,6 +69,9 @@ $(RELEASED_DIR)/built:
 	git archive $(RELEASED) | tar -x -C $(@D)
 	cd $(@D) && $(MVN) -Dfast -pl ear -am package -DskipTests && { bin/waggle prepare || true; }
 	touch $@
+
+app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 800 MB)
+	$(ITS) -P$(or $(SERVERS),$(ALL_SERVERS)) -Dit.test='*ServersIT' -Dwaggle.test.jvms=1
 
 screenshot: ## write docs/console.png, the README's picture (needs chromium and chromedriver)
 	$(ITS) -Dit.test=ConsolePictureIT

@@ -14,6 +14,7 @@
     <module>shared-model</module>
     <module>manager-war</module>
     <module>agent-war</module>
+    <module>ear/hosted</module>
     <module>ear/launcher</module>
     <module>ear</module>
     <module>integration-tests</module>
@@ -26,6 +27,10 @@
 
     <!-- The last one for Java 17. From Java 21 on the profile payara-7 replaces it. -->
     <payara.version>6.2025.10</payara.version>
+    <!-- The servers that waggle.ear is tested on. -->
+    <payara-server.version>6.2025.10</payara-server.version>
+    <wildfly.version>39.0.1.Final</wildfly.version>
+    <liberty.version>26.0.0.3</liberty.version>
     <jakartaee.version>10.0.0</jakartaee.version>
     <microprofile.version>6.1</microprofile.version>
     <jgroups.version>5.4.13.Final</jgroups.version>
@@ -144,6 +149,11 @@
         <artifactId>agent-war</artifactId>
         <version>${project.version}</version>
         <classifier>classes</classifier>
+      </dependency>
+      <dependency>
+        <groupId>dev.waggle</groupId>
+        <artifactId>hosted</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.waggle</groupId>

@@ -26,8 +26,22 @@
       <artifactId>agent-war</artifactId>
       <type>war</type>
     </dependency>
-    <!-- For target/node, not for the EAR. Without the exclusion, skinnyWars would take the launcher's
-         libraries out of the WARs. -->
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>hosted</artifactId>
+    </dependency>
+    <!-- For the history. WildFly has none, and Liberty hides its own. -->
+    <dependency>
+      <groupId>org.eclipse.persistence</groupId>
+      <artifactId>org.eclipse.persistence.jpa</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>jakarta.persistence</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- For target/node, not for the EAR. -->
     <dependency>
       <groupId>dev.waggle</groupId>
       <artifactId>launcher</artifactId>
@@ -50,17 +64,20 @@
         <configuration>
           <version>10</version>
           <defaultLibBundleDir>lib</defaultLibBundleDir>
-          <skinnyWars>true</skinnyWars>
+          <applicationName>waggle</applicationName>
+          <initializeInOrder>true</initializeInOrder>
           <modules>
             <webModule>
               <groupId>dev.waggle</groupId>
               <artifactId>manager-war</artifactId>
-              <contextRoot>/</contextRoot>
+              <bundleFileName>manager.war</bundleFileName>
+              <contextRoot>/waggle</contextRoot>
             </webModule>
             <webModule>
               <groupId>dev.waggle</groupId>
               <artifactId>agent-war</artifactId>
-              <contextRoot>/agent</contextRoot>
+              <bundleFileName>agent.war</bundleFileName>
+              <contextRoot>/waggle-agent</contextRoot>
             </webModule>
           </modules>
         </configuration>

@@ -78,11 +78,11 @@
       <version>${checker-qual.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- The server brings it; the tests are outside of a server. -->
+    <!-- Payara Micro brings it, and so does the EAR. -->
     <dependency>
       <groupId>org.eclipse.persistence</groupId>
       <artifactId>org.eclipse.persistence.jpa</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.waggle</groupId>

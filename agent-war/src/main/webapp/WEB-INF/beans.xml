@@ -3,4 +3,10 @@
        xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
        xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/beans_4_0.xsd"
        version="4.0" bean-discovery-mode="annotated">
+  <!-- In the EAR: the server's /health and /metrics are those of its other applications. -->
+  <scan>
+    <exclude name="dev.waggle.agent.adapter.observe.AgentProbes">
+      <if-class-available name="dev.waggle.hosted.Hosted"/>
+    </exclude>
+  </scan>
 </beans>

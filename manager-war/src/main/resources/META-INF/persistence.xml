@@ -13,6 +13,8 @@
     <shared-cache-mode>NONE</shared-cache-mode>
     <validation-mode>NONE</validation-mode>
     <properties>
+      <!-- WildFly would open the unit itself, and fail for want of EclipseLink. -->
+      <property name="jboss.as.jpa.managed" value="false"/>
       <property name="eclipselink.weaving" value="false"/>
       <property name="eclipselink.jdbc.batch-writing" value="JDBC"/>
       <!-- What goes wrong comes as an exception, and is told in one line. -->

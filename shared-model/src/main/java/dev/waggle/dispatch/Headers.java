@@ -52,6 +52,9 @@ public final class Headers {
 
   // On answers.
 
+  /** To the gate, below a context root: the manager has answered, and not the server. */
+  public static final String SERVED = "X-Waggle-Served";
+
   /** This manager has decided nothing: the next leader may be asked. */
   public static final String UNDECIDED = "X-Waggle-Undecided";
 

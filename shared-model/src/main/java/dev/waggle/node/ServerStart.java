@@ -2,6 +2,7 @@ package dev.waggle.node;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Begins what an application does by itself once the server is done with its start. At the end of
@@ -15,17 +16,20 @@ public final class ServerStart implements AutoCloseable {
       Set.of("org.apache.catalina.core.StandardContext", "fish.payara.micro.impl.PayaraMicroImpl");
 
   private static final long LOOK_MILLIS = 20;
+  private static final long READY_MILLIS = 250;
   private static final Duration END = Duration.ofSeconds(5);
 
   private final Thread starter;
   private final Set<String> starting;
+  private final BooleanSupplier ready;
   private final Runnable begin;
   private final Thread thread = Threads.daemon("waggle-start", this::run);
   private boolean begun;
   private boolean closed;
 
-  private ServerStart(Thread starter, Set<String> starting, Runnable begin) {
+  private ServerStart(Thread starter, Set<String> starting, BooleanSupplier ready, Runnable begin) {
     this.starter = starter;
+    this.ready = ready;
     this.starting = starting;
     this.begin = begin;
   }
@@ -41,11 +45,20 @@ public final class ServerStart implements AutoCloseable {
     return then(STARTING, begin);
   }
 
+  /** The same, and not before {@code ready} holds, which is polled. */
+  public static ServerStart when(BooleanSupplier ready, Runnable begin) {
+    return then(STARTING, ready, begin);
+  }
+
   /**
    * @param starting names of the classes that are at work as long as the server starts
    */
   static ServerStart then(Set<String> starting, Runnable begin) {
-    ServerStart start = new ServerStart(Thread.currentThread(), starting, begin);
+    return then(starting, () -> true, begin);
+  }
+
+  private static ServerStart then(Set<String> starting, BooleanSupplier ready, Runnable begin) {
+    ServerStart start = new ServerStart(Thread.currentThread(), starting, ready, begin);
     start.isStarting(); // the waiting thread finds every class that it needs loaded
     start.thread.start();
     return start;
@@ -55,6 +68,9 @@ public final class ServerStart implements AutoCloseable {
     try {
       while (isStarting()) {
         Thread.sleep(LOOK_MILLIS);
+      }
+      while (!ready.getAsBoolean()) {
+        Thread.sleep(READY_MILLIS);
       }
     } catch (InterruptedException e) {
       return; // closed

@@ -10,8 +10,7 @@ import java.util.Optional;
 
 /**
  * The credentials of a manager with autolock, whose key no file shows. The manager's application
- * hands them to the agent's in memory. The two share no class of ours, so a system property holds
- * them. Thread-safe.
+ * hands them to the agent's in memory. They meet in {@link Hosting#handover}. Thread-safe.
  */
 public final class UnlockedCredentials {
   private static final String PREFIX = "dev.waggle.unlocked:";
@@ -28,18 +27,18 @@ public final class UnlockedCredentials {
   /** Holds these from now on; empty forgets what was held. */
   public void set(Optional<NodeCredentials> credentials) {
     credentials.ifPresentOrElse(
-        held -> System.setProperty(name(), EngineJson.log().toJson(held)),
-        () -> System.clearProperty(name()));
+        held -> Hosting.handover().setProperty(name(), EngineJson.log().toJson(held)),
+        () -> Hosting.handover().remove(name()));
   }
 
   Optional<NodeCredentials> get() {
-    return Optional.ofNullable(System.getProperty(name()))
+    return Optional.ofNullable(Hosting.handover().getProperty(name()))
         .map(json -> EngineJson.log().fromJson(json.getBytes(UTF_8), NodeCredentials.class));
   }
 
   /** Changes with what is held. */
   int stamp() {
-    return Objects.hashCode(System.getProperty(name()));
+    return Objects.hashCode(Hosting.handover().getProperty(name()));
   }
 
   private String name() {

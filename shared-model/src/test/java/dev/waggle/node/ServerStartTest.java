@@ -63,6 +63,14 @@ class ServerStartTest {
   }
 
   @Test
+  void nothing_begins_before_it_is_ready() throws InterruptedException {
+    ServerStart.when(() -> done.getCount() == 0, begun::countDown);
+    assertThat(begun.await(100, TimeUnit.MILLISECONDS)).isFalse();
+    done.countDown();
+    await(begun);
+  }
+
+  @Test
   void on_a_server_that_is_not_known_it_begins_at_once() {
     ServerStart.then(begun::countDown);
     await(begun);

@@ -31,6 +31,7 @@ import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.object.Network;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.BootId;
+import dev.waggle.node.Hosting;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.ServerStart;
 import dev.waggle.node.SharedSocket;
@@ -64,6 +65,7 @@ public class AgentWiring {
   private volatile Optional<NetworkKeeper> networks = Optional.empty();
   private volatile Optional<LeaseKeeper> leases = Optional.empty();
   private volatile Optional<GateSocket> socket = Optional.empty();
+  private volatile Optional<DockerEngine> clients = Optional.empty();
 
   /** For the container's proxy only. */
   AgentWiring() {
@@ -79,17 +81,28 @@ public class AgentWiring {
 
   void start(@Observes @Initialized(ApplicationScoped.class) Object context) {
     Config settings = ConfigProvider.getConfig();
-    start = Optional.of(ServerStart.then(() -> begin(settings)));
-  }
-
-  private void begin(Config settings) {
-    AgentConfig config;
     try {
-      config = AgentConfig.from(settings);
+      requireFaultTolerance();
+      AgentConfig config = AgentConfig.from(settings);
+      start = Optional.of(ServerStart.when(Hosting::hasManager, () -> begin(config)));
     } catch (IllegalArgumentException e) {
       StartFailure.end(String.valueOf(e.getMessage()));
-      return;
+      throw e;
     }
+  }
+
+  /** Without it a server ignores the annotations, and calls to the engine have no timeout. */
+  private static void requireFaultTolerance() {
+    try {
+      Class.forName("org.eclipse.microprofile.faulttolerance.Timeout");
+    } catch (ClassNotFoundException e) {
+      throw new IllegalArgumentException(
+          "Waggle needs MicroProfile Fault Tolerance: enable it in the server, and deploy again",
+          e);
+    }
+  }
+
+  private void begin(AgentConfig config) {
     try {
       start(config);
     } catch (UncheckedIOException | EngineFailure | IllegalStateException e) {
@@ -101,7 +114,7 @@ public class AgentWiring {
   }
 
   private static void cannotStart(AgentConfig config, String why) {
-    if (config.exitOnFailure()) {
+    if (config.exitOnFailure() && !Hosting.shared()) {
       StartFailure.end("the agent cannot start: " + why);
     }
     LOG.log(Level.ERROR, "the agent cannot start: {0}", why);
@@ -111,6 +124,7 @@ public class AgentWiring {
     LocalTaskStore store = new LocalTaskStore(config.dataDir());
     keepRuntime(config, store);
     Engine chosen = engineOf(config);
+    clients = chosen instanceof DockerEngine docker ? Optional.of(docker) : Optional.empty();
     NetworkDesk desk = new NetworkDesk();
     engine.use(new NetworkedEngine(chosen, desk, config.networks()));
     NetworkFile file = new NetworkFile(config.dataDir());
@@ -180,6 +194,17 @@ public class AgentWiring {
     leases = Optional.empty();
     networks.ifPresent(NetworkKeeper::close);
     networks = Optional.empty();
+    managers.forget();
+    clients.ifPresent(AgentWiring::close);
+    clients = Optional.empty();
+  }
+
+  private static void close(DockerEngine docker) {
+    try {
+      docker.close();
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "cannot close the connections to the engine: {0}", e.toString());
+    }
   }
 
   private static Engine engineOf(AgentConfig config) {

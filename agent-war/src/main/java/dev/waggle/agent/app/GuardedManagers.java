@@ -37,6 +37,12 @@ public class GuardedManagers implements ManagerClient {
     managers = Optional.of(reached);
   }
 
+  /** Drops the client: the JDK's has threads for as long as it is reachable. */
+  public void forget() {
+    managers = Optional.empty();
+    standby = Optional.empty();
+  }
+
   /** Sets who takes their calls, which outlast a change of the certificate. */
   public void takeCalls(Standby by) {
     standby = Optional.of(by);

@@ -1,5 +1,6 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.node.Hosting;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -10,9 +11,12 @@ final class StartFailure {
 
   private StartFailure() {}
 
-  /** Writes one line that says why, and ends the JVM. */
+  /** Writes one line that says why, and ends the JVM unless other applications run in it. */
   static void end(String line) {
     LOG.log(Level.ERROR, "{0}", line);
+    if (Hosting.shared()) {
+      return;
+    }
     System.err.println("waggle: " + line);
     // Not exit: the server may be in the middle of its start and would wait for itself.
     Runtime.getRuntime().halt(CANNOT_START);

@@ -81,7 +81,8 @@ public final class Hosts {
     return engines;
   }
 
-  void up(int count) {
+  /** Creates and starts so many machines. */
+  public void up(int count) {
     down(); // what a run that was killed has left
     if (engines) {
       tool("up", String.valueOf(count));
@@ -193,7 +194,7 @@ public final class Hosts {
   }
 
   /** Ends every process of the machines and removes their files; does nothing if there are none. */
-  void down() {
+  public void down() {
     tool("down");
   }
 

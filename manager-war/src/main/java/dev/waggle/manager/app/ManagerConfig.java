@@ -97,11 +97,11 @@ public record ManagerConfig(
     return "ManagerConfig[" + dataDir + ", " + listen + ", join ***]";
   }
 
-  private static Optional<String> text(Config config, String key) {
+  static Optional<String> text(Config config, String key) {
     return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
   }
 
-  private static int number(String key, String value) {
+  static int number(String key, String value) {
     try {
       int port = Integer.parseInt(value);
       if (port < 1 || port > 65_535) {

@@ -6,11 +6,13 @@ import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.listener.GateException;
+import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import dev.waggle.manager.adapter.history.HistoryFollowing;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.history.HistorySettings;
 import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.node.SocketGroup;
 import dev.waggle.manager.adapter.observe.ManagerCondition;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.console.ConsoleCertificate;
@@ -35,9 +37,9 @@ import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 
 /** All of a node that lives as long as its process: directory, gate, lifecycle. */
@@ -57,7 +59,7 @@ final class ManagerNode implements AutoCloseable {
   /**
    * Makes the parts; opens nothing and begins no thread yet.
    *
-   * @param serverPort where the server on loopback answers
+   * @param server where the server behind the gate answers
    * @param steps told of each step of a change
    * @param clock says which certificates are valid
    */
@@ -65,7 +67,7 @@ final class ManagerNode implements AutoCloseable {
       ManagerConfig config,
       HistorySettings history,
       NodeHome home,
-      Supplier<Integer> serverPort,
+      LocalServer server,
       Steps steps,
       InstantSource clock) {
     this.config = config;
@@ -96,7 +98,7 @@ final class ManagerNode implements AutoCloseable {
     this.gate =
         new Gate(
             new GateConfig(
-                serverPort,
+                server,
                 config::engineSocket,
                 membership.current(),
                 membership.current(),
@@ -120,13 +122,15 @@ final class ManagerNode implements AutoCloseable {
    *
    * @throws RuntimeException whose message is one line for people
    */
-  static ManagerNode start(Config settings) {
+  static ManagerNode start(Config settings, LocalServer server) {
     ManagerConfig config = ManagerConfig.from(settings, hostname());
     HistorySettings history = HistoryConfig.from(settings, config.dataDir());
+    Optional<GroupPrincipal> group =
+        ManagerConfig.text(settings, "waggle.socket.group").map(SocketGroup::named);
     NodeHome home = NodeHome.open(config.dataDir(), config.moved());
     try {
-      return new ManagerNode(
-          config, history, home, new ServerPort(), Steps.logged(), InstantSource.system());
+      group.ifPresent(home::admit);
+      return new ManagerNode(config, history, home, server, Steps.logged(), InstantSource.system());
     } catch (RuntimeException e) {
       home.close();
       throw e;
@@ -144,7 +148,7 @@ final class ManagerNode implements AutoCloseable {
   /** Takes up the membership, and opens the local socket once the application answers. */
   void open() {
     membership.start(config.joinRequest());
-    gate.openLocal(home.socket())
+    gate.openLocal(home.socket(), home.socketGroup())
         .whenComplete(
             (opened, failure) -> {
               if (failure == null) {

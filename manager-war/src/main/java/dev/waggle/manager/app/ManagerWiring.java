@@ -25,7 +25,6 @@ import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
 import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.model.id.ConsoleSessionId;
-import dev.waggle.node.ServerStart;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
@@ -47,29 +46,18 @@ import org.eclipse.microprofile.metrics.MetricRegistry;
  */
 @ApplicationScoped
 public class ManagerWiring {
-  private Optional<ServerStart> opening = Optional.empty();
-  private Optional<ManagerNode> node = Optional.empty();
+  private volatile Optional<Deployment> deployment = Optional.empty();
 
   /** At once, and before the agent's: only this one takes a data directory. */
   void start(
-      @Observes @Initialized(ApplicationScoped.class) Object context, MetricRegistry metrics) {
-    ManagerNode started = StartUp.orExit(() -> ManagerNode.start(ConfigProvider.getConfig()));
-    if (context instanceof ServletContext servlets) {
-      servlets.setAttribute(GateFilter.SECRET, started.secret());
-    }
-    node = Optional.of(started);
+      @Observes @Initialized(ApplicationScoped.class) ServletContext servlets,
+      MetricRegistry metrics) {
+    deployment =
+        Optional.of(StartUp.orExit(() -> Deployment.start(ConfigProvider.getConfig(), servlets)));
+    ManagerNode started = node();
     metrics.gauge("waggle_console_refusals", started::consoleRefusals);
     observe(started.history(), metrics);
     new ManagerMonitor(started::condition).register(metrics);
-    opening = Optional.of(ServerStart.then(() -> open(started)));
-  }
-
-  private void open(ManagerNode started) {
-    StartUp.orExit(
-        () -> {
-          started.open();
-          return started;
-        });
   }
 
   private static void observe(HistoryProjector history, MetricRegistry metrics) {
@@ -81,12 +69,15 @@ public class ManagerWiring {
 
   /** Not at PreDestroy: the server has closed the class loader by then. */
   void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object context) {
-    opening.ifPresent(ServerStart::close);
-    node.ifPresent(ManagerNode::close);
+    Optional<Deployment> running = deployment;
+    deployment = Optional.empty();
+    running.ifPresent(Deployment::close);
   }
 
   private ManagerNode node() {
-    return node.orElseThrow(() -> new IllegalStateException("the node has not started"));
+    return deployment
+        .map(Deployment::node)
+        .orElseThrow(() -> new IllegalStateException("the node has not started"));
   }
 
   /** The server requests this bean before the node has started. */

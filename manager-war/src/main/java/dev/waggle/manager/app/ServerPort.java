@@ -1,21 +1,20 @@
 package dev.waggle.manager.app;
 
+import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * The loopback port of the server that this application runs on: what {@code waggle.http.port}
- * says, else what Payara Micro tells. By reflection, so that the application needs no class of
- * Payara's.
+ * The loopback port of the node's own server: what {@code waggle.http.port} says, else what Payara
+ * Micro tells. By reflection, so that the application needs no class of Payara's.
  */
-final class ServerPort implements Supplier<Integer> {
+final class ServerPort implements LocalServer {
   private volatile Optional<Integer> found = Optional.empty();
 
   /** Looked for until it is found; it is the same as long as the process lives. */
   @Override
-  public Integer get() {
+  public int port() {
     Optional<Integer> known = found;
     if (known.isEmpty()) {
       known = Optional.of(find());

@@ -1,5 +1,6 @@
 package dev.waggle.manager.app;
 
+import dev.waggle.node.Hosting;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ final class StartUp {
   static void fail(Throwable cause) {
     LOG.log(Level.ERROR, "cannot start: " + line(cause));
     LOG.log(Level.DEBUG, "stack trace of the failure", cause);
-    if (Boolean.getBoolean("waggle.exit.on.failure")) {
+    if (Boolean.getBoolean("waggle.exit.on.failure") && !Hosting.shared()) {
       // Not exit: the server's shutdown hooks wait for the deployment that this thread is in.
       Runtime.getRuntime().halt(CANNOT_START);
     }

@@ -69,7 +69,10 @@ public final class HttpManagers implements ManagerClient {
   }
 
   private static HttpClient.Builder builder() {
-    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT);
+    return HttpClient.newBuilder()
+        .proxy(HttpClient.Builder.NO_PROXY)
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(CONNECT);
   }
 
   @Override

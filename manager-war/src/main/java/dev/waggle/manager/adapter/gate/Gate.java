@@ -19,6 +19,7 @@ import dev.waggle.manager.adapter.gate.upstream.EnginePing;
 import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.ViewSource;
+import dev.waggle.node.Hosting;
 import dev.waggle.node.SharedSocket;
 import io.netty.channel.MultithreadEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -30,6 +31,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
@@ -74,7 +76,7 @@ public final class Gate implements AutoCloseable {
    * @throws GateException if this platform lacks what the gate is built on
    */
   public Gate(GateConfig config, GateSecret secret) {
-    this(config, secret, GateLimits.DEFAULTS);
+    this(config, secret, GateLimits.forHeap(Hosting.heap()));
   }
 
   Gate(GateConfig config, GateSecret secret, GateLimits limits) {
@@ -90,7 +92,7 @@ public final class Gate implements AutoCloseable {
     calls = new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL);
     Backends backends =
         new Backends(
-            config.serverPort(),
+            config.server()::port,
             secret,
             new DisconnectListeners(),
             config.leaders(),
@@ -99,7 +101,7 @@ public final class Gate implements AutoCloseable {
             config.data(),
             config.engine(),
             enginePing,
-            new Dialer(config.clientTls()),
+            new Dialer(config.server(), config.clientTls()),
             new ConnectionPool());
     context =
         new GateContext(
@@ -119,7 +121,7 @@ public final class Gate implements AutoCloseable {
                 calls,
                 networks,
                 () -> socketForContainers));
-    serverProbe = new ServerProbe(config.serverPort(), secret);
+    serverProbe = new ServerProbe(config.server(), secret);
   }
 
   /**
@@ -130,6 +132,11 @@ public final class Gate implements AutoCloseable {
    *     cannot be made, or the server has not answered within two minutes
    */
   public CompletionStage<@Nullable Void> openLocal(Path socket) {
+    return openLocal(socket, Optional.empty());
+  }
+
+  /** The same with mode 0660 and this group, if one is given. */
+  public CompletionStage<@Nullable Void> openLocal(Path socket, Optional<GroupPrincipal> group) {
     SocketListener listener = new SocketListener(socket, Optional.empty(), context, accepting, io);
     synchronized (this) {
       refuseIf(closed || localListener.isPresent(), "the local socket is open already");
@@ -138,7 +145,7 @@ public final class Gate implements AutoCloseable {
     return serverProbe
         .answers(io.next())
         .thenCombine(enginePing.start(), (ready, asked) -> asked)
-        .thenRunAsync(listener::open)
+        .thenRunAsync(() -> listener.open(group))
         .whenComplete(
             (opened, failure) -> {
               if (failure == null) {

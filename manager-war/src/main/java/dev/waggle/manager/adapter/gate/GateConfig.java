@@ -8,6 +8,7 @@ import dev.waggle.manager.adapter.gate.agents.Heartbeats;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.EngineAddress;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
+import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ import javax.net.ssl.SSLContext;
  * What the gate asks of the rest of the node. Every supplier is asked anew for each connection, so
  * that certificates and addresses can change while the listeners are open; none may block.
  *
- * @param serverPort the loopback port of the server that the gate stands before
+ * @param server the server that the gate stands before
  * @param engine the host's container engine
  * @param leaders who leads
  * @param managers whose manager's certificate still counts, asked for each request
@@ -33,7 +34,7 @@ import javax.net.ssl.SSLContext;
  * @param data the node's data directory; empty for a gate without an agent
  */
 public record GateConfig(
-    Supplier<Integer> serverPort,
+    LocalServer server,
     EngineAddress engine,
     LeaderView leaders,
     Managers managers,

@@ -59,6 +59,9 @@ public final class GateFilter implements Filter {
       refuse((HttpServletResponse) response);
       return;
     }
+    if (!http.getContextPath().isEmpty()) {
+      ((HttpServletResponse) response).setHeader(Headers.SERVED, "1");
+    }
     actor(http).ifPresent(actor -> http.setAttribute(ACTOR, actor));
     chain.doFilter(new Identified(http, caller(http)), response);
   }

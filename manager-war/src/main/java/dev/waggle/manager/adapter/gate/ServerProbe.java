@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.listener.GateException;
+import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +27,11 @@ final class ServerProbe {
   /** The first answer needs a second of a processor, which a busy machine gives in minutes. */
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  private final Supplier<Integer> port;
+  private final LocalServer server;
   private final GateSecret secret;
 
-  ServerProbe(Supplier<Integer> port, GateSecret secret) {
-    this.port = port;
+  ServerProbe(LocalServer server, GateSecret secret) {
+    this.server = server;
     this.secret = secret;
   }
 
@@ -41,6 +41,7 @@ final class ServerProbe {
     // Not kept: its thread ends when the client is forgotten.
     HttpClient client =
         HttpClient.newBuilder()
+            .proxy(HttpClient.Builder.NO_PROXY)
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(2))
             .build();
@@ -53,9 +54,9 @@ final class ServerProbe {
       CompletableFuture<@Nullable Void> ready,
       EventExecutor timer,
       long deadline) {
-    int to = port.get();
+    String to = server.host() + ":" + server.port() + server.root();
     HttpRequest ping =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + to + "/_ping"))
+        HttpRequest.newBuilder(URI.create("http://" + to + "/_ping"))
             .header(Headers.GATE, secret.headerValue())
             .header(Headers.CALLER, new Caller.Local(0, 0).text())
             .timeout(Duration.ofSeconds(30))
@@ -64,12 +65,12 @@ final class ServerProbe {
         .sendAsync(ping, HttpResponse.BodyHandlers.discarding())
         .whenComplete(
             (answer, failure) -> {
-              if (answer != null && answer.statusCode() == 200) {
+              if (answer != null && isOurs(answer)) {
                 ready.complete(null);
               } else if (System.nanoTime() - deadline > 0) {
                 ready.completeExceptionally(
                     new GateException(
-                        "the server on 127.0.0.1:"
+                        "the server on "
                             + to
                             + " does not serve the API ("
                             + (answer == null
@@ -85,6 +86,12 @@ final class ServerProbe {
                     TimeUnit.MILLISECONDS);
               }
             });
+  }
+
+  /** Until the manager is deployed, an application at the server's root may answer every path. */
+  private boolean isOurs(HttpResponse<?> answer) {
+    return answer.statusCode() == 200
+        && (server.root().isEmpty() || answer.headers().firstValue(Headers.SERVED).isPresent());
   }
 
   private static String cause(@Nullable Throwable failure) {

@@ -6,7 +6,6 @@ import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryRow;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
-import jakarta.persistence.Persistence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.eclipse.persistence.jpa.PersistenceProvider;
 
 /**
  * The open database. Rows are written by one thread; any may read. Whatever fails is a {@link
@@ -86,9 +86,11 @@ final class HistoryDatabase implements AutoCloseable {
   static HistoryDatabase open(HistoryStore store) {
     Map<String, Object> properties = new HashMap<>(store.connection());
     properties.put("eclipselink.classloader", HistoryDatabase.class.getClassLoader());
+    // Not through Persistence, which asks the server's providers first and keeps our class loader.
     HistoryDatabase opened =
         new HistoryDatabase(
-            store, Persistence.createEntityManagerFactory("waggle-history", properties));
+            store,
+            new PersistenceProvider().createEntityManagerFactory("waggle-history", properties));
     try {
       opened.change(store::requireFit);
       opened.change(em -> TABLES.forEach(table -> em.createNativeQuery(table).executeUpdate()));

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class NodeHome implements AutoCloseable {
   private final LogsAside aside;
   private final SealedFiles keys;
   private final AtomicLong changes = new AtomicLong();
+  private volatile Optional<GroupPrincipal> socketGroup = Optional.empty();
   private volatile Known known = new Known(-1, Optional.empty());
 
   /** What was read after so many changes; only this process writes. */
@@ -156,6 +158,21 @@ public final class NodeHome implements AutoCloseable {
   /** Where the local API listens; the path is short enough to be bound. */
   public Path socket() {
     return directory.resolve(SOCKET);
+  }
+
+  /**
+   * Lets this group use the socket until the directory is opened again.
+   *
+   * @throws HomeRefused if this user cannot give files to that group
+   */
+  public void admit(GroupPrincipal group) {
+    SocketGroup.letPass(group, directory);
+    socketGroup = Optional.of(group);
+  }
+
+  /** Who may use the socket besides its owner. */
+  public Optional<GroupPrincipal> socketGroup() {
+    return socketGroup;
   }
 
   /** For the Raft log and its snapshots; there, and emptied by {@link #wipe}. */

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.raft;
 
 import dev.waggle.manager.core.raft.RaftMessage;
+import dev.waggle.node.Hosting;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -39,7 +40,9 @@ final class RaftStack implements AutoCloseable {
   static {
     LogFactory.useJdkLogger(true); // before any other class of JGroups: slf4j may be around
     CONNECTIONS.forEach(logger -> logger.setLevel(Level.SEVERE));
-    LIBRARY.setLevel(Level.WARNING);
+    if (!Hosting.shared()) { // WildFly's own cluster logs under the same name
+      LIBRARY.setLevel(Level.WARNING);
+    }
   }
 
   private final JChannel channel;

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.node.Hosting;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -12,10 +13,10 @@ import java.util.concurrent.TimeUnit;
  * Thread-safe.
  */
 final class AnswerLimiter {
-  /** Of the 64 threads that the server has for requests. */
-  static final int AT_ONCE = 24;
+  /** Of the 64 threads that the node's own server has; a shared one may have half as many. */
+  static final int AT_ONCE = Hosting.shared() ? 4 : 24;
 
-  static final int WAITING = 16;
+  static final int WAITING = Hosting.shared() ? 4 : 16;
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final Semaphore free;

@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.spec.Payload;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -12,10 +13,12 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the version off the path, so that one resource serves {@code /v1.NN/x} and {@code /x}, and
- * refuses versions that are not served.
+ * refuses versions that are not served. Resources get the version from the servlet's request, whose
+ * attributes are a filter's properties: only Jersey would inject the filter's own context.
  */
 @PreMatching
 public final class ApiVersionFilter implements ContainerRequestFilter {
@@ -50,35 +53,56 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
         versioned -> {
           URI base = request.getUriInfo().getBaseUri();
           URI target =
-              request.getUriInfo().getRequestUriBuilder().replacePath(versioned.path()).build();
+              request
+                  .getUriInfo()
+                  .getRequestUriBuilder()
+                  .replacePath(below(base, versioned.path()))
+                  .build();
           request.setRequestUri(base, target);
         });
   }
 
   private static String path(ContainerRequestContext request) {
-    return "/" + request.getUriInfo().getPath(false);
+    return absolute(request.getUriInfo().getPath(false));
+  }
+
+  /** RESTEasy begins the path with a slash, and Jersey does not. */
+  static String absolute(String path) {
+    return path.startsWith("/") ? path : "/" + path;
+  }
+
+  /** The path below the application's base, which may end with a slash. */
+  static String below(URI base, String path) {
+    return base.getRawPath().replaceFirst("/$", "") + path;
   }
 
   /** What the client asked for; the highest that is served when it named none. */
-  static ApiVersion of(ContainerRequestContext request) {
-    return request.getProperty(PROPERTY) instanceof ApiVersion version
+  static ApiVersion of(HttpServletRequest request) {
+    return request.getAttribute(PROPERTY) instanceof ApiVersion version
         ? version
         : ApiVersion.HIGHEST;
   }
 
   /** Whether the client has a version in its path. Scripts that have none rely on old forms. */
-  static boolean isNamed(ContainerRequestContext request) {
-    return Boolean.TRUE.equals(request.getProperty(NAMED));
+  static boolean isNamed(HttpServletRequest request) {
+    return Boolean.TRUE.equals(request.getAttribute(NAMED));
   }
 
   /** The body of a write, with the version in which it is written. */
-  static Sent sent(ContainerRequestContext request, byte[] body, Optional<String> registryAuth) {
+  static Sent sent(HttpServletRequest request, byte[] body, Optional<String> registryAuth) {
     return new Sent(Payload.owning(body), of(request), isNamed(request), registryAuth, false);
   }
 
   /** What the client's own node offers, which may be of another release than this leader. */
   static ApiVersion highest(ContainerRequestContext request) {
-    String told = request.getHeaderString(Headers.API_VERSION);
+    return highest(request.getHeaderString(Headers.API_VERSION));
+  }
+
+  static ApiVersion highest(HttpServletRequest request) {
+    return highest(request.getHeader(Headers.API_VERSION));
+  }
+
+  private static ApiVersion highest(@Nullable String told) {
     return told == null || told.isEmpty() ? ApiVersion.HIGHEST : new ApiVersion(told);
   }
 

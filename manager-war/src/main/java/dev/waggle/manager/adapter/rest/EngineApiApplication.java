@@ -12,10 +12,14 @@ import dev.waggle.manager.adapter.rest.console.SessionChangesResource;
 import dev.waggle.manager.adapter.rest.console.SessionsResource;
 import dev.waggle.manager.adapter.rest.console.ViewResource;
 import dev.waggle.manager.adapter.rest.console.WhatIfResource;
+import dev.waggle.node.Hosting;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
+import jakarta.ws.rs.ext.RuntimeDelegate;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The resources and providers of the manager, named by hand: nothing else of the server answers.
@@ -24,6 +28,30 @@ import java.util.Set;
 public class EngineApiApplication extends Application {
   @Override
   public Set<Class<?>> getClasses() {
+    return all().stream().filter(type -> !isHandedOver(type)).collect(Collectors.toSet());
+  }
+
+  /** The beans themselves: see {@link #isHandedOver}. */
+  @Override
+  @SuppressWarnings("deprecation")
+  public Set<Object> getSingletons() {
+    return all().stream()
+        .filter(EngineApiApplication::isHandedOver)
+        .<Object>map(type -> CDI.current().select(type).get())
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * RESTEasy refuses a resource class whose constructor only CDI can call, but takes an instance.
+   * Jersey takes the class, and warns of each instance.
+   */
+  private static boolean isHandedOver(Class<?> type) {
+    return Hosting.shared()
+        && type.isAnnotationPresent(RestResource.class)
+        && !RuntimeDelegate.getInstance().getClass().getName().contains(".jersey.");
+  }
+
+  private static Set<Class<?>> all() {
     return Set.of(
         SystemResource.class,
         SwarmResource.class,

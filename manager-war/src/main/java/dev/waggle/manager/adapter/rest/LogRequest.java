@@ -15,7 +15,6 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.TaskSpec;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -40,10 +39,6 @@ final class LogRequest {
       throw new RejectedException(
           Rejection.badParameter("must specify at least one of 'stdout' or 'stderr'"));
     }
-  }
-
-  static LogRequest of(ContainerRequestContext request) {
-    return new LogRequest(request.getUriInfo().getQueryParameters(), ApiVersionFilter.of(request));
   }
 
   LogOrder ofService(ClusterState state, String reference) {

@@ -21,6 +21,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.NetworkSpec;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -28,7 +29,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.OffsetDateTime;
@@ -55,7 +55,7 @@ public class NetworksResource {
 
   @GET
   public List<NetworkInspect> list(
-      @Context ContainerRequestContext request,
+      @Context HttpServletRequest request,
       @QueryParam("filters") @DefaultValue("") String filters) {
     return listed(proposals.read(), FilterParameter.parse(filters), ApiVersionFilter.of(request));
   }
@@ -79,7 +79,7 @@ public class NetworksResource {
   @GET
   @Path("{id}")
   public NetworkInspect inspect(
-      @Context ContainerRequestContext request,
+      @Context HttpServletRequest request,
       @PathParam("id") String id,
       @QueryParam("verbose") @DefaultValue("") String verbose) {
     boolean withServices = QueryFlag.strict("verbose", verbose);

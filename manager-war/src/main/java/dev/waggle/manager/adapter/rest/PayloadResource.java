@@ -3,13 +3,13 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
 import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.manager.core.decision.Proposals;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -27,7 +27,7 @@ public abstract class PayloadResource {
 
   @POST
   @Path("create")
-  public Response create(@Context ContainerRequestContext request, byte[] body) {
+  public Response create(@Context HttpServletRequest request, byte[] body) {
     Sent sent = ApiVersionFilter.sent(request, body, Optional.empty());
     Object id = proposals.submit(write.create(sent));
     return Response.status(201).entity(Map.of("ID", id.toString())).build();

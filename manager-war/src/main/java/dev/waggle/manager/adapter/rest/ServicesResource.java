@@ -15,6 +15,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.validation.OlderApi;
 import dev.waggle.model.validation.SpecDefaults;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -23,9 +24,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public class ServicesResource {
 
   @GET
   public List<Service> list(
-      @Context ContainerRequestContext request,
+      @Context HttpServletRequest request,
       @QueryParam("filters") @DefaultValue("") String filters,
       @QueryParam("status") @DefaultValue("") String status) {
     boolean counted =
@@ -64,7 +65,7 @@ public class ServicesResource {
   @GET
   @Path("{id}")
   public Service inspect(
-      @Context ContainerRequestContext request,
+      @Context HttpServletRequest request,
       @PathParam("id") String id,
       @QueryParam("insertDefaults") @DefaultValue("") String insertDefaults) {
     boolean filled = QueryFlag.strict("insertDefaults", insertDefaults);
@@ -72,21 +73,22 @@ public class ServicesResource {
     return filled ? service.withSpec(SpecDefaults.service(service.spec())) : service;
   }
 
-  private static Service shown(ContainerRequestContext request, Service service) {
+  private static Service shown(HttpServletRequest request, Service service) {
     return service.withSpec(OlderApi.answer(service.spec(), ApiVersionFilter.of(request).minor()));
   }
 
   @GET
   @Path("{id}/logs")
-  public Response logs(@Context ContainerRequestContext request, @PathParam("id") String id) {
-    LogRequest logs = LogRequest.of(request);
+  public Response logs(
+      @Context HttpServletRequest request, @Context UriInfo uri, @PathParam("id") String id) {
+    LogRequest logs = new LogRequest(uri.getQueryParameters(), ApiVersionFilter.of(request));
     return logs.answer(logs.ofService(proposals.read(), id));
   }
 
   @POST
   @Path("create")
   public Response create(
-      @Context ContainerRequestContext request,
+      @Context HttpServletRequest request,
       @HeaderParam("X-Registry-Auth") @Nullable String registryAuth,
       byte[] body) {
     Sent sent = ApiVersionFilter.sent(request, body, Optional.ofNullable(registryAuth));
@@ -101,7 +103,7 @@ public class ServicesResource {
   @POST
   @Path("{id}/update")
   public Map<String, @Nullable Object> update(
-      @Context ContainerRequestContext request,
+      @Context HttpServletRequest request,
       @PathParam("id") String id,
       @QueryParam("version") @DefaultValue("") String version,
       @QueryParam("rollback") @DefaultValue("") String rollback,
@@ -118,7 +120,7 @@ public class ServicesResource {
   }
 
   /** The state is read first, so a node that cannot serve asks no registry. */
-  private ServiceWrite.Pinning pinning(ContainerRequestContext request) {
+  private ServiceWrite.Pinning pinning(HttpServletRequest request) {
     if (!ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)) {
       return ServiceWrite.Pinning.NONE;
     }

@@ -16,12 +16,12 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.validation.OlderApi;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -57,7 +57,7 @@ public class SwarmResource {
   /** Answers the node's id as a JSON string. */
   @POST
   @Path("init")
-  public Response init(@Context ContainerRequestContext request, byte[] body) {
+  public Response init(@Context HttpServletRequest request, byte[] body) {
     SwarmInitRequest asked =
         OlderApi.request(
             RequestBody.decode(body, SwarmInitRequest.class), ApiVersionFilter.of(request).minor());

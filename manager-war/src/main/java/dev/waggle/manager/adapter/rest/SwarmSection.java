@@ -9,6 +9,7 @@ import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.payload.OutdatedUsers;
 import dev.waggle.manager.core.state.ClusterState;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The section {@code Swarm} of {@code /info}. */
-@RestResource
+@Dependent
 public class SwarmSection {
   private final SwarmMembership membership;
   private final Proposals proposals;

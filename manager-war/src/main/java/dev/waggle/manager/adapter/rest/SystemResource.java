@@ -6,11 +6,11 @@ import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.EngineVersion;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -70,7 +70,7 @@ public class SystemResource {
 
   @GET
   @Path("version")
-  public Map<String, Object> version(@Context ContainerRequestContext request) {
+  public Map<String, Object> version(@Context HttpServletRequest request) {
     Map<String, Object> answer = new LinkedHashMap<>();
     Map<String, String> details = details(request);
     List<Object> components = new ArrayList<>();
@@ -105,7 +105,7 @@ public class SystemResource {
     return components;
   }
 
-  private static Map<String, String> details(ContainerRequestContext request) {
+  private static Map<String, String> details(HttpServletRequest request) {
     Map<String, String> details = new LinkedHashMap<>();
     details.put("ApiVersion", ApiVersionFilter.highest(request).text());
     details.put("MinAPIVersion", ApiVersion.LOWEST.text());
@@ -121,7 +121,7 @@ public class SystemResource {
 
   @GET
   @Path("info")
-  public Map<String, Object> info(@Context ContainerRequestContext request) {
+  public Map<String, Object> info(@Context HttpServletRequest request) {
     Map<String, Object> info = engine.info();
     if (ApiVersionFilter.isNamed(request)) {
       InfoForm.fit(info, ApiVersionFilter.of(request));

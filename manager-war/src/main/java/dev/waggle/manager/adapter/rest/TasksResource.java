@@ -7,14 +7,15 @@ import dev.waggle.manager.core.query.TaskList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Task;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 
 /** {@code /tasks}. */
@@ -42,8 +43,9 @@ public class TasksResource {
 
   @GET
   @Path("{id}/logs")
-  public Response logs(@Context ContainerRequestContext request, @PathParam("id") String id) {
-    LogRequest logs = LogRequest.of(request);
+  public Response logs(
+      @Context HttpServletRequest request, @Context UriInfo uri, @PathParam("id") String id) {
+    LogRequest logs = new LogRequest(uri.getQueryParameters(), ApiVersionFilter.of(request));
     return logs.answer(logs.ofTask(proposals.read(), id));
   }
 }

@@ -34,6 +34,7 @@ final class ManagerCall {
   ManagerCall(SSLContext context, String manager, Duration limit) {
     this.client =
         HttpClient.newBuilder()
+            .proxy(HttpClient.Builder.NO_PROXY)
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
             .sslContext(context)

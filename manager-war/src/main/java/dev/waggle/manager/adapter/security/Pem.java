@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.openssl.PEMKeyPair;
@@ -58,7 +59,10 @@ final class Pem {
   static PrivateKey privateKey(String pem) throws GeneralSecurityException {
     try {
       for (Object part : parts(pem)) {
-        JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
+        // By default it asks for ECDSA first, which a server that has registered BouncyCastle
+        // answers with a key that is no pair with a certificate's EC key.
+        JcaPEMKeyConverter converter =
+            new JcaPEMKeyConverter().setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC");
         if (part instanceof PrivateKeyInfo info) {
           return converter.getPrivateKey(info);
         }

@@ -25,6 +25,7 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.Hosting;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -45,7 +46,6 @@ import java.util.function.LongSupplier;
  * bounded by its callers: request threads, each with one event, and the log.
  */
 final class ControlLoop implements AutoCloseable {
-  static final ControlLimits LIMITS = ControlLimits.forHeap(Runtime.getRuntime().maxMemory());
 
   private static final Logger LOG = System.getLogger(ControlLoop.class.getName());
   private static final long MAX_WAIT_MILLIS = 1_000;
@@ -100,8 +100,12 @@ final class ControlLoop implements AutoCloseable {
     this.peers = peers;
     this.nanoTime = nanoTime;
     this.clock = new ClusterClock(nanoTime);
-    this.leader = Leader.of(self, LIMITS, ControlLoop::entryBytes);
+    this.leader = Leader.of(self, limits(), ControlLoop::entryBytes);
     this.thread = Threads.daemon("waggle-control", this::run);
+  }
+
+  static ControlLimits limits() {
+    return ControlLimits.forHeap(Hosting.heap());
   }
 
   static long entryBytes(Change change) {

@@ -59,7 +59,7 @@ public final class Forecasts implements Forecaster {
         new Forecast.Surroundings(
             control.lastTurn(),
             node -> takesTasks(shown, node),
-            ControlLoop.LIMITS,
+            ControlLoop.limits(),
             ControlLoop::entryBytes,
             EngineJson::fieldName,
             () -> (processorNanos() - began) / (double) BUDGET.toNanos()));

@@ -72,6 +72,7 @@ public final class PeerHttp {
     SSLParameters parameters = new SSLParameters();
     parameters.setProtocols(new String[] {"TLSv1.3"});
     return HttpClient.newBuilder()
+        .proxy(HttpClient.Builder.NO_PROXY)
         .sslContext(context)
         .sslParameters(parameters)
         .version(HttpClient.Version.HTTP_1_1)

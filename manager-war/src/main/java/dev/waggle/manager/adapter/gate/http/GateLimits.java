@@ -48,20 +48,24 @@ public record GateLimits(
   /** Bytes of all bodies that strangers have sent and that are not answered yet. */
   public static final long STRANGERS_BODIES = 1 << 20;
 
+  /** For a node that has the JVM's heap to itself. */
+  public static final GateLimits DEFAULTS = forHeap(Runtime.getRuntime().maxMemory());
+
   /** Bodies take several times their size until they are answered, so that the heap bounds them. */
-  public static final GateLimits DEFAULTS =
-      new GateLimits(
-          connections(Runtime.getRuntime().maxMemory()),
-          200,
-          200,
-          100,
-          Duration.ofSeconds(10),
-          8L << 20,
-          Duration.ofSeconds(60),
-          Math.max(8L << 20, Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 16)),
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(2),
-          Duration.ofSeconds(60));
+  public static GateLimits forHeap(long heapBytes) {
+    return new GateLimits(
+        connections(heapBytes),
+        200,
+        200,
+        100,
+        Duration.ofSeconds(10),
+        8L << 20,
+        Duration.ofSeconds(60),
+        Math.max(8L << 20, Math.min(32L << 20, heapBytes / 16)),
+        Duration.ofSeconds(5),
+        Duration.ofSeconds(2),
+        Duration.ofSeconds(60));
+  }
 
   /** Each node of the swarm holds two or three at the leader; one takes less than 50 KB of heap. */
   static int connections(long heapBytes) {

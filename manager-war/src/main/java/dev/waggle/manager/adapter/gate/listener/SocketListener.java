@@ -18,6 +18,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
@@ -75,7 +76,12 @@ public final class SocketListener {
   }
 
   /** Binds in a directory that nobody else can enter, sets the mode, then moves into place. */
-  public synchronized void open() {
+  public void open() {
+    open(Optional.empty());
+  }
+
+  /** The same for the members of this group, too. */
+  public synchronized void open(Optional<GroupPrincipal> group) {
     if (closed) {
       return;
     }
@@ -94,6 +100,10 @@ public final class SocketListener {
       listening = Optional.of(binding.channel());
       Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-------"));
       asOpenAs.ifPresent(other -> letGroupIn(bound, other));
+      if (group.isPresent()) {
+        Files.setAttribute(bound, "posix:group", group.get());
+        Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-rw----"));
+      }
       file = Optional.of(key(bound));
       Files.move(bound, socket, StandardCopyOption.ATOMIC_MOVE);
       clear(hidden);

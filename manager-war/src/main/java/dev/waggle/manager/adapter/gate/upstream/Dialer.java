@@ -8,6 +8,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
@@ -37,8 +38,10 @@ public final class Dialer {
       AttributeKey.valueOf("dialed with");
 
   private final Supplier<Optional<SSLContext>> clientTls;
+  private final LocalServer server;
 
-  public Dialer(Supplier<Optional<SSLContext>> clientTls) {
+  public Dialer(LocalServer server, Supplier<Optional<SSLContext>> clientTls) {
+    this.server = server;
     this.clientTls = clientTls;
   }
 
@@ -59,12 +62,12 @@ public final class Dialer {
     return used != null && !clientTls.get().equals(Optional.of(used));
   }
 
-  private static void dialNear(Target target, EventLoop loop, Promise<BackHandler> ready) {
+  private void dialNear(Target target, EventLoop loop, Promise<BackHandler> ready) {
     boolean engine = target instanceof Target.Engine;
     SocketAddress address =
         target instanceof Target.Engine e
             ? new DomainSocketAddress(e.socket().toFile())
-            : new InetSocketAddress("127.0.0.1", ((Target.Server) target).port());
+            : new InetSocketAddress(server.host(), ((Target.Server) target).port());
     BackHandler back = new BackHandler(target);
     Bootstrap bootstrap =
         bootstrap(loop, back, null, NEAR_CONNECT_MILLIS)
@@ -74,6 +77,13 @@ public final class Dialer {
         .addListener(
             connected -> {
               if (connected.isSuccess()) {
+                if (!engine && !server.root().isEmpty()) {
+                  ChannelPipeline pipeline = back.channel().pipeline();
+                  pipeline.addBefore(
+                      pipeline.context(back).name(),
+                      null,
+                      new ContextRoot(server.root(), ContextRoot.IDLE));
+                }
                 ready.trySuccess(back);
               } else {
                 ready.tryFailure(connected.cause());

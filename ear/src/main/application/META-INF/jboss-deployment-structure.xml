@@ -1,0 +1,5 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
+  <!-- The WARs have libraries in common, and each must load its own. -->
+  <ear-subdeployments-isolated>true</ear-subdeployments-isolated>
+</jboss-deployment-structure>

@@ -1,0 +1,18 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+/** The application server behind the gate. No method may block. */
+@FunctionalInterface
+public interface LocalServer {
+  /** Its port for plain HTTP. */
+  int port();
+
+  /** An IP address of this machine on which that port listens. */
+  default String host() {
+    return "127.0.0.1";
+  }
+
+  /** The manager's context root, such as {@code /waggle}; empty on the node's own server. */
+  default String root() {
+    return "";
+  }
+}

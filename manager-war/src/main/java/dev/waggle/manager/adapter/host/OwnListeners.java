@@ -1,0 +1,73 @@
+package dev.waggle.manager.adapter.host;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The TCP addresses on which this process listens, as the kernel tells them. */
+public final class OwnListeners {
+  /** Address, port and inode of a socket in the state LISTEN. */
+  private static final Pattern LISTENING =
+      Pattern.compile(" *\\d+: (\\p{XDigit}+):(\\p{XDigit}{4}) \\S+ 0A (?:\\S+ +){5}(\\d+) .*");
+
+  private static final Path SELF = Path.of("/proc/self");
+  private static final int WORD_DIGITS = 8;
+
+  private OwnListeners() {}
+
+  /** Blocks for a moment. */
+  public static List<InetSocketAddress> now() {
+    try {
+      Set<String> open = descriptors();
+      List<InetSocketAddress> own = new ArrayList<>();
+      for (Path table : List.of(SELF.resolve("net/tcp"), SELF.resolve("net/tcp6"))) {
+        for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
+          Matcher socket = LISTENING.matcher(line);
+          if (socket.matches() && open.contains("socket:[" + socket.group(3) + "]")) {
+            own.add(
+                new InetSocketAddress(
+                    address(socket.group(1)), Integer.parseInt(socket.group(2), 16)));
+          }
+        }
+      }
+      return own;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + SELF + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static Set<String> descriptors() throws IOException {
+    Set<String> targets = new HashSet<>();
+    try (DirectoryStream<Path> links = Files.newDirectoryStream(SELF.resolve("fd"))) {
+      for (Path link : links) {
+        try {
+          targets.add(Files.readSymbolicLink(link).toString());
+        } catch (IOException closedMeanwhile) {
+          continue;
+        }
+      }
+    }
+    return targets;
+  }
+
+  /** The kernel prints each four bytes as a number of this machine. */
+  private static InetAddress address(String hex) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(hex.length() / 2).order(ByteOrder.nativeOrder());
+    for (int at = 0; at < hex.length(); at += WORD_DIGITS) {
+      bytes.putInt(Integer.parseUnsignedInt(hex, at, at + WORD_DIGITS, 16));
+    }
+    return InetAddress.getByAddress(bytes.array());
+  }
+}

@@ -1,0 +1,70 @@
+package dev.waggle.manager.app;
+
+import dev.waggle.manager.adapter.gate.GateFilter;
+import dev.waggle.manager.adapter.gate.upstream.LocalServer;
+import dev.waggle.node.Hosting;
+import dev.waggle.node.ServerStart;
+import jakarta.servlet.ServletContext;
+import java.util.function.BooleanSupplier;
+import org.eclipse.microprofile.config.Config;
+
+/** The node from the start of its application to the stop, on its own server or a shared one. */
+final class Deployment implements AutoCloseable {
+  private final ManagerNode node;
+  private final ServerStart opening;
+
+  private Deployment(ManagerNode node, BooleanSupplier ready, ServletContext servlets) {
+    this.node = node;
+    servlets.setAttribute(GateFilter.SECRET, node.secret());
+    this.opening = ServerStart.when(ready, this::open);
+  }
+
+  /**
+   * Takes the data directory at once, and opens the node when the server is ready.
+   *
+   * @throws RuntimeException whose message is one line for people
+   */
+  static Deployment start(Config settings, ServletContext servlets) {
+    if (!Hosting.shared()) {
+      return new Deployment(ManagerNode.start(settings, new ServerPort()), () -> true, servlets);
+    }
+    SharedServer server = SharedServer.from(settings, servlets.getContextPath());
+    Hosting.heap(
+        SharedServer.heap(
+            ManagerConfig.text(settings, "waggle.heap"), Runtime.getRuntime().maxMemory()));
+    Leftovers.startJdkThreads();
+    return new Deployment(startAside(settings, server), server::listens, servlets);
+  }
+
+  private static ManagerNode startAside(Config settings, LocalServer server) {
+    return Leftovers.aside(() -> ManagerNode.start(settings, server));
+  }
+
+  private void open() {
+    StartUp.orExit(
+        () -> {
+          node.open();
+          return node;
+        });
+    Hosting.managerStarted();
+  }
+
+  ManagerNode node() {
+    return node;
+  }
+
+  @Override
+  public void close() {
+    opening.close();
+    if (Hosting.shared()) {
+      Leftovers.aside(
+          () -> {
+            node.close();
+            Leftovers.deregisterDrivers();
+            return node;
+          });
+    } else {
+      node.close();
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.waggle.manager.app;
+
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.nio.channels.AsynchronousSocketChannel;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** The measures without which a shared server would keep the node's classes after an undeploy. */
+final class Leftovers {
+  private static final Logger LOG = System.getLogger(Leftovers.class.getName());
+  private static final long POOL_SECONDS = 10;
+
+  private Leftovers() {}
+
+  /** Runs it on a new thread, and waits: libraries leave thread locals on the server's threads. */
+  static <T> T aside(Supplier<T> work) {
+    try {
+      return CompletableFuture.supplyAsync(
+              work, task -> Threads.daemon("waggle-deployment", task).start())
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /**
+   * Starts the threads that the JDK creates on first use and never ends: the timer of {@link
+   * CompletableFuture} and the poller of asynchronous sockets. A thread keeps the class loaders of
+   * the stack that creates it, so no method of ours may be on that stack.
+   */
+  static void startJdkThreads() {
+    MethodHandles.Lookup jdk = MethodHandles.publicLookup();
+    try {
+      MethodHandle timeout =
+          jdk.findVirtual(
+              CompletableFuture.class,
+              "orTimeout",
+              MethodType.methodType(CompletableFuture.class, long.class, TimeUnit.class));
+      callFromJdk(
+          MethodHandles.insertArguments(
+              timeout, 0, new CompletableFuture<>(), 0L, TimeUnit.SECONDS));
+      MethodHandle open =
+          jdk.findStatic(
+              AsynchronousSocketChannel.class,
+              "open",
+              MethodType.methodType(AsynchronousSocketChannel.class));
+      ((AsynchronousSocketChannel) callFromJdk(open)).close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (Exception e) {
+      LOG.log(Level.DEBUG, "the JDK's threads may keep the classes of this deployment", e);
+    }
+  }
+
+  private static Object callFromJdk(MethodHandle method)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    Thread self = Thread.currentThread();
+    ClassLoader ours = self.getContextClassLoader();
+    self.setContextClassLoader(ClassLoader.getSystemClassLoader()); // it defines the proxy
+    try {
+      Callable<?> call = MethodHandleProxies.asInterfaceInstance(Callable.class, method);
+      FutureTask<?> task = new FutureTask<>(call);
+      ForkJoinPool.commonPool().execute(task);
+      return task.get(POOL_SECONDS, TimeUnit.SECONDS);
+    } finally {
+      self.setContextClassLoader(ours);
+    }
+  }
+
+  /** H2 and PostgreSQL's driver register themselves with the JDK when they are loaded. */
+  static void deregisterDrivers() {
+    // Twice: listing the drivers loads ours where the server has one of the same name.
+    DriverManager.getDrivers();
+    for (Driver driver : DriverManager.drivers().toList()) {
+      if (Leftovers.class.getClassLoader().equals(driver.getClass().getClassLoader())) {
+        try {
+          DriverManager.deregisterDriver(driver);
+        } catch (SQLException e) {
+          LOG.log(Level.DEBUG, "cannot deregister " + driver, e);
+        }
+      }
+    }
+  }
+}

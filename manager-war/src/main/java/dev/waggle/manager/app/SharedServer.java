@@ -1,0 +1,119 @@
+package dev.waggle.manager.app;
+
+import dev.waggle.manager.adapter.gate.upstream.LocalServer;
+import dev.waggle.manager.adapter.host.OwnListeners;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * The server that {@code waggle.ear} is deployed on. The gate sends its secret with each request,
+ * so it takes only a port on which this very process listens. Thread-safe.
+ */
+final class SharedServer implements LocalServer {
+  private static final Logger LOG = System.getLogger(SharedServer.class.getName());
+
+  /** The defaults of Payara and WildFly, and of Liberty. */
+  private static final List<Integer> USUAL_PORTS = List.of(8080, 9080);
+
+  /** A server may open its port only when all its applications have started. */
+  private static final Duration QUIET = Duration.ofSeconds(20);
+
+  private static final Pattern SIZE = Pattern.compile("(\\d{1,12})([kmg]?)");
+  private static final long LEAST_HEAP = 128L << 20;
+
+  private final String root;
+  private final List<Integer> ports;
+  private final long sinceNanos = System.nanoTime();
+  private volatile Optional<InetSocketAddress> found = Optional.empty();
+  private volatile boolean warned;
+
+  SharedServer(String root, Optional<Integer> port) {
+    this.root = root;
+    this.ports = port.map(List::of).orElse(USUAL_PORTS);
+  }
+
+  /**
+   * @throws IllegalArgumentException with one line that names the setting that is wrong
+   */
+  static SharedServer from(Config config, String root) {
+    return new SharedServer(
+        root,
+        ManagerConfig.text(config, "waggle.http.port")
+            .map(port -> ManagerConfig.number("waggle.http.port", port)));
+  }
+
+  /**
+   * The node's share of the heap: what {@code waggle.heap} says, else half, and never more than
+   * there is.
+   *
+   * @throws IllegalArgumentException if the setting is no size, or too small
+   */
+  static long heap(Optional<String> setting, long whole) {
+    if (setting.isEmpty()) {
+      return whole / 2;
+    }
+    Matcher size = SIZE.matcher(setting.get().strip().toLowerCase(Locale.ROOT));
+    double bytes =
+        size.matches()
+            ? Long.parseLong(size.group(1)) * Math.pow(1024, " kmg".indexOf(size.group(2)))
+            : 0;
+    if (bytes < LEAST_HEAP) {
+      throw new IllegalArgumentException(
+          "waggle.heap must be a size of at least 128m, such as 512m or 2g, not " + setting.get());
+    }
+    return Math.min((long) bytes, whole);
+  }
+
+  /** Whether the server's port is open. If that takes long, the log says once what to set. */
+  boolean listens() {
+    List<InetSocketAddress> own = OwnListeners.now();
+    found =
+        ports.stream().flatMap(port -> own.stream().filter(at -> at.getPort() == port)).findFirst();
+    if (found.isEmpty() && !warned && System.nanoTime() - sinceNanos > QUIET.toNanos()) {
+      warned = true;
+      LOG.log(
+          Level.WARNING,
+          "the node waits for the server's HTTP port "
+              + ports
+              + ", but the server listens on "
+              + own.stream().map(InetSocketAddress::getPort).distinct().sorted().toList()
+              + ": set waggle.http.port to its port for plain HTTP, and deploy again");
+    }
+    return found.isPresent();
+  }
+
+  private InetSocketAddress address() {
+    return found.orElseThrow(() -> new IllegalStateException("the server does not listen yet"));
+  }
+
+  @Override
+  public int port() {
+    return address().getPort();
+  }
+
+  @Override
+  public String host() {
+    InetAddress bound = address().getAddress();
+    if (bound.isAnyLocalAddress()) {
+      return LocalServer.super.host();
+    }
+    return bound instanceof Inet6Address
+        ? "[" + bound.getHostAddress() + "]"
+        : bound.getHostAddress();
+  }
+
+  @Override
+  public String root() {
+    return root;
+  }
+}

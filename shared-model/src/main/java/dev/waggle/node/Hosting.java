@@ -1,0 +1,62 @@
+package dev.waggle.node;
+
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * The kind of server that this node runs on: its own, or one that it shares with other applications
+ * as {@code waggle.ear}. A node on a shared server must not end the JVM or change its settings.
+ * Thread-safe.
+ */
+public final class Hosting {
+  private static final String HEAP = "dev.waggle.heap";
+  private static final String STARTED = "dev.waggle.started";
+  private static final Optional<Properties> OF_EAR = ofEar();
+
+  private Hosting() {}
+
+  private static Optional<Properties> ofEar() {
+    try {
+      Class<?> hosted = Class.forName("dev.waggle.hosted.Hosted");
+      return Optional.of((Properties) hosted.getField("HANDOVER").get(null));
+    } catch (ReflectiveOperationException notInTheEar) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether the server has other applications. */
+  public static boolean shared() {
+    return OF_EAR.isPresent();
+  }
+
+  /** What the manager's application and the agent's both see. */
+  static Properties handover() {
+    return OF_EAR.orElseGet(System::getProperties);
+  }
+
+  /** The bytes of heap from which the node derives its limits. */
+  public static long heap() {
+    return OF_EAR
+        .map(values -> values.getProperty(HEAP))
+        .map(Long::valueOf)
+        .orElseGet(Runtime.getRuntime()::maxMemory);
+  }
+
+  /** Sets the node's share of a shared server's heap, before its parts are created. */
+  public static void heap(long bytes) {
+    OF_EAR.ifPresent(values -> values.setProperty(HEAP, Long.toString(bytes)));
+  }
+
+  /**
+   * Whether the manager holds the data directory, which the agent must not touch before. The node's
+   * own server starts the agent after the manager, and ends if the manager fails.
+   */
+  public static boolean hasManager() {
+    return OF_EAR.map(values -> values.containsKey(STARTED)).orElse(true);
+  }
+
+  /** Lets the agent start. */
+  public static void managerStarted() {
+    OF_EAR.ifPresent(values -> values.setProperty(STARTED, ""));
+  }
+}
