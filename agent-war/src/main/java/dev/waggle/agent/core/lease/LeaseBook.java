@@ -29,7 +29,9 @@ public final class LeaseBook {
   private final Map<String, Ticket> tickets = new LinkedHashMap<>();
   private final Set<String> done = new HashSet<>();
 
-  /** Addresses of stopped containers that were let go, though the table may still show them. */
+  /**
+   * Addresses that stopped containers have let go until their next start; the table may show them.
+   */
   private final Set<MemberRow.Address> yielded = new HashSet<>();
 
   private Map<NetworkId, Tenancy> found = Map.of();
@@ -166,10 +168,12 @@ public final class LeaseBook {
             .flatMap(lease -> lease.addresses().stream())
             .map(MemberRow.Address::ip)
             .collect(Collectors.toSet());
-    Set<String> yields = yields(network);
-    yields.forEach(ip -> yielded.add(MemberRow.Address.of(network.row().id(), ip)));
+    NetworkId id = network.row().id();
+    yields(network).forEach(ip -> yielded.add(MemberRow.Address.of(id, ip)));
     return used(network)
-        .filter(ip -> !yields.contains(ip))
+        .filter(
+            ip ->
+                !yielded.contains(MemberRow.Address.of(id, ip)) || network.tenancy().isActiveAt(ip))
         .filter(ip -> network.isHostAddress(ip) && !network.isInSlice(ip) && !beside.contains(ip))
         .sorted()
         .toList();

@@ -57,6 +57,11 @@ public record Tenancy(Optional<Subnet> range, List<Tenant> tenants) {
             .anyMatch(one -> one.state() != State.ACTIVE && one.fixed().equals(address));
   }
 
+  boolean isActiveAt(String ip) {
+    return tenants.stream()
+        .anyMatch(one -> one.state() == State.ACTIVE && one.fixed().equals(Optional.of(ip)));
+  }
+
   Stream<String> fixed() {
     return tenants.stream().flatMap(tenant -> tenant.fixed().stream());
   }

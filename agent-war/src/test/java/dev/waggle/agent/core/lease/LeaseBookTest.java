@@ -216,7 +216,11 @@ class LeaseBookTest {
     assertThat(kept()).containsExactly(IP);
     engine(List.of(at(IP, State.EXITED)));
     assertThat(kept()).isEmpty();
+    leasing(false, List.of("other"), List.of());
+    assertThat(kept()).as("the leader has yet to give it to the other").isEmpty();
     assertThat(open("t", IP, Step.START)).isInstanceOf(Waiting.class);
+    engine(List.of(at(IP, State.ACTIVE)));
+    assertThat(kept()).as("started past the gate").containsExactly(IP);
   }
 
   @Test
