@@ -12,8 +12,10 @@ RELEASED_DIR = target/released/$(RELEASED)
 ALL_SERVERS = payara,wildfly,liberty
 # Runs the ITs that -Dit.test names, and no other test.
 ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
+# A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
+DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
 
-.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade app-servers screenshot bench jmh format reproducible
+.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -76,7 +78,17 @@ app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each 
 screenshot: ## write docs/console.png, the README's picture (needs chromium and chromedriver)
 	$(ITS) -Dit.test=ConsolePictureIT
 
-bench: ## measure the documented figures on Waggle and on a real Docker swarm (needs dockerd and root)
+dist: ## write the archive, the Debian package and the SBOM to target/dist. JAVA=17 builds them for Java 17 on a newer JDK
+	$(DIST) package -DskipTests
+
+image: dist ## import the container image waggle:VERSION into the engine that docker uses (needs root and mmdebstrap)
+	ear/dist/image "$$(ls -t target/dist/*.deb | head -n 1)"
+
+dist-test: ## install, upgrade, remove and purge the package in a fresh Debian under systemd, and run the image there. SUITE=trixie picks the Debian (needs root, mmdebstrap and systemd-container)
+	$(DIST) verify -Dtest='dev.waggle.dist.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
+	  -Dit.test=ArchiveIT,DebianIT -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SUITE),-Dwaggle.dist.suite=$(SUITE))
+
+bench: dist ## measure the documented figures on Waggle and on a real Docker swarm (needs dockerd and root)
 	bench/run
 
 jmh: ## benchmark the scheduler and the reducer at 100,000 tasks. JMH='Scheduler -p tasks=1000' passes arguments
@@ -87,5 +99,5 @@ jmh: ## benchmark the scheduler and the reducer at 100,000 tasks. JMH='Scheduler
 format: ## apply the formatter
 	$(MVN) -Dfast spotless:apply
 
-reproducible: ## build twice and compare the checksums of the jars, the WARs and the EAR
+reproducible: ## build twice and compare the checksums of the jars, the WARs, the EAR and target/dist
 	.ci/reproducible

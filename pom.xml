@@ -27,6 +27,8 @@
 
     <!-- The last one for Java 17. From Java 21 on the profile payara-7 replaces it. -->
     <payara.version>6.2025.10</payara.version>
+    <!-- Ends the version of a distribution that needs more than Java 17. -->
+    <waggle.variant/>
     <!-- The servers that waggle.ear is tested on. -->
     <payara-server.version>6.2025.10</payara-server.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
@@ -416,6 +418,16 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.vafer</groupId>
+          <artifactId>jdeb</artifactId>
+          <version>1.15</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
@@ -556,6 +568,7 @@
       </activation>
       <properties>
         <payara.version>7.2026.11</payara.version>
+        <waggle.variant>+java21</waggle.variant>
       </properties>
     </profile>
     <!-- A JDK that is newer than the formatter and the linters builds without them: they use javac's
@@ -593,6 +606,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- make dist -->
+    <profile>
+      <id>dist</id>
+      <modules>
+        <module>ear/dist</module>
+      </modules>
     </profile>
     <!-- Leaves out the tests of a plain verify: -Pfull,rest runs what -Pfull adds to them. -->
     <profile>

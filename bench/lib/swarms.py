@@ -126,6 +126,7 @@ def running(api, identity):
 
 class WaggleSwarm(Swarm):
     label = "Waggle"
+    script = WAGGLE
 
     def __init__(self, size=3, managers=None):
         super().__init__(size, managers, Hosts("wbw", "10.63.0"))
@@ -141,7 +142,7 @@ class WaggleSwarm(Swarm):
     def launch(self, host):
         """Starts the node's process and does not wait for anything."""
         os.makedirs(os.path.join(self.directory, str(host)), exist_ok=True)
-        command = [WAGGLE, "node", "--data-dir", self.data(host), "--hostname",
+        command = [self.script, "node", "--data-dir", self.data(host), "--hostname",
                    self.hosts.name(host), "--engine", "unix://" + self.hosts.engine(host),
                    "--cpus", "%.3f" % (os.cpu_count() / self.size)]  # as `waggle up` does
         self.processes[host] = self.hosts.start(

@@ -49,7 +49,7 @@ export function signInBox() {
           Run this on a manager. Then open the link that it prints, or paste it here.
         </p>
       </div>
-      ${command("bin/waggle console")}
+      ${command("waggle console")}
       <div aria-live="polite">
         ${field({ name: "Link", label: "Link", value: signIn.unused, mono: true }, refusal)}
       </div>

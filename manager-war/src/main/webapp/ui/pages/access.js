@@ -55,7 +55,7 @@ function end({ ID, Name }) {
 
 export function endAll() {
   const intro =
-    'Everybody is signed out, you too, and unused links expire. "bin/waggle console" on a manager prints a new link.';
+    'Everybody is signed out, you too, and unused links expire. "waggle console" on a manager prints a new link.';
   confirmDelete("End all sessions", "End all sessions", intro, SESSIONS);
 }
 
@@ -137,7 +137,7 @@ export const sessions = () =>
     label: "Sessions",
     source: rows(SESSIONS),
     columns: SESSION_COLUMNS,
-    empty: { title: "No sessions", command: "bin/waggle console" },
+    empty: { title: "No sessions", command: "waggle console" },
   });
 
 /** @param {Client} client */
@@ -178,7 +178,7 @@ const CLIENT_COLUMNS = [
 /** A certificate outlasts every session, so the console makes none. */
 export function clients() {
   const source = rows(CLIENTS);
-  const add = "bin/waggle client add NAME";
+  const add = "waggle client add NAME";
   return html`${table({
     label: "Remote clients",
     source,

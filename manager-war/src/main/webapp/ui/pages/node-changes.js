@@ -67,7 +67,7 @@ export function addNode() {
         </li>
         <li>
           <p>On the new machine, start Waggle.</p>
-          ${command("bin/waggle node")}
+          ${command("waggle node")}
         </li>
         <li>
           <p>

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * here may need a library that the server has too.
  *
  * <p>Arguments: those of {@link Preflight}, {@code server=DIR}, where the build has unpacked the
- * server, and {@code archive=FILE}, the class archive that this start has to do without; then
+ * server, {@code root=DIR}, the checkout or installation, {@code typed=COMMAND}, how its user calls
+ * the script, and {@code archive=FILE}, the class archive that this start has to do without; then
  * {@code --} and the server's own. Exit status 1 and one line on standard error if the node cannot
  * start.
  */
@@ -46,18 +47,23 @@ public final class NodeLauncher {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try {
       RunDirectory.take(data, temporary);
-      new Preflight(settings).check();
+      Preflight preflight = new Preflight(settings);
+      preflight.check();
+      preflight.warning().ifPresent(Console::say);
       StartAnnouncer announcer = StartAnnouncer.open(data);
       Console.say(
           "starting a node in " + data + " (log: " + data.resolve("log/server.0.log") + ")");
       if (settings.containsKey("archive")) {
         Console.say(
-            "no class archive for this build and this Java: run bin/waggle prepare for a faster"
-                + " start");
+            "no class archive for this build and this Java: run "
+                + settings.getOrDefault("typed", "waggle")
+                + " prepare for a faster start");
       }
       Path server = Path.of(settings.getOrDefault("server", "."));
       Path root = rootDirectory(server, temporary.resolve("server"));
       StartGuard.watch(data);
+      ReadyNotice.sendWhenReady(
+          data, settings.getOrDefault("root", ""), settings.getOrDefault("engine", ""));
       System.setProperty(LIBRARIES, server.toString());
       System.setProperty(BOOT_JAR, server.resolve("launch-micro.jar").toFile().toURI().toString());
       int port = ServerPorts.first(data, ThreadLocalRandom.current().nextInt());

@@ -8,8 +8,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +24,8 @@ import java.util.Optional;
  */
 final class Preflight {
   private static final int PRIVILEGED_PORTS = 1024;
+  private static final int DEFAULT_PORT = 2377;
+  private static final Duration INFO = Duration.ofSeconds(5);
 
   private final Map<String, String> settings;
 
@@ -33,12 +37,59 @@ final class Preflight {
    * @throws CannotStart if the node could not
    */
   void check() {
-    Path data = Path.of(setting("data").orElseThrow());
-    boolean member = Files.exists(data.resolve(NodeDirectory.NAME).resolve(NodeDirectory.IDENTITY));
+    boolean member = isMember();
     if (!member && setting("runtime").filter("docker"::equals).isPresent()) {
       requireEngine(setting("engine").orElseThrow());
     }
     setting("listen").ifPresent(listen -> requireFree(listen, member));
+  }
+
+  /**
+   * What would make {@code swarm init} fail. It is no reason to refuse: that command takes another
+   * port, too.
+   */
+  Optional<String> warning() {
+    return setting("listen").isEmpty()
+            && !isMember()
+            && !isFree(DEFAULT_PORT)
+            && engineManagesOn(DEFAULT_PORT)
+        ? Optional.of("port " + DEFAULT_PORT + heldByEngine())
+        : Optional.empty();
+  }
+
+  private boolean isMember() {
+    Path data = Path.of(setting("data").orElseThrow());
+    return Files.exists(data.resolve(NodeDirectory.NAME).resolve(NodeDirectory.IDENTITY));
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(port));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** By the text of the answer: the codec is not on a node's class path. */
+  private boolean engineManagesOn(int port) {
+    try {
+      LocalHttp engine = new LocalHttp(socketOf(setting("engine").orElseThrow()));
+      String info = new String(engine.get("/info", INFO).body(), StandardCharsets.UTF_8);
+      return info.contains("\"ControlAvailable\":true") && info.contains(":" + port + "\"");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private String heldByEngine() {
+    return " is held by Docker's own swarm: run docker -H "
+        + setting("engine").orElseThrow()
+        + " swarm leave, or run beside it with --listen 0.0.0.0:2477";
+  }
+
+  private static Path socketOf(String url) {
+    return Path.of(url.substring("unix://".length()));
   }
 
   private Optional<String> setting(String name) {
@@ -46,7 +97,14 @@ final class Preflight {
   }
 
   private static void requireEngine(String url) {
-    if (!new LocalHttp(Path.of(url.substring("unix://".length()))).answersPing()) {
+    Path socket = socketOf(url);
+    if (Files.exists(socket) && !Files.isWritable(socket)) {
+      throw new CannotStart(
+          "this user may not use the Docker Engine at "
+              + url
+              + ": use sudo, join the socket's group, or run tasks as processes with --runtime process");
+    }
+    if (!new LocalHttp(socket).answersPing()) {
       throw new CannotStart(
           "no Docker Engine answers at "
               + url
@@ -88,11 +146,14 @@ final class Preflight {
   }
 
   /** Why not is found out by trying: the system's words are in the machine's language. */
-  private static void bindOnce(String option, InetAddress address, int port) {
+  private void bindOnce(String option, InetAddress address, int port) {
     String where = address.getHostAddress() + ":" + port;
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(address, port));
     } catch (IOException e) {
+      if (isTaken(e, address, port) && engineManagesOn(port)) {
+        throw new CannotStart(option + ": " + where + heldByEngine());
+      }
       throw new CannotStart(
           isTaken(e, address, port)
               ? option + ": " + where + " is in use: stop what uses it, or choose another port"

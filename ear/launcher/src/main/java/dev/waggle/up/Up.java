@@ -20,8 +20,9 @@ import java.util.stream.IntStream;
  * swarm, runs a first service, says how to go on, and stops them all when it is stopped. Run again
  * it goes on with the same swarm; a node that still runs is left as it is.
  *
- * <p>Arguments: {@code script=PATH} of {@code bin/waggle}, {@code home=DIR} for the nodes'
- * directories, {@code engine=unix:///PATH}, and {@code nodes=N} if asked for.
+ * <p>Arguments: {@code script=PATH} of {@code bin/waggle}, {@code typed=COMMAND}, how its user
+ * calls it, {@code home=DIR} for the nodes' directories, {@code engine=unix:///PATH}, and {@code
+ * nodes=N} if asked for.
  */
 public final class Up {
   private static final int DEFAULT_NODES = 3;
@@ -29,6 +30,7 @@ public final class Up {
   private static final Duration STEP = Duration.ofMillis(200);
 
   private final Path script;
+  private final String typed;
   private final Path home;
   private final String engine;
   private final Optional<Integer> asked;
@@ -37,6 +39,7 @@ public final class Up {
 
   private Up(Map<String, String> settings) {
     this.script = Path.of(settings.getOrDefault("script", "bin/waggle"));
+    this.typed = settings.getOrDefault("typed", "waggle");
     this.home = Path.of(settings.getOrDefault("home", "."));
     this.engine = settings.getOrDefault("engine", "unix:///var/run/docker.sock");
     this.asked = Optional.ofNullable(settings.get("nodes")).map(Integer::parseInt);
@@ -172,15 +175,16 @@ public final class Up {
     Console.say(
         "Ctrl-C stops the nodes"
             + (containers ? " and their published ports" : "")
-            + ", not the tasks; the next bin/waggle up resumes this swarm");
+            + ", not the tasks; the next "
+            + typed
+            + " up resumes this swarm");
     sayLink(api);
   }
 
   /** The link makes its reader root, so it stays out of a log file and the journal. */
-  private static void sayLink(SwarmApi api) {
+  private void sayLink(SwarmApi api) {
     String command =
-        "bin/waggle console --data-dir "
-            + NextSteps.quoted(String.valueOf(api.socket().getParent()));
+        typed + " console --data-dir " + NextSteps.quoted(String.valueOf(api.socket().getParent()));
     if (ConsoleCommand.isLog(Path.of("/proc/self/fd/1"))) {
       Console.say("this output goes to a log, so it has no link to the console; run: " + command);
       return;
@@ -232,7 +236,9 @@ public final class Up {
             + status
             + " (log: "
             + node.console()
-            + "); run bin/waggle up in another terminal to restart it");
+            + "); run "
+            + typed
+            + " up in another terminal to restart it");
   }
 
   /**

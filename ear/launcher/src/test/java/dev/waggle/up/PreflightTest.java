@@ -34,6 +34,25 @@ class PreflightTest {
   }
 
   @Test
+  void a_port_that_the_engines_own_swarm_holds_is_named_so() throws IOException {
+    try (ServerSocket held = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String listen = "127.0.0.1:" + held.getLocalPort();
+      String info =
+          "{\"Swarm\":{\"ControlAvailable\":true,\"RemoteManagers\":[{\"Addr\":\"%s\"}]}}"
+              .formatted(listen);
+      try (FakeNode engine = new FakeNode(engine(), request -> FakeNode.json(200, info))) {
+        assertThatThrownBy(() -> preflight("docker", "listen", listen).check())
+            .hasMessageContainingAll(
+                listen + " is held by Docker's own swarm", engine.socket() + " swarm leave");
+        assertThatThrownBy(
+                () -> preflight("docker", "listen", "127.0.0.1:" + other.getLocalPort()).check())
+            .hasMessageContaining("is in use");
+      }
+    }
+  }
+
+  @Test
   void the_raft_port_is_the_next_one_unless_it_is_said() throws IOException {
     int free = FreePorts.inARow(1);
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -37,7 +37,7 @@ abstract class AccessScenes {
     browser.run("localStorage.clear()");
     browser.open(shop.firstLink);
 
-    browser.shows("dialog#sign-in", "has been used", "bin/waggle console");
+    browser.shows("dialog#sign-in", "has been used", "waggle console");
     browser.assertAccessible("link-used");
   }
 
@@ -120,7 +120,7 @@ abstract class AccessScenes {
               }
             });
 
-    browser.shows("dialog#sign-in[open]", "bin/waggle console");
+    browser.shows("dialog#sign-in[open]", "waggle console");
     assertThat(browser.text("table[aria-label=Services]")).contains("web");
     browser.assertAccessible("session-over");
 

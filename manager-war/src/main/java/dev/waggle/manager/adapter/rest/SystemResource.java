@@ -5,6 +5,7 @@ import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.EngineVersion;
+import dev.waggle.node.WaggleVersion;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
@@ -81,6 +82,15 @@ public class SystemResource {
     details.forEach(answer::put);
     answer.remove("Experimental");
     engine.version().ifPresent(host -> components.addAll(componentsOf(host)));
+    // Last, and not in "Version": programs take that for Docker's, and find the others by position.
+    components.add(
+        Map.of(
+            "Name",
+            "Waggle",
+            "Version",
+            WaggleVersion.TEXT,
+            "Details",
+            Map.of("ApiVersion", ApiVersionFilter.highest(request).text())));
     return answer;
   }
 

@@ -120,7 +120,7 @@ public final class Reception implements ConsoleDesk {
               .collect(Collectors.joining(", "));
       throw new RejectedException(
           Rejection.unavailable(
-              "this node is a worker, and only managers serve the console: run \"bin/waggle console\" on a manager"
+              "this node is a worker, and only managers serve the console: run \"waggle console\" on a manager"
                   + (managers.isEmpty() ? "" : " (" + managers + ")")));
     }
   }

@@ -26,12 +26,12 @@ public final class SessionCommands {
   public static final Rejection NO_SESSION =
       new Rejection.ByEngine(
           Rejection.EngineKind.UNAUTHORIZED,
-          "no valid session: run \"bin/waggle console\" on a manager, and open the link that it prints");
+          "no valid session: run \"waggle console\" on a manager, and open the link that it prints");
 
   public static final Rejection NO_LINK =
       new Rejection.ByEngine(
           Rejection.EngineKind.UNAUTHORIZED,
-          "this link has been used or has expired: run \"bin/waggle console\" on a manager for a new one");
+          "this link has been used or has expired: run \"waggle console\" on a manager for a new one");
 
   private static final Verdict<Boolean> DONE = Verdict.accepted(true);
 

@@ -1,0 +1,152 @@
+package dev.waggle.dist;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The step of the build between copying and packing. It adds the derived files to {@code
+ * STAGE/tree}, which is an installation, and writes the package's control files to {@code
+ * STAGE/control}.
+ *
+ * <p>Arguments: the checkout, STAGE, the version, the build's fixed time, the package's maintainer,
+ * the version of lit-html.
+ */
+public final class Stage {
+  private final Path checkout;
+  private final Path tree;
+  private final String version;
+  private final LocalDateTime time;
+
+  private Stage(Path checkout, Path tree, String version, LocalDateTime time) {
+    this.checkout = checkout;
+    this.tree = tree;
+    this.version = version;
+    this.time = time;
+  }
+
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    Path directory = Path.of(arguments[1]);
+    LocalDateTime time = OffsetDateTime.parse(arguments[3]).toLocalDateTime();
+    Stage stage = new Stage(Path.of(arguments[0]), directory.resolve("tree"), arguments[2], time);
+    stage.redate("lib/server/launch-micro.jar");
+    stage.describeCommands();
+    stage.describeLibraries(List.of(Library.of("npm", "lit-html", arguments[5])));
+    stage.writeChecksums();
+    stage.writeControl(directory.resolve("control"), arguments[4]);
+  }
+
+  /** The server writes this jar while it is unpacked, with the time of day. */
+  private void redate(String jar) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipInputStream in = new ZipInputStream(Files.newInputStream(tree.resolve(jar)));
+        ZipOutputStream out = new ZipOutputStream(bytes)) {
+      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        ZipEntry dated = new ZipEntry(entry.getName());
+        dated.setTimeLocal(time);
+        out.putNextEntry(dated);
+        in.transferTo(out);
+      }
+    }
+    Files.write(tree.resolve(jar), bytes.toByteArray());
+  }
+
+  private void describeCommands() throws IOException, InterruptedException {
+    Help help = Help.parse(output(tree, List.of("bash", "bin/waggle", "help")));
+    write("share/man/man1/waggle.1.gz", ManualPage.of(help, version, time.toLocalDate()));
+    write("share/bash-completion/completions/waggle", Completion.of(help));
+  }
+
+  private void describeLibraries(List<Library> others) throws IOException {
+    List<Jar> jars = new ArrayList<>();
+    for (String file : files(tree)) {
+      if (Jar.isNamedSo(file)) {
+        jars.addAll(Jar.read(file, Files.readAllBytes(tree.resolve(file))));
+      }
+    }
+    write("share/doc/waggle/sbom.cdx.json", Sbom.of(version, jars, others));
+    write("share/doc/waggle/copyright", Copyright.list(Library.all(jars, others)));
+    write("share/doc/waggle/notices.gz", Copyright.notices(jars));
+  }
+
+  /** By these {@code bin/waggle} finds a half-finished upgrade. SHA-256 would slow each start. */
+  private void writeChecksums() throws IOException, InterruptedException {
+    Path lib = tree.resolve("lib");
+    write(
+        "lib/checksums",
+        output(lib, Stream.concat(Stream.of("cksum"), files(lib).stream()).toList()));
+  }
+
+  private void writeControl(Path control, String maintainer) throws IOException {
+    Path sources = checkout.resolve("ear/dist/src/deb");
+    String payara = Files.readString(tree.resolve("lib/server/domain.ready")).strip();
+    Map<String, String> values =
+        Map.of(
+            "@VERSION@",
+            version,
+            "@MAINTAINER@",
+            maintainer,
+            "@PAYARA@",
+            payara,
+            "@JAVA@",
+            payara.startsWith("6.") ? "17" : "21",
+            "@CLEAN@",
+            Files.readString(tree.resolve("bin/waggle-clean")).strip(),
+            "# shellcheck source=ear/dist/src/deb/settings.sh\n. settings.sh\n",
+            Files.readString(sources.resolve("settings.sh")));
+    Files.createDirectories(control);
+    for (String name : List.of("control", "triggers", "postinst", "prerm", "postrm")) {
+      String text = Files.readString(sources.resolve(name));
+      for (Map.Entry<String, String> value : values.entrySet()) {
+        text = text.replace(value.getKey(), value.getValue());
+      }
+      Files.writeString(control.resolve(name), text);
+    }
+  }
+
+  private void write(String name, String text) throws IOException {
+    Path file = tree.resolve(name);
+    Files.createDirectories(file.getParent());
+    try (OutputStream plain = Files.newOutputStream(file);
+        OutputStream out = name.endsWith(".gz") ? new GZIPOutputStream(plain) : plain) {
+      out.write(text.getBytes(UTF_8));
+    }
+  }
+
+  private static List<String> files(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
+      return all.filter(Files::isRegularFile)
+          .map(file -> directory.relativize(file).toString())
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static String output(Path directory, List<String> command)
+      throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String text = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(command.get(0) + " failed in " + directory);
+    }
+    return text;
+  }
+}

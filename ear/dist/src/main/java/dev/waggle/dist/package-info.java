@@ -1,0 +1,8 @@
+/**
+ * The files of a distribution that are derived from others: the manual page and the completion from
+ * {@code waggle help}, the SBOM and the licence list from the jars. None of this code is shipped.
+ */
+@NullMarked
+package dev.waggle.dist;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package dev.waggle.dist;
+
+import static dev.waggle.dist.Shell.HERE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code make dist} wrote, as far as it can be tried without installing it. */
+class ArchiveIT {
+  private static final Path ARCHIVE = Shell.built("waggle-%s.tar.gz");
+  private static final Path PACKAGE = Shell.built("waggle_%s_all.deb");
+
+  @TempDir static Path directory;
+  private static Path tree;
+
+  @BeforeAll
+  static void unpack() {
+    assumeTrue(
+        HERE.attempt("[ $EUID = 0 ] && type docker groff systemd-analyze").status() == 0,
+        "needs root, docker, groff and systemd-analyze");
+    HERE.run("cd %s; chmod 755 .; tar -xf '%s'; install -d -o nobody home", directory, ARCHIVE);
+    tree = directory.resolve("waggle-" + Shell.version());
+  }
+
+  @Test
+  void an_ordinary_user_runs_a_swarm_from_a_tree_that_only_root_can_write() throws Exception {
+    Path data = directory.resolve("home/.local/share/waggle");
+    Shell user =
+        HERE.then("unshare", "--net", "sh", "-c", "ip link set lo up; exec \"$@\"", "-")
+            .then("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups")
+            .then("env", "HOME=" + directory.resolve("home"))
+            .then("DOCKER_HOST=unix://" + data.resolve("waggle.sock"));
+    String version = Shell.version().split("\\+")[0];
+    assertThat(user.run("%s/bin/waggle version", tree)).isEqualTo("waggle " + version);
+
+    Process node =
+        user.start(directory.resolve("out"), "exec " + tree + "/bin/waggle node --runtime process");
+    try {
+      user.until("docker version || cat " + directory.resolve("out"), "Server: Waggle");
+      assertThat(
+              user.run(
+                  "docker version -f '{{range .Server.Components}}{{.Name}} {{.Version}};{{end}}'"))
+          .startsWith("Engine 28.5.0+waggle;")
+          .endsWith("Waggle " + version + ";");
+      user.run("docker swarm init --advertise-addr 127.0.0.1");
+      user.run("docker service create -d --no-resolve-image --name hello any sleep 600");
+      user.until("docker service ls", "1/1");
+      user.run("docker swarm leave --force");
+    } finally {
+      node.descendants().forEach(ProcessHandle::destroy);
+      node.destroy();
+      node.waitFor();
+    }
+    assertThat(node.exitValue()).isEqualTo(143);
+  }
+
+  @Test
+  void each_stays_under_150_megabytes() {
+    assertThat(ARCHIVE.toFile().length()).isBetween(1L, 150_000_000L);
+    assertThat(PACKAGE.toFile().length()).isBetween(1L, 150_000_000L);
+  }
+
+  @Test
+  void every_file_is_roots_and_nobody_else_can_change_it() {
+    assertThat(HERE.run("dpkg-deb -c '%s'; tar -tvf '%s'", PACKAGE, ARCHIVE).lines())
+        .hasSizeGreaterThan(600)
+        .allMatch(line -> line.matches("(-rw-r--r--|[d-]rwxr-xr-x|l\\S+) (root/root|0/0) .*"));
+  }
+
+  @Test
+  void systemd_and_groff_have_no_complaint() {
+    assertThat(
+            HERE.run(
+                """
+                cd %s
+                sed "s|/usr/bin/waggle|$PWD/bin/waggle|" share/waggle/waggle.service >../waggle.service
+                systemd-analyze verify --man=no ../waggle.service
+                zcat share/man/man1/waggle.1.gz | groff -man -Tutf8 -ww -z
+                """,
+                tree))
+        .isEmpty();
+  }
+
+  @Test
+  void the_sbom_has_the_checksum_of_every_jar() throws IOException {
+    String sums =
+        HERE.run("cd %s/lib; sha256sum *.war lib/*.jar server/runtime/* | cut -c -64", tree);
+    assertThat(Shell.built("waggle-%s.cdx.json"))
+        .content()
+        .contains(sums.split("\n"))
+        .contains(
+            "pkg:maven/org.jgroups/jgroups@", "pkg:maven/com.hazelcast/", "pkg:npm/lit-html@");
+  }
+}

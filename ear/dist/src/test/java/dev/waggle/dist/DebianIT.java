@@ -1,0 +1,258 @@
+package dev.waggle.dist;
+
+import static dev.waggle.dist.Shell.HERE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** The life of the package on one {@link Machine}. Each scene goes on from the one before. */
+@Tag("broad")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class DebianIT {
+  private static final Path PACKAGE = Shell.built("waggle_%s_all.deb");
+  private static final String HOST = "DOCKER_HOST=unix:///var/lib/waggle/waggle.sock";
+  private static final String CONTAINERS =
+      "docker inspect -f '{{.Id}} {{.State.StartedAt}}' $(docker ps -q -f name=web) | sort";
+  private static final String RESOLVERS = "pgrep -x dnsmasq";
+  private static final String PAGE =
+      "busybox wget -qO- http://192.0.2.1:8080/hostname && echo served";
+  private static final String KERNEL =
+      "ip -o link | grep ' w[bxtp]-' || true; nft list tables | grep waggle || true";
+
+  private Machine machine;
+  private Shell root;
+  private Shell anna;
+  private String containers;
+
+  @BeforeAll
+  void boot() throws IOException {
+    assumeTrue(
+        HERE.attempt("[ $EUID = 0 ] && type mmdebstrap systemd-nspawn docker").status() == 0,
+        "needs root, mmdebstrap, systemd-container and docker");
+    machine = new Machine(System.getProperty("waggle.dist.suite", "bookworm"), PACKAGE);
+    root = machine.root();
+    anna = root.then("runuser", "-u", "anna", "--", "env", "HOME=/home/anna", HOST);
+    root.run(
+        """
+        ip link add eth0 type veth peer name cable; ip link set cable up; ip link set eth0 up
+        ip address add 192.0.2.1/24 dev eth0
+        useradd -m -G docker anna; useradd -m bob
+        mkdir -p /srv/busybox/bin; cd /srv/busybox; cp /bin/busybox bin; chroot . /bin/busybox --install -s /bin
+        tar -c . | docker import - busybox
+        """);
+  }
+
+  @AfterAll
+  void powerOff() {
+    if (machine != null) {
+      machine.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void the_installation_starts_nothing_and_says_how_to_go_on() {
+    String said = root.run("apt-get install -qq -y /srv/waggle.deb");
+
+    assertThat(said).contains("systemctl enable --now waggle", "export " + HOST);
+    assertThat(root.attempt("systemctl is-active waggle").output()).isEqualTo("inactive");
+    assertThat(root.run("systemd-analyze verify waggle.service; dpkg --verify waggle")).isEmpty();
+    assertThat(root.run(KERNEL + "; pgrep -a java || true")).isEmpty();
+    assertThat(root.run("stat -c %a /etc/default/waggle")).isEqualTo("600");
+    assertThat(anna.run("man waggle")).contains("--data-dir DIR");
+    assertThat(anna.run("waggle prepare")).as("shares root's").contains("from /var/cache/waggle/");
+  }
+
+  @Test
+  @Order(2)
+  void bad_input_is_one_line_and_damages_nothing() {
+    String node = "waggle node --data-dir /srv/bad ";
+    assertThat(root.refusal("JAVA_HOME=/srv " + node)).contains("there is no /srv/bin/java");
+    assertThat(root.refusal(node + "--engine unix:///srv/none")).contains("no Docker Engine");
+    assertThat(root.refusal("runuser -u bob -- env HOME=/home/bob waggle node"))
+        .contains("may not use the Docker Engine");
+
+    root.run("docker swarm init --advertise-addr 192.0.2.1");
+    String held = root.refusal(node + "--listen 0.0.0.0:2377");
+    root.run("docker swarm leave --force");
+    assertThat(held).contains("held by Docker's own swarm");
+
+    String files =
+        "cd /srv/newer; find . -path ./tmp -prune -o -path ./log -prune -o -type f ! -name lock -exec cksum {} +";
+    root.run(
+        """
+        mkdir -p /srv/newer/node /srv/newer/agent/tasks; cd /srv/newer
+        echo waggle 99 >format; echo new >node/membership.json; echo new >agent/tasks/a.json
+        """);
+    String before = root.run(files);
+    assertThat(root.attempt("waggle node --data-dir /srv/newer").output().lines())
+        .last()
+        .asString()
+        .contains("written by a newer version", "start that version");
+    assertThat(root.run(files)).isEqualTo(before);
+  }
+
+  @Test
+  @Order(3)
+  void the_group_docker_has_a_swarm_as_soon_as_systemctl_returns() {
+    root.run(
+        "echo WAGGLE_ADVERTISE=192.0.2.1 >>/etc/default/waggle; systemctl enable --now waggle");
+    anna.run(
+        """
+        docker swarm init
+        echo word | docker secret create word -
+        docker network create -d overlay --attachable shop
+        docker service create -d --no-resolve-image --name web --replicas 2 --network shop -p 8080:80 \
+          --secret word --mount src=orders,dst=/orders busybox httpd -f -h /etc
+        """);
+    root.until(PAGE, "served");
+    anna.until("docker service ls", "2/2");
+    anna.run("docker run -d --name mine --network shop --stop-timeout 0 busybox sleep 9999");
+    containers = root.run(CONTAINERS);
+
+    assertThat(anna.run("waggle console")).contains("http://127.0.0.1:");
+    assertThat(root.run("stat -c '%a %G' /var/lib/waggle/waggle.sock")).isEqualTo("660 docker");
+    assertThat(
+            root.attempt("runuser -u bob -- env HOME=/home/bob %s docker node ls", HOST).output())
+        .contains("permission denied");
+    assertThat(root.run("find /var/cache/waggle /usr/share/waggle ! -user root -o -perm /6022"))
+        .isEmpty();
+  }
+
+  @Test
+  @Order(4)
+  void an_upgrade_restarts_the_node_and_no_container() {
+    String pid = root.run("systemctl show -P MainPID waggle");
+    String resolvers = root.run(RESOLVERS);
+    root.run(
+        """
+        cd /srv; dpkg-deb -R waggle.deb next; sed -i 's/^Version: .*/Version: 99/' next/DEBIAN/control
+        (cd next/usr/share/waggle/lib; echo 99 >version; sed -i "s/.* version$/$(cksum version)/" checksums)
+        dpkg-deb -Znone -b next next.deb
+        dpkg --unpack next.deb
+        """);
+    assertThat(anna.run("docker service ls")).as("half upgraded").contains("2/2");
+
+    root.run("dpkg --configure -a");
+
+    assertThat(root.run("systemctl show -P MainPID waggle")).isNotIn(pid, "0");
+    assertThat(root.run("cat /proc/$(systemctl show -P MainPID waggle)/maps"))
+        .contains("/var/cache/waggle/classes-");
+    assertThat(root.run("waggle version; tail -n 1 /etc/default/waggle"))
+        .isEqualTo("waggle 99\nWAGGLE_ADVERTISE=192.0.2.1");
+    assertUndisturbed();
+    assertThat(root.run(RESOLVERS)).isEqualTo(resolvers);
+  }
+
+  @Test
+  @Order(5)
+  void a_removal_keeps_the_data_and_the_containers() {
+    assertThat(root.run("apt-get remove -qq -y waggle")).contains("data stays in /var/lib/waggle");
+    assertThat(
+            root.run(
+                "pgrep -a java || true; ls -d /usr/share/waggle /var/cache/waggle 2>/dev/null || true"))
+        .isEmpty();
+    assertThat(root.run(PAGE)).contains("served");
+
+    // A Java without a release file gets no class archive, which saves this test a minute.
+    root.run(
+        """
+        mkdir -p /srv/java/bin; printf '#!/bin/sh\\nexec java "$@"\\n' >/srv/java/bin/java; chmod +x /srv/java/bin/java
+        echo 'JAVA_HOME="/srv/java"' >>/etc/default/waggle
+        dpkg -i /srv/next.deb; systemctl start waggle
+        """);
+    assertUndisturbed();
+  }
+
+  @Test
+  @Order(6)
+  void a_purge_leaves_alone_what_another_installation_runs_or_ran_last() {
+    String purge = "/var/lib/dpkg/info/waggle.postrm purge";
+    assertThat(root.attempt(purge).output()).contains("a node runs on this host", "is kept");
+
+    root.run(
+        "systemctl stop waggle; cp -a /usr/share/waggle /opt; cp -a /etc/default/waggle /srv/settings");
+    root.run(
+        "systemd-run -u other -p Type=notify -p KillMode=process /opt/waggle/bin/waggle node; systemctl stop other");
+    assertThat(root.run(purge)).contains("not the last to run it");
+
+    root.run("cp -a /srv/settings /etc/default/waggle; systemctl enable --now waggle");
+    assertUndisturbed();
+  }
+
+  @Test
+  @Order(7)
+  void a_purge_deletes_the_node_and_nothing_of_the_administrators() {
+    root.run("echo mine >/var/lib/waggle/monday.backup");
+
+    assertThat(root.run("apt-get purge -qq -y waggle")).contains("this host is clean");
+
+    assertThat(root.run("ls -A /var/lib/waggle").lines())
+        .containsExactly("monday.backup", "resolv");
+    assertThat(root.run(KERNEL + "; pgrep -a 'dnsmasq|java' || true")).isEmpty();
+    assertThat(root.run("find /etc /usr /var/cache -name '*waggle*'; find /run/waggle* -type f"))
+        .isEmpty();
+    assertThat(
+            root.run(
+                "docker restart mine >/dev/null; docker ps -a --format '{{.Names}}'; docker volume ls -q"))
+        .isEqualTo("mine\norders");
+  }
+
+  @Test
+  @Order(8)
+  void an_ordinary_user_runs_waggle_up_from_an_installation() {
+    root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
+    try {
+      root.until("journalctl -o cat -u up", "the next waggle up resumes");
+      assertThat(root.run("ls /home/bob/.cache/waggle")).contains(".jsa");
+    } finally {
+      root.run("systemctl stop up");
+    }
+  }
+
+  @Test
+  @Order(9)
+  void the_image_runs_a_swarm_with_a_published_port() throws IOException {
+    HERE.run("DOCKER_HOST=%s '%s/ear/dist/image' '%s'", machine.engine(), Shell.ROOT, PACKAGE);
+    String page = Files.readString(Shell.ROOT.resolve("docs/installing.md"));
+    String documented =
+        page.substring(page.indexOf("docker run -d --name waggle"))
+            .split("\n\n")[0]
+            .split("\n *docker exec")[0];
+    root.run("rm -rf /var/lib/waggle\n" + documented);
+    root.until("docker exec waggle docker version || docker logs waggle", "Server: Waggle");
+    root.run(
+        """
+        docker exec waggle docker swarm init --advertise-addr 192.0.2.1
+        echo word | docker exec -i waggle docker secret create word -
+        docker exec waggle docker service create -d --no-resolve-image --name web -p 8080:80 --secret word busybox httpd -f -h /etc
+        """);
+    root.until(PAGE, "served");
+    containers = root.run(CONTAINERS);
+
+    root.run("docker stop waggle; docker rm waggle\n" + documented);
+
+    root.until("docker exec waggle docker node ls", "Ready");
+    root.until(PAGE, "served");
+    assertThat(root.run(CONTAINERS)).isEqualTo(containers);
+  }
+
+  private void assertUndisturbed() {
+    anna.until("docker node ls", "Ready");
+    anna.until("docker service ls", "2/2");
+    root.until(PAGE, "served");
+    assertThat(root.run(CONTAINERS)).isEqualTo(containers).hasLineCount(2);
+  }
+}

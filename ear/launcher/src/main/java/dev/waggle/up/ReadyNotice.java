@@ -1,0 +1,58 @@
+package dev.waggle.up;
+
+import dev.waggle.node.LocalHttp;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The notice that the API socket answers. It goes to systemd, so that {@code systemctl start}
+ * returns when {@code docker} can be used. And it goes into {@code log/started-by}: the package's
+ * purge deletes only a data directory that the package ran last. A refused start leaves no notice.
+ */
+final class ReadyNotice {
+  private static final Duration STEP = Duration.ofMillis(100);
+
+  private ReadyNotice() {}
+
+  /**
+   * Returns at once.
+   *
+   * @param root the checkout or installation that runs the node
+   * @param engine the address of the node's engine
+   */
+  static void sendWhenReady(Path data, String root, String engine) {
+    Thread thread = new Thread(() -> send(data, List.of(root, engine)), "ready-notice");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void send(Path data, List<String> startedBy) {
+    LocalHttp node = new LocalHttp(data.resolve("waggle.sock"));
+    try {
+      while (!node.answersPing()) {
+        TimeUnit.NANOSECONDS.sleep(STEP.toNanos());
+      }
+      write(data.resolve("log/started-by"), startedBy);
+      if (System.getenv("NOTIFY_SOCKET") != null) {
+        // Java has no unix datagram sockets.
+        new ProcessBuilder("systemd-notify", "--ready").inheritIO().start().waitFor();
+      }
+    } catch (IOException e) {
+      Console.say("cannot tell systemd that the node is ready: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void write(Path file, List<String> lines) {
+    try {
+      Files.write(file, lines);
+    } catch (IOException e) {
+      // A full disk stops no node, and without the file a purge keeps the data.
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package dev.waggle.up;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code bin/waggle} in an installation, whose Java only notes how it was started. */
+class ScriptInstalledTest {
+  private static final String NODE = "waggle/bin/waggle node --data-dir data";
+  private static final String SUM = "(cd waggle/lib; cksum *.war server/.env >checksums)";
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void install() throws Exception {
+    Files.createDirectories(directory.resolve("waggle/bin"));
+    Files.copy(Path.of("../../bin/waggle"), directory.resolve("waggle/bin/waggle"));
+    typed(
+        """
+        mkdir -p waggle/lib/server jdk/bin; touch waggle/lib/server/.env
+        echo 1 >waggle/lib/manager.war; echo 1 >waggle/lib/agent.war
+        echo 'JAVA_VERSION="17"' >jdk/release
+        printf '#!/bin/sh\\necho "$@" >&2\\n' >jdk/bin/java; chmod +x jdk/bin/java waggle/bin/waggle
+        """
+            + SUM);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo 2 >waggle/lib/agent.war, agent.war",
+    "rm waggle/lib/manager.war, manager.war",
+    "rm waggle/lib/checksums, checksums"
+  })
+  void a_half_finished_upgrade_is_one_line_and_touches_no_data(String cut, String file)
+      throws Exception {
+    assertThat(typed(cut + "; " + NODE + " || echo status $?").lines())
+        .satisfiesExactly(
+            line -> assertThat(line).contains("is incomplete", "lib/" + file + " is missing or"),
+            line -> assertThat(line).isEqualTo("status 1"));
+    assertThat(directory.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void each_version_has_its_own_class_archive_outside_the_installation() throws Exception {
+    String first = archiveOf(typed(NODE));
+    String again = archiveOf(typed(NODE));
+    String upgraded = archiveOf(typed("echo 2 >waggle/lib/agent.war; " + SUM + "; " + NODE));
+
+    assertThat(first).contains("cache/waggle/classes-").isEqualTo(again).isNotEqualTo(upgraded);
+  }
+
+  private static String archiveOf(String start) {
+    return start.strip().replaceFirst(".* archive=(\\S+) .*", "$1");
+  }
+
+  private String typed(String script) throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder("bash", "-ec", script);
+    builder.environment().keySet().removeIf(name -> name.startsWith("WAGGLE_"));
+    builder.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
+    builder.environment().put("XDG_CACHE_HOME", directory.resolve("cache").toString());
+    Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+}
