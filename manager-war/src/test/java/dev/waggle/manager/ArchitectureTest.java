@@ -68,6 +68,20 @@ class ArchitectureTest {
     Layering.frameworksStayAtTheEdge().check(MANAGER);
   }
 
+  /** A shared server leaves these beans out, and WildFly has no MicroProfile Metrics at all. */
+  @Test
+  void the_node_runs_without_microprofile_health_and_metrics() {
+    assertThat(MANAGER)
+        .filteredOn(
+            type ->
+                type.getDirectDependenciesFromSelf().stream()
+                    .map(use -> use.getTargetClass().getName())
+                    .anyMatch(
+                        name -> name.matches(".*(microprofile.(health|metrics).*|RegistryMirror)")))
+        .extracting("simpleName")
+        .containsExactlyInAnyOrder("ManagerProbes", "ManagerGauges", "RegistryMirror");
+  }
+
   @Test
   void no_field_is_injected() {
     Layering.noFieldIsInjected().check(MANAGER);

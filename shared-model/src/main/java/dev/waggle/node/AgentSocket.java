@@ -31,7 +31,20 @@ public final class AgentSocket {
   /** Takes a {@link Provide}. The answer is 404 if the node does not know the network. */
   public static final String PROVIDE = "/provide";
 
+  /** Returns the agent's {@link Condition}. */
+  public static final String CONDITION = "/condition";
+
   private AgentSocket() {}
+
+  /**
+   * How the agent is.
+   *
+   * @param notReady why it can run no task; empty if it can
+   * @param member whether the node is in a swarm
+   * @param session whether it has a session with the leader
+   * @param tasks how many it keeps
+   */
+  public record Condition(Optional<String> notReady, boolean member, boolean session, int tasks) {}
 
   /** An attachable network with a local driver, which the engine is to have for a container. */
   public record Provide(NetworkId network) {}

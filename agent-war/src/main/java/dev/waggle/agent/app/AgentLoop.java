@@ -1,7 +1,6 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
-import dev.waggle.agent.adapter.observe.AgentCondition.Condition;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.app.network.NetworkDesk;
@@ -19,6 +18,7 @@ import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.Threads;
 import java.io.UncheckedIOException;

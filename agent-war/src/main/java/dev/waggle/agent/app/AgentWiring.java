@@ -46,6 +46,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -166,8 +167,10 @@ public class AgentWiring {
 
   /** A full disk must not keep the agent from its tasks. */
   private void listen(Path path, GateRequests requests) {
+    Map<String, GateSocket.Endpoint> endpoints = new HashMap<>(requests.endpoints());
+    endpoints.put(AgentSocket.CONDITION, body -> GateSocket.Answer.ok(condition.current()));
     try {
-      socket = Optional.of(new GateSocket(path, requests.endpoints()));
+      socket = Optional.of(new GateSocket(path, endpoints));
     } catch (IOException e) {
       LOG.log(
           Level.WARNING,

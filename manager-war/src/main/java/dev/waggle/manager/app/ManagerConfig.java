@@ -1,6 +1,7 @@
 package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.node.Addresses;
+import dev.waggle.manager.adapter.node.HostAndPort;
 import dev.waggle.manager.app.console.ConsoleOptions;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.meta.Extra;
@@ -23,6 +24,7 @@ import org.eclipse.microprofile.config.Config;
  * @param acceptCut the name of the damaged last record of the log that is accepted as lost, or true
  * @param exitOnFailure whether a failed start ends the JVM
  * @param console where the console listens
+ * @param metrics {@code ADDR:PORT} for health and metrics without authentication, if given
  */
 public record ManagerConfig(
     Path dataDir,
@@ -36,7 +38,8 @@ public record ManagerConfig(
     boolean moved,
     Optional<String> acceptCut,
     boolean exitOnFailure,
-    ConsoleOptions console) {
+    ConsoleOptions console,
+    Optional<String> metrics) {
 
   /**
    * @throws IllegalArgumentException with one line that names the setting that is wrong
@@ -64,7 +67,8 @@ public record ManagerConfig(
             ConsoleOptions.of(
                 text(config, "waggle.console"),
                 text(config, "waggle.console.cert"),
-                text(config, "waggle.console.key")));
+                text(config, "waggle.console.key")),
+            text(config, "waggle.metrics").map(ManagerConfig::metricsAddress));
     read.joinRequest();
     return read;
   }
@@ -111,6 +115,15 @@ public record ManagerConfig(
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(key + " must be a port number, not " + value, e);
     }
+  }
+
+  private static String metricsAddress(String text) {
+    if (HostAndPort.parse(text)
+        .filter(at -> at.isWellFormed() && Integer.parseInt(at.port()) > 0)
+        .isEmpty()) {
+      throw new IllegalArgumentException("waggle.metrics must look like ADDR:PORT, not " + text);
+    }
+    return text;
   }
 
   private static Path socket(Optional<String> url) {

@@ -11,10 +11,10 @@ import dev.waggle.manager.adapter.history.HistoryFollowing;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.history.HistorySettings;
 import dev.waggle.manager.adapter.host.LocalHost;
+import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.node.SocketGroup;
-import dev.waggle.manager.adapter.observe.ManagerCondition;
-import dev.waggle.manager.adapter.raft.RaftGroup;
+import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.app.console.ConsoleCertificate;
 import dev.waggle.manager.app.console.ConsolePort;
 import dev.waggle.manager.app.console.KnownSessions;
@@ -28,6 +28,8 @@ import dev.waggle.manager.app.membership.Steps;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.monitor.ManagerCondition;
+import dev.waggle.manager.core.monitor.Metric;
 import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
 import dev.waggle.manager.core.view.ViewSource;
@@ -39,6 +41,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
@@ -147,6 +150,7 @@ final class ManagerNode implements AutoCloseable {
 
   /** Takes up the membership, and opens the local socket once the application answers. */
   void open() {
+    config.metrics().map(Addressing::socketAddress).ifPresent(gate::openMetrics);
     membership.start(config.joinRequest());
     gate.openLocal(home.socket(), home.socketGroup())
         .whenComplete(
@@ -191,12 +195,19 @@ final class ManagerNode implements AutoCloseable {
   }
 
   ManagerCondition condition() {
-    CurrentManager manager = current();
-    return new ManagerCondition(
-        lifecycle().local(),
-        manager.group().map(RaftGroup::status),
-        manager.known(),
-        manager.shown());
+    return new ManagerCondition(lifecycle().local(), current().condition());
+  }
+
+  Optional<NodeCertificate> certificate() {
+    return membership.certificate();
+  }
+
+  List<Metric> requests() {
+    return gate.requests();
+  }
+
+  Path dataDir() {
+    return home.directory();
   }
 
   ViewSource views() {

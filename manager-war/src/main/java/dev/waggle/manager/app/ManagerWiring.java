@@ -4,8 +4,6 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.agentlink.Prober;
 import dev.waggle.manager.adapter.gate.GateFilter;
 import dev.waggle.manager.adapter.gate.access.Caller;
-import dev.waggle.manager.adapter.history.HistoryProjector;
-import dev.waggle.manager.adapter.observe.ManagerMonitor;
 import dev.waggle.manager.adapter.rest.EngineHeaders;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.Forecasts;
@@ -21,6 +19,7 @@ import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.dispatch.AgentDesk;
 import dev.waggle.manager.core.forecast.Forecaster;
 import dev.waggle.manager.core.history.HistoryReader;
+import dev.waggle.manager.core.monitor.Monitor;
 import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
 import dev.waggle.manager.core.view.ViewSource;
@@ -37,9 +36,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.eclipse.microprofile.health.HealthCheck;
-import org.eclipse.microprofile.health.Readiness;
-import org.eclipse.microprofile.metrics.MetricRegistry;
 
 /**
  * The composition root: starts the node with the application and hands its parts to the resources.
@@ -49,22 +45,9 @@ public class ManagerWiring {
   private volatile Optional<Deployment> deployment = Optional.empty();
 
   /** At once, and before the agent's: only this one takes a data directory. */
-  void start(
-      @Observes @Initialized(ApplicationScoped.class) ServletContext servlets,
-      MetricRegistry metrics) {
+  void start(@Observes @Initialized(ApplicationScoped.class) ServletContext servlets) {
     deployment =
         Optional.of(StartUp.orExit(() -> Deployment.start(ConfigProvider.getConfig(), servlets)));
-    ManagerNode started = node();
-    metrics.gauge("waggle_console_refusals", started::consoleRefusals);
-    observe(started.history(), metrics);
-    new ManagerMonitor(started::condition).register(metrics);
-  }
-
-  private static void observe(HistoryProjector history, MetricRegistry metrics) {
-    metrics.gauge("waggle_history_writing", () -> history.isWriting() ? 1 : 0);
-    metrics.gauge("waggle_history_copying", () -> history.isCopying() ? 1 : 0);
-    metrics.gauge("waggle_history_waiting", history::waiting);
-    metrics.gauge("waggle_history_failures", history::failures);
   }
 
   /** Not at PreDestroy: the server has closed the class loader by then. */
@@ -83,9 +66,8 @@ public class ManagerWiring {
   /** The server requests this bean before the node has started. */
   @Produces
   @Singleton
-  @Readiness
-  HealthCheck readiness() {
-    return new ManagerMonitor(() -> node().condition());
+  Monitor monitor() {
+    return new NodeMonitor(this::node);
   }
 
   @Produces

@@ -1,30 +1,42 @@
 package dev.waggle.agent.adapter.observe;
 
+import dev.waggle.node.AgentSocket.Condition;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** How the agent is, told by its loop and shown by the readiness check. Shared between threads. */
 @ApplicationScoped
 public class AgentCondition {
-  private volatile Condition current = Condition.STARTING;
+  /** The loop tells it several times a second. */
+  private static final long HUNG_SECONDS = 30;
 
-  /**
-   * How the agent is.
-   *
-   * @param notReady why it can run no task; empty if it can
-   * @param member whether the node is in a swarm
-   * @param session whether it has a session with the leader
-   * @param tasks how many it keeps
-   */
-  public record Condition(Optional<String> notReady, boolean member, boolean session, int tasks) {
-    static final Condition STARTING = new Condition(Optional.of("starting"), false, false, 0);
+  private final LongSupplier nanoTime;
+  private volatile Condition current = new Condition(Optional.of("starting"), false, false, 0);
+  private volatile long toldAt;
+
+  public AgentCondition() {
+    this(System::nanoTime);
   }
 
+  AgentCondition(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /** A loop that hangs in an fsync reports nothing, so its silence counts. */
   public Condition current() {
-    return current;
+    Condition told = current;
+    long silence = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - toldAt);
+    if (told.notReady().isPresent() || silence < HUNG_SECONDS) {
+      return told;
+    }
+    String why = "the agent has made no progress for " + silence + " s: check its disk";
+    return new Condition(Optional.of(why), told.member(), told.session(), told.tasks());
   }
 
   public void set(Condition condition) {
+    toldAt = nanoTime.getAsLong();
     current = condition;
   }
 

@@ -8,6 +8,7 @@ import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.listener.ClusterListener;
 import dev.waggle.manager.adapter.gate.listener.ConsoleListener;
 import dev.waggle.manager.adapter.gate.listener.GateException;
+import dev.waggle.manager.adapter.gate.listener.MetricsListener;
 import dev.waggle.manager.adapter.gate.listener.SocketListener;
 import dev.waggle.manager.adapter.gate.network.KnownNetworks;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
@@ -17,6 +18,7 @@ import dev.waggle.manager.adapter.gate.upstream.Dialer;
 import dev.waggle.manager.adapter.gate.upstream.DisconnectListeners;
 import dev.waggle.manager.adapter.gate.upstream.EnginePing;
 import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
+import dev.waggle.manager.core.monitor.Metric;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.node.Hosting;
@@ -34,6 +36,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -43,10 +46,11 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's outside listeners: the local unix socket, the cluster port with mutual TLS, and the
- * console's port. All lead to the server on loopback, to the leader or to the host's engine, see
- * {@code Routes}. Each listener is opened and closed by itself, as often as wanted. Safe for use by
- * several threads; nothing here may be called from a {@link #whenGone} action but {@code whenGone}.
+ * The node's outside listeners: the local unix socket, the cluster port with mutual TLS, the
+ * console's port, and the metrics port. The first three lead to the server on loopback, to the
+ * leader or to the host's engine, see {@code Routes}. Each listener is opened and closed by itself,
+ * as often as wanted. Safe for use by several threads; nothing here may be called from a {@link
+ * #whenGone} action but {@code whenGone}.
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
@@ -67,6 +71,7 @@ public final class Gate implements AutoCloseable {
   private Optional<SocketListener> containersListener = Optional.empty();
   private Optional<ClusterListener> clusterListener = Optional.empty();
   private Optional<ConsoleListener> consoleListener = Optional.empty();
+  private Optional<MetricsListener> metricsListener = Optional.empty();
   private boolean closed;
 
   /**
@@ -275,6 +280,25 @@ public final class Gate implements AutoCloseable {
   }
 
   /**
+   * Binds the metrics port at once, and serves it as soon as the server answers.
+   *
+   * @return the address that is bound
+   * @throws GateException if the port cannot be bound
+   */
+  public synchronized InetSocketAddress openMetrics(InetSocketAddress listen) {
+    refuseIf(closed || metricsListener.isPresent(), "the metrics port is open already");
+    MetricsListener listener = MetricsListener.bind(listen, context, accepting, io);
+    metricsListener = Optional.of(listener);
+    serverProbe.answers(io.next()).thenRun(listener::letIn);
+    return listener.address();
+  }
+
+  /** The counts and times of the requests so far. */
+  public List<Metric> requests() {
+    return context.requests().metrics();
+  }
+
+  /**
    * Runs the action when the client of a request leaves before its answer has ended; at once if it
    * has left already. After the answer's end the action is dropped.
    *
@@ -290,13 +314,17 @@ public final class Gate implements AutoCloseable {
   public void close() {
     Optional<SocketListener> local;
     Optional<SocketListener> containers;
+    Optional<MetricsListener> metrics;
     synchronized (this) {
       closed = true;
       local = localListener;
       localListener = Optional.empty();
       containers = containersListener;
       containersListener = Optional.empty();
+      metrics = metricsListener;
+      metricsListener = Optional.empty();
     }
+    metrics.ifPresent(MetricsListener::close);
     local.ifPresent(SocketListener::close);
     containers.ifPresent(SocketListener::close);
     closeConsole();

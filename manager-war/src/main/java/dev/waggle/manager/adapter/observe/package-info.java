@@ -1,4 +1,4 @@
-/** The manager's readiness check and gauges, for monitoring. */
+/** The node's metrics in the server's MicroProfile Metrics. */
 @NullMarked
 package dev.waggle.manager.adapter.observe;
 

@@ -277,6 +277,11 @@ public final class RaftGroup implements AutoCloseable {
     return loop.status();
   }
 
+  /** How long ago the Raft thread last let time pass; it does so 25 times a second. */
+  public Duration sinceLastStep() {
+    return loop.sinceLastStep();
+  }
+
   /** The last record of the log, if it is damaged and no leader has sent it again. */
   public Optional<LostRecord> lost() {
     return log.lost();

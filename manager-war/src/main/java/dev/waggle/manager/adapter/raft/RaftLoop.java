@@ -40,7 +40,7 @@ final class RaftLoop {
   private volatile boolean running = true;
   private volatile RaftStatus status;
   private Duration longestStall = Duration.ZERO;
-  private long tickedAt;
+  private volatile long tickedAt;
 
   /**
    * @param onFailure called once, on the loop's thread, when the loop ended by itself
@@ -53,6 +53,7 @@ final class RaftLoop {
   }
 
   void start() {
+    tickedAt = now() - TICK;
     thread.start();
   }
 
@@ -62,6 +63,10 @@ final class RaftLoop {
 
   boolean wasInformedWithin(Duration time) {
     return status.informedAt().stream().anyMatch(at -> now() - at <= time.toMillis());
+  }
+
+  Duration sinceLastStep() {
+    return Duration.ofMillis(now() - tickedAt);
   }
 
   RaftStatus status() {

@@ -12,6 +12,8 @@ import dev.waggle.manager.adapter.rest.console.SessionChangesResource;
 import dev.waggle.manager.adapter.rest.console.SessionsResource;
 import dev.waggle.manager.adapter.rest.console.ViewResource;
 import dev.waggle.manager.adapter.rest.console.WhatIfResource;
+import dev.waggle.manager.adapter.rest.monitor.HealthResource;
+import dev.waggle.manager.adapter.rest.monitor.MetricsResource;
 import dev.waggle.node.Hosting;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.ApplicationPath;
@@ -80,6 +82,8 @@ public class EngineApiApplication extends Application {
         SessionsResource.class,
         SessionChangesResource.class,
         OpenApiResource.class,
+        HealthResource.class,
+        MetricsResource.class,
         SwarmDoorResource.class,
         ProbeResource.class,
         ApiVersionFilter.class,

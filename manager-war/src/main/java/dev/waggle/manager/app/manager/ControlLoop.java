@@ -21,6 +21,7 @@ import dev.waggle.manager.core.engine.ClusterClock;
 import dev.waggle.manager.core.engine.ControlLimits;
 import dev.waggle.manager.core.engine.Leader;
 import dev.waggle.manager.core.engine.Proposal;
+import dev.waggle.manager.core.monitor.Durations;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
@@ -37,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -76,6 +78,9 @@ final class ControlLoop implements AutoCloseable {
   private volatile SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
   private volatile long highestEpoch;
   private volatile long lastTurnMillis;
+  private volatile long lastTurnNanos;
+  private volatile Durations commits = Durations.NONE;
+  private final AtomicLong failedProposals = new AtomicLong();
   private volatile boolean closed;
 
   /**
@@ -99,6 +104,7 @@ final class ControlLoop implements AutoCloseable {
     this.stepDown = stepDown;
     this.peers = peers;
     this.nanoTime = nanoTime;
+    this.lastTurnNanos = nanoTime.getAsLong();
     this.clock = new ClusterClock(nanoTime);
     this.leader = Leader.of(self, limits(), ControlLoop::entryBytes);
     this.thread = Threads.daemon("waggle-control", this::run);
@@ -134,6 +140,20 @@ final class ControlLoop implements AutoCloseable {
   /** The highest epoch that an agent has reported to hold, as of the last turn; 0 if none. */
   long highestEpoch() {
     return highestEpoch;
+  }
+
+  /** How long ago the last turn ended without a fault. */
+  Duration sinceLastTurn() {
+    return Duration.ofNanos(nanoTime.getAsLong() - lastTurnNanos);
+  }
+
+  /** How long this manager's proposals took to commit. */
+  Durations commits() {
+    return commits;
+  }
+
+  long failedProposals() {
+    return failedProposals.get();
   }
 
   /** An entry was applied here, in the order of the log. */
@@ -234,14 +254,25 @@ final class ControlLoop implements AutoCloseable {
     shown = leader.shown();
     highestEpoch = leader.highestEpoch();
     lastTurnMillis = clock.millis();
+    lastTurnNanos = nanoTime.getAsLong();
   }
 
   private void propose(Proposal proposal) {
-    log.propose(proposal.transaction(), outcome -> post(() -> done(proposal.number(), outcome)));
+    long began = nanoTime.getAsLong();
+    log.propose(
+        proposal.transaction(),
+        outcome -> {
+          long nanos = nanoTime.getAsLong() - began;
+          post(() -> done(proposal.number(), outcome, nanos));
+        });
   }
 
-  private void done(long number, Outcome outcome) {
-    if (!(outcome instanceof Outcome.Committed)) {
+  private void done(long number, Outcome outcome, long nanos) {
+    if (outcome instanceof Outcome.Committed) {
+      Durations before = commits; // only this thread writes it
+      commits = before.plus(nanos);
+    } else {
+      failedProposals.incrementAndGet();
       LOG.log(Level.INFO, "proposal " + number + ": " + outcome);
     }
     leader.proposalDone(number, outcome);

@@ -25,6 +25,7 @@ import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.dispatch.WriteBudget;
 import dev.waggle.manager.core.engine.Leader;
+import dev.waggle.manager.core.monitor.LogCondition;
 import dev.waggle.manager.core.raft.NotLeaderException;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -104,6 +105,11 @@ public final class CurrentManager
   /** Who votes and how far the log is; empty on a worker. */
   public Optional<RaftGroup> group() {
     return part.map(ManagerRuntime::group);
+  }
+
+  /** How the log is, for monitoring; empty on a worker. */
+  public Optional<LogCondition> condition() {
+    return part.map(ManagerRuntime::condition);
   }
 
   /** Whether this manager lost the last record of its log and has not got it back. */

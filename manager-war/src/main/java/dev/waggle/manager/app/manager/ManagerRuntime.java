@@ -12,6 +12,7 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.manager.core.monitor.LogCondition;
 import dev.waggle.manager.core.raft.Leadership;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.Applied;
@@ -23,6 +24,7 @@ import dev.waggle.model.object.Node;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -113,6 +115,17 @@ public final class ManagerRuntime implements AutoCloseable {
 
   RaftGroup group() {
     return group;
+  }
+
+  /** From what the threads have published: it waits for none of them. */
+  LogCondition condition() {
+    return new LogCondition(
+        group.status(),
+        state(),
+        control.shown(),
+        Collections.max(List.of(group.sinceLastStep(), control.sinceLastTurn())),
+        control.commits(),
+        control.failedProposals());
   }
 
   /** Who votes, and who of all members answers. */

@@ -8,6 +8,7 @@ import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.JoinClient;
+import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.LiveViews;
@@ -220,6 +221,11 @@ public final class NodeMembership implements AutoCloseable {
   /** Who this node is in its swarm; empty while it is in none. */
   public Optional<NodeIdentity> identity() {
     return runtime.identity();
+  }
+
+  /** This node's certificate; empty outside a swarm, and while the node is locked. */
+  public Optional<NodeCertificate> certificate() {
+    return runtime.shown();
   }
 
   /** For the cluster door: any node of the swarm may show its certificate. */

@@ -50,6 +50,7 @@ final class Exchange implements AnswerRelay.Course, ClientConnection {
   private final AnswerRelay answer;
   private final Delivery delivery;
   private final Routing routing;
+  private final long beganNanos = System.nanoTime();
   private @Nullable Responder responder;
   private boolean finished;
 
@@ -84,6 +85,13 @@ final class Exchange implements AnswerRelay.Course, ClientConnection {
 
   HttpMethod method() {
     return request.method();
+  }
+
+  /** Notes the status of its answer for the metrics. */
+  void count(int status) {
+    context
+        .requests()
+        .answered(routing.api(), method().name(), status, System.nanoTime() - beganNanos);
   }
 
   /** From here on the answer depends neither on the server nor on who leads. */

@@ -23,6 +23,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
@@ -131,8 +132,11 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   }
 
   ChannelFuture write(HttpObject part) {
-    if (part instanceof HttpResponse) {
+    if (part instanceof HttpResponse head) {
       encoder.answering(current == null ? HttpMethod.GET : current.method());
+      if (current != null && !head.status().equals(HttpResponseStatus.CONTINUE)) {
+        current.count(head.status().code());
+      }
     }
     return ctx().write(part);
   }

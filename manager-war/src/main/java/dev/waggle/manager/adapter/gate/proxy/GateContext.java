@@ -13,7 +13,8 @@ public record GateContext(
     HandlerTable handlers,
     BodyBudget bodies,
     BodyBudget workersBodies,
-    BodyBudget strangersBodies) {
+    BodyBudget strangersBodies,
+    RequestCounts requests) {
 
   public GateContext(GateLimits limits, Trust trust, Backends backends, HandlerTable handlers) {
     this(
@@ -23,7 +24,8 @@ public record GateContext(
         handlers,
         new BodyBudget(limits.bodiesInFlight()),
         new BodyBudget(limits.bodiesInFlight(), limits.bodiesInFlight() / 2),
-        new BodyBudget(GateLimits.STRANGERS_BODIES));
+        new BodyBudget(GateLimits.STRANGERS_BODIES),
+        new RequestCounts());
   }
 
   /** The same for a listener whose strangers take nothing from those who want to join. */
@@ -35,6 +37,7 @@ public record GateContext(
         handlers,
         bodies,
         workersBodies,
-        new BodyBudget(GateLimits.STRANGERS_BODIES));
+        new BodyBudget(GateLimits.STRANGERS_BODIES),
+        requests);
   }
 }

@@ -45,6 +45,7 @@ final class Routing implements HandlerChain.Client {
   private final IncomingBody body;
   private final Delivery delivery;
   private @Nullable HandlerChain handlers;
+  private boolean forEngine;
 
   Routing(Exchange exchange, Exchange.Asked asked, IncomingBody body, Delivery delivery) {
     this.exchange = exchange;
@@ -84,6 +85,7 @@ final class Routing implements HandlerChain.Client {
 
   private void runHandlers(Route route) {
     if (route instanceof Route.AtEngine) {
+      forEngine = true;
       body.allowAnySize();
     }
     Duration startWait = asked.context().limits().startWait();
@@ -94,6 +96,13 @@ final class Routing implements HandlerChain.Client {
             .handlers()
             .match(ApiRequest.of(request, asked.caller(), route, asked.dialect(), upstreams));
     follow(handlers.run(this), route);
+  }
+
+  RequestCounts.Api api() {
+    if (!asked.caller().isOperator() && !asked.caller().isAtConsole()) {
+      return RequestCounts.Api.CLUSTER;
+    }
+    return forEngine ? RequestCounts.Api.ENGINE : RequestCounts.Api.SWARM;
   }
 
   /** Whether a handler replaces this answer of a manager; then {@code drop} runs first. */

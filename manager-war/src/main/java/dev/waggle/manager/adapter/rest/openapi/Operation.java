@@ -16,6 +16,7 @@ final class Operation {
   private static final Map<String, String> VARIABLES =
       Map.of(
           "id", "The object's id, its name, or a unique prefix of its id.",
+          "kind", "The kind of checks: live, ready or started.",
           "view", "The name of the view.",
           "name", "The client's name.",
           "exec", "The id of the exec instance.",

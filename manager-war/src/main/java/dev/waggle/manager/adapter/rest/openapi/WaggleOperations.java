@@ -107,15 +107,15 @@ final class WaggleOperations {
         .takes(IngressExtensions.Enlargement.class)
         .answers(IngressExtensions.Extension.class);
     api.get(Paths.OPENAPI, "describeApi", "Sends this document.").answers(200, OBJECT);
-    api.get(
-            "/health",
-            "checkHealth",
-            "Runs the node's checks (MicroProfile Health). /health/live, /health/ready and /health/started run those of one kind.")
+    api.get("/health", "checkHealth", "Runs the node's checks (MicroProfile Health).")
+        .mayAnswer(503, "A check has failed.")
+        .answers(200, object(Map.of("status", TEXT, "checks", listOrNull(OBJECT))));
+    api.get("/health/{kind}", "checkHealthOfKind", "Runs the checks of one kind.")
         .mayAnswer(503, "A check has failed.")
         .answers(200, object(Map.of("status", TEXT, "checks", listOrNull(OBJECT))));
     api.get("/openapi", "outlineResources", "Sends this document, at MicroProfile's path.")
         .answers(200, OBJECT);
-    api.get("/metrics", "readMetrics", "Sends the node's gauges and counters.")
+    api.get("/metrics", "readMetrics", "Sends the node's metrics.")
         .sends("text/plain", TEXT, "Lines for Prometheus.");
   }
 

@@ -118,7 +118,7 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
     return task.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent();
   }
 
-  static boolean hasFailed(Task task) {
+  public static boolean hasFailed(Task task) {
     return task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED;
   }
 

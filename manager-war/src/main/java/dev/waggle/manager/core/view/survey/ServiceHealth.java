@@ -131,7 +131,7 @@ public final class ServiceHealth {
     return in(Attempt.Phase.DONE).size();
   }
 
-  boolean isUpdating() {
+  public boolean isUpdating() {
     return isUpdate(UpdateState.UPDATING) || isUpdate(UpdateState.ROLLBACK_STARTED);
   }
 

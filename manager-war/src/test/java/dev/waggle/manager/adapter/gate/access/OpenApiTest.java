@@ -42,8 +42,6 @@ class OpenApiTest {
           "PUT /volumes/x",
           "POST /volumes/prune",
           "GET /system/df",
-          "GET /health",
-          "GET /metrics",
           "GET /openapi",
           "GET " + Paths.CALL,
           "POST " + Paths.SESSION,

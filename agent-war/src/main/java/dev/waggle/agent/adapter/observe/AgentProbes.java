@@ -1,5 +1,6 @@
 package dev.waggle.agent.adapter.observe;
 
+import dev.waggle.node.AgentSocket.Condition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -7,25 +8,28 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Ready when tasks could be run: the engine answers and what happens can be written down. */
+/**
+ * The agent's check in MicroProfile Health: up while the engine answers and the disk takes writes.
+ * The node runs without this bean on a server whose {@code /health} belongs to other applications.
+ */
 @Readiness
 @ApplicationScoped
-public class ReadinessCheck implements HealthCheck {
+public class AgentProbes implements HealthCheck {
   private final AgentCondition condition;
 
   /** For the container's proxy only. */
-  ReadinessCheck() {
+  AgentProbes() {
     this(new AgentCondition());
   }
 
   @Inject
-  ReadinessCheck(AgentCondition condition) {
+  AgentProbes(AgentCondition condition) {
     this.condition = condition;
   }
 
   @Override
   public HealthCheckResponse call() {
-    AgentCondition.Condition now = condition.current();
+    Condition now = condition.current();
     HealthCheckResponseBuilder response =
         HealthCheckResponse.named("waggle-agent")
             .status(now.notReady().isEmpty())

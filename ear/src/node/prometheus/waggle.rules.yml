@@ -1,0 +1,187 @@
+# Alert rules for Waggle. Scrape all nodes of a swarm in one job, whose name begins with "waggle".
+#
+# Every manager reports its own copy of the swarm. The rules take the copies of those that have a
+# leader and drop the label "instance", so an alert fires once and outlasts a change of leader.
+groups:
+  - name: waggle-nodes
+    rules:
+      - alert: WaggleNodeNotScraped
+        expr: up{job=~"waggle.*"} == 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer Prometheus"
+          description: "Run waggle doctor on that machine."
+      - alert: WaggleNoManagerScraped
+        expr: |
+          count by (job) (up{job=~"waggle.*"}) unless on (job) (waggle_manager == 1)
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "No manager of {{ $labels.job }} answers Prometheus"
+          description: "All managers are down or lack --metrics. The other alerts are blind."
+      - alert: WaggleNodeNotReady
+        expr: min by (job, instance) ({__name__=~"waggle_(agent|manager)_ready"}) == 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready"
+          description: "Its engine, disk or Raft log has failed, or it is locked. Run waggle doctor there."
+      - alert: WaggleNodeDisconnected
+        expr: |
+          waggle_agent_connected == 0 and on (job) (waggle_manager_has_leader == 1)
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no session with the leader"
+          description: "Run waggle doctor on that machine."
+      - alert: WaggleNodesDown
+        expr: |
+          max by (job) (
+            sum by (job, instance) (waggle_nodes{state!="ready"})
+            and on (job, instance) (waggle_manager_has_leader == 1)
+          ) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Nodes of {{ $labels.job }} that are not Ready: {{ $value }}"
+          description: "See docker node ls. Start them, or remove them."
+      # A node renews its certificate when a fifth of the validity is left, at the latest.
+      # Certificates are dated back by a day.
+      - alert: WaggleCertificateNotRenewed
+        expr: |
+          waggle_certificate_days_left{certificate="node"} * 86400 < 0.1 * (
+            waggle_certificate_expiry_timestamp_seconds
+            - waggle_certificate_start_timestamp_seconds - 86400
+          )
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not renewed its certificate"
+          description: "Run waggle doctor on that machine."
+      - alert: WaggleRootCertificateExpires
+        expr: min by (job) (waggle_certificate_days_left{certificate="ca"}) < 30
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "The root certificate of {{ $labels.job }} expires within 30 days"
+          description: "Run docker swarm ca --rotate."
+
+  - name: waggle-managers
+    rules:
+      - alert: WaggleNoLeader
+        expr: max by (job) (waggle_manager_has_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has no leader"
+          description: "Tasks keep running, but none is replaced. docker info on a manager says what to do."
+      # One manager has no margin by design, so the margin alone is no alert.
+      - alert: WaggleManagerUnreachable
+        expr: |
+          max by (job) (
+            (waggle_managers - waggle_managers_reachable)
+            and on (job, instance) (waggle_manager_leader == 1)
+          ) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Managers of {{ $labels.job }} that do not count for the quorum: {{ $value }}"
+          description: "See docker node ls, and run waggle doctor on the leader."
+      - alert: WaggleQuorumAtRisk
+        expr: |
+          min by (job) (
+            waggle_quorum_margin <= 0
+            and waggle_managers_reachable < waggle_managers
+            and on (job, instance) (waggle_manager_leader == 1)
+          )
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} loses its quorum if one more manager fails"
+          description: "Start the missing managers, or demote and replace them."
+      - alert: WaggleFrequentElections
+        expr: max by (job) (changes((waggle_manager_term > 0)[30m:30s])) > 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has had more than five elections in 30 minutes"
+          description: "Check the managers' disks, memory and network with waggle doctor."
+      - alert: WaggleSlowCommits
+        expr: |
+          histogram_quantile(0.9,
+            sum by (job, le) (rate(waggle_raft_commit_duration_seconds_bucket[5m]))
+          ) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A tenth of the commits of {{ $labels.job }} take more than 0.5 s"
+          description: "Check the managers' disks with waggle doctor."
+      - alert: WaggleHistoryNotWritten
+        expr: |
+          waggle_history_writing == 0 and waggle_history_failures > 0
+          and on (job, instance) (waggle_manager_has_leader == 1)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write its history"
+          description: "The swarm is not affected. See the node's log."
+
+  - name: waggle-services
+    rules:
+      - alert: WaggleServiceDown
+        expr: |
+          max by (job, service) (
+            waggle_service_replicas_desired > 0
+            and waggle_service_replicas_running == 0
+            and waggle_service_as_wanted == 0
+            and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No task of {{ $labels.service }} runs"
+          description: "See docker service ps --no-trunc {{ $labels.service }}."
+      - alert: WaggleServiceNotAsWanted
+        expr: |
+          max by (job, service) (
+            waggle_service_as_wanted == 0
+            and waggle_service_updating == 0
+            and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} does not run as wanted"
+          description: "See docker service ps --no-trunc {{ $labels.service }}."
+      # Such a service runs between its failures, so the two rules above would miss it.
+      - alert: WaggleServiceKeepsFailing
+        expr: |
+          max by (job, service) (changes(waggle_service_last_failure_timestamp_seconds[15m])) >= 3
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Tasks of {{ $labels.service }} fail again and again"
+          description: "See docker service ps --no-trunc {{ $labels.service }}, and its logs."
+      - alert: WaggleUpdateTakesLong
+        expr: |
+          max by (job, service) (
+            waggle_service_updating == 1 and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} has been updating for an hour"
+          description: "See docker service ps --no-trunc {{ $labels.service }}."
+      - alert: WaggleNetworkNearlyFull
+        expr: |
+          min by (job, network) (
+            (waggle_network_addresses_free / waggle_network_addresses < 0.1
+              unless waggle_network_growable == 1)
+            and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The network {{ $labels.network }} has less than a tenth of its addresses free"
+          description: "Run fewer tasks on it, or recreate it with a larger subnet."

@@ -1,0 +1,207 @@
+# For promtool test rules. Each case names all alerts that fire.
+rule_files:
+  - ../../node/prometheus/waggle.rules.yml
+tests:
+  - name: one manager without margin, a short-lived certificate and a full ingress that grows are fine
+    interval: 1m
+    input_series:
+      - series: 'up{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_manager{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_manager_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_managers{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_managers_reachable{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_quorum_margin{job="waggle",instance="a"}'
+        values: 0x40
+      - series: 'waggle_certificate_days_left{job="waggle",instance="a",certificate="node"}'
+        values: 0.01x40
+      - series: 'waggle_certificate_start_timestamp_seconds{job="waggle",instance="a",certificate="node"}'
+        values: 0x40
+      - series: 'waggle_certificate_expiry_timestamp_seconds{job="waggle",instance="a",certificate="node"}'
+        values: 90000x40
+      - series: 'waggle_network_addresses{job="waggle",instance="a",network="ingress"}'
+        values: 253x40
+      - series: 'waggle_network_addresses_free{job="waggle",instance="a",network="ingress"}'
+        values: 0x40
+      - series: 'waggle_network_growable{job="waggle",instance="a",network="ingress"}'
+        values: 1x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: a lost quorum is one alert, whatever the stale copies say
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 0x40
+      - series: 'waggle_agent_connected{job="waggle",instance="a"}'
+        values: 0x40
+      - series: 'waggle_service_as_wanted{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_updating{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_nodes{job="waggle",instance="a",state="down"}'
+        values: 1x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="WaggleNoLeader"}', value: 1}
+
+  - name: dead managers do not silence the alerts
+    interval: 1m
+    input_series:
+      - series: 'up{job="waggle",instance="a"}'
+        values: 0x40
+      - series: 'up{job="waggle",instance="w"}'
+        values: 1x40
+      - series: 'waggle_manager{job="waggle",instance="w"}'
+        values: 0x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="WaggleNodeNotScraped"}', value: 1}
+          - {labels: '{alertname="WaggleNoManagerScraped"}', value: 1}
+
+  - name: two of three managers
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_managers{job="waggle",instance="a"}'
+        values: 3x40
+      - series: 'waggle_managers_reachable{job="waggle",instance="a"}'
+        values: 2x40
+      - series: 'waggle_quorum_margin{job="waggle",instance="a"}'
+        values: 0x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="WaggleManagerUnreachable"}', value: 1}
+          - {labels: '{alertname="WaggleQuorumAtRisk"}', value: 1}
+
+  - name: an alert of a service outlasts the manager that reported it first
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x9 0x30
+      - series: 'waggle_manager_has_leader{job="waggle",instance="b"}'
+        values: 0x9 1x30
+      - series: 'waggle_service_as_wanted{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_updating{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_replicas_desired{job="waggle",instance="a",service="web"}'
+        values: 2x40
+      - series: 'waggle_service_replicas_running{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_as_wanted{job="waggle",instance="b",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_updating{job="waggle",instance="b",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_replicas_desired{job="waggle",instance="b",service="web"}'
+        values: 2x40
+      - series: 'waggle_service_replicas_running{job="waggle",instance="b",service="web"}'
+        values: 0x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 17m
+        exp_samples:
+          - {labels: '{alertname="WaggleServiceDown"}', value: 1}
+          - {labels: '{alertname="WaggleServiceNotAsWanted"}', value: 1}
+
+  - name: a rolling update is no trouble
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_service_as_wanted{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_updating{job="waggle",instance="a",service="web"}'
+        values: 1x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: a service that runs at each scrape and fails in between
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_service_as_wanted{job="waggle",instance="a",service="web"}'
+        values: 1x40
+      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="web"}'
+        values: 100+60x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="WaggleServiceKeepsFailing"}', value: 1}
+
+  - name: a locked manager, a certificate near its end, a full network, a node that is Down
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_manager_ready{job="waggle",instance="a"}'
+        values: 0x40
+      - series: 'waggle_agent_ready{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_certificate_days_left{job="waggle",instance="a",certificate="node"}'
+        values: 8x40
+      - series: 'waggle_certificate_start_timestamp_seconds{job="waggle",instance="a",certificate="node"}'
+        values: 0x40
+      - series: 'waggle_certificate_expiry_timestamp_seconds{job="waggle",instance="a",certificate="node"}'
+        values: 7862400x40
+      - series: 'waggle_network_addresses{job="waggle",instance="a",network="ingress"}'
+        values: 253x40
+      - series: 'waggle_network_addresses_free{job="waggle",instance="a",network="ingress"}'
+        values: 3x40
+      - series: 'waggle_nodes{job="waggle",instance="a",state="down"}'
+        values: 1x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="WaggleNodeNotReady"}', value: 1}
+          - {labels: '{alertname="WaggleCertificateNotRenewed"}', value: 1}
+          - {labels: '{alertname="WaggleNetworkNearlyFull"}', value: 1}
+          - {labels: '{alertname="WaggleNodesDown"}', value: 1}
+
+  - name: slow disks
+    interval: 1m
+    input_series:
+      - series: 'waggle_raft_commit_duration_seconds_bucket{job="waggle",instance="a",le="0.5"}'
+        values: 0+1x40
+      - series: 'waggle_raft_commit_duration_seconds_bucket{job="waggle",instance="a",le="1"}'
+        values: 0+10x40
+      - series: 'waggle_raft_commit_duration_seconds_bucket{job="waggle",instance="a",le="+Inf"}'
+        values: 0+10x40
+      - series: 'waggle_manager_term{job="waggle",instance="a"}'
+        values: 1+1x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="WaggleSlowCommits"}', value: 1}
+          - {labels: '{alertname="WaggleFrequentElections"}', value: 1}
+
+  - name: restarts of one manager are no elections
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_term{job="waggle",instance="a"}'
+        values: 7 0 7 0 7 0 7 0 7x30
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []

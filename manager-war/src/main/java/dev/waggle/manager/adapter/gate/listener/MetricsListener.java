@@ -1,0 +1,123 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.http.Deadline;
+import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import dev.waggle.manager.adapter.gate.upstream.SideCalls;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The port of {@code --metrics}: plain HTTP without authentication, one request a connection. It is
+ * no proxy: nothing of a request reaches the server. See {@link MonitoringPages}.
+ */
+public final class MetricsListener {
+  private static final int CONNECTIONS = 64;
+  private static final int PER_ADDRESS = 16;
+  private static final int MOST_HEAD = 8_192;
+  private static final Duration LIFE = Duration.ofSeconds(30);
+
+  private final Channel listening;
+  private final Front front;
+
+  private MetricsListener(Channel listening, Front front) {
+    this.listening = listening;
+    this.front = front;
+  }
+
+  /**
+   * Binds the port, and accepts nobody before {@link #letIn}.
+   *
+   * @throws GateException if the port cannot be bound
+   */
+  public static MetricsListener bind(
+      InetSocketAddress listen, GateContext context, EventLoopGroup accepting, EventLoopGroup io) {
+    EventLoop loop = io.next();
+    SideCalls server =
+        new SideCalls(context.backends(), Duration.ZERO, loop, new Caller.Local(0, 0));
+    Front front = new Front(new MonitoringPages(server::replica, System::nanoTime));
+    return new MetricsListener(TcpPort.bind(listen, "--metrics", front, accepting, loop), front);
+  }
+
+  public void letIn() {
+    listening.config().setAutoRead(true);
+  }
+
+  public InetSocketAddress address() {
+    return (InetSocketAddress) listening.localAddress();
+  }
+
+  /** Closes the port and all its connections; waits for that. */
+  public void close() {
+    listening.close().awaitUninterruptibly();
+    front.open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+  }
+
+  @ChannelHandler.Sharable
+  private static final class Front extends ChannelInitializer<Channel> {
+    final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+    private final Strangers places = new Strangers(CONNECTIONS, PER_ADDRESS);
+    private final MonitoringPages pages;
+
+    Front(MonitoringPages pages) {
+      this.pages = pages;
+    }
+
+    @Override
+    protected void initChannel(Channel channel) {
+      open.add(channel);
+      if (!(channel.remoteAddress() instanceof InetSocketAddress from)
+          || !places.enter(channel, from.getAddress().getHostAddress())) {
+        channel.close();
+        return;
+      }
+      channel.closeFuture().addListener(closed -> places.leave(channel));
+      Deadline.closes(channel, LIFE);
+      channel
+          .pipeline()
+          .addLast(new HttpServerCodec(MOST_HEAD, MOST_HEAD, MOST_HEAD), new OneRequest(pages));
+      channel.config().setAutoRead(true);
+    }
+  }
+
+  private static final class OneRequest extends SimpleChannelInboundHandler<HttpRequest> {
+    private final MonitoringPages pages;
+    private boolean taken;
+
+    OneRequest(MonitoringPages pages) {
+      this.pages = pages;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, HttpRequest request) {
+      if (taken) {
+        ctx.close(); // the codec would remember each further request
+        return;
+      }
+      taken = true;
+      pages
+          .answer(request)
+          .thenAccept(
+              page -> ctx.writeAndFlush(page.response()).addListener(ChannelFutureListener.CLOSE));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+      ctx.close();
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.core.monitor.Durations;
+import dev.waggle.manager.core.monitor.Metric;
+import dev.waggle.manager.core.monitor.Metric.Sample;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** The counts and times of a gate's answers. No client chooses a label. Shared by all threads. */
+public final class RequestCounts {
+  private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "DELETE");
+
+  /** Whose request it is. */
+  enum Api {
+    SWARM,
+    ENGINE,
+    /** From another node. So a forwarded request counts as the swarm's only once. */
+    CLUSTER;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private record Kind(Api api, String method, int status) {
+    Map<String, String> labels() {
+      return Map.of("api", api.label(), "method", method, "code", Integer.toString(status));
+    }
+  }
+
+  private final Map<Kind, Long> counts = new ConcurrentHashMap<>();
+  private final Map<Api, Durations> times = new ConcurrentHashMap<>();
+
+  /**
+   * @param nanos from the head of the request to that of its answer; a stream may last for ever
+   */
+  void answered(Api api, String method, int status, long nanos) {
+    counts.merge(new Kind(api, METHODS.contains(method) ? method : "other", status), 1L, Long::sum);
+    times.compute(api, (same, before) -> (before == null ? Durations.NONE : before).plus(nanos));
+  }
+
+  public List<Metric> metrics() {
+    return List.of(
+        new Metric(
+            "waggle_http_requests_total",
+            Metric.Type.COUNTER,
+            "Requests that this node has answered.",
+            counts.entrySet().stream()
+                .sorted(Comparator.comparing(count -> count.getKey().toString()))
+                .map(one -> new Sample("", one.getKey().labels(), one.getValue().doubleValue()))
+                .toList()),
+        new Metric(
+            "waggle_http_request_duration_seconds",
+            Metric.Type.HISTOGRAM,
+            "Time until the first byte of the answer.",
+            Stream.of(Api.values())
+                .flatMap(
+                    api ->
+                        times
+                            .getOrDefault(api, Durations.NONE)
+                            .samples(Map.of("api", api.label()))
+                            .stream())
+                .toList()));
+  }
+}

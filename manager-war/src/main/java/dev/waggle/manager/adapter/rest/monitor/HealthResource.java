@@ -1,0 +1,62 @@
+package dev.waggle.manager.adapter.rest.monitor;
+
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.monitor.Monitor;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The node's checks in the format of MicroProfile Health. On a server of its own the node never
+ * gets here: the server's servlet has the path.
+ */
+@RestResource
+@Path("/health")
+public class HealthResource {
+  private final Monitor monitor;
+
+  @Inject
+  public HealthResource(Monitor monitor) {
+    this.monitor = monitor;
+  }
+
+  @GET
+  public Response all() {
+    return answer(List.of(monitor.agent(), monitor.manager()));
+  }
+
+  @GET
+  @Path("{kind}")
+  public Response ofKind(@PathParam("kind") String kind) {
+    return switch (kind) {
+      case "ready" -> all();
+      case "live", "started" -> answer(List.of());
+      default -> throw new NotFoundException();
+    };
+  }
+
+  private static Response answer(List<Monitor.Check> checks) {
+    boolean up = checks.stream().allMatch(check -> check.failure().isEmpty());
+    Map<String, Object> body = new LinkedHashMap<>();
+    body.put("status", up ? "UP" : "DOWN");
+    body.put("checks", checks.stream().map(HealthResource::shown).toList());
+    return Response.status(up ? 200 : 503).entity(body).build();
+  }
+
+  private static Map<String, Object> shown(Monitor.Check check) {
+    Map<String, Object> data = new TreeMap<>(check.data());
+    check.failure().ifPresent(why -> data.put("reason", why));
+    Map<String, Object> shown = new LinkedHashMap<>();
+    shown.put("name", check.name());
+    shown.put("status", check.failure().isEmpty() ? "UP" : "DOWN");
+    shown.put("data", data);
+    return shown;
+  }
+}

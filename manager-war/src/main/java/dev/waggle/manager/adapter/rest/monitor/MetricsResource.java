@@ -1,0 +1,32 @@
+package dev.waggle.manager.adapter.rest.monitor;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.monitor.Exposition;
+import dev.waggle.manager.core.monitor.Monitor;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+
+/**
+ * The node's metrics without the server's. On a server of its own the node never gets here: the
+ * servlet of MicroProfile Metrics has the path.
+ */
+@RestResource
+@Path("/metrics")
+public class MetricsResource {
+  private final Monitor monitor;
+
+  @Inject
+  public MetricsResource(Monitor monitor) {
+    this.monitor = monitor;
+  }
+
+  @GET
+  public Response scrape() {
+    return Response.ok(Exposition.of(monitor.metrics()).getBytes(UTF_8), Exposition.CONTENT_TYPE)
+        .build();
+  }
+}

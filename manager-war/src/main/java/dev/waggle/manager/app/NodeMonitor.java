@@ -1,0 +1,128 @@
+package dev.waggle.manager.app;
+
+import static dev.waggle.manager.core.monitor.Metric.flag;
+import static dev.waggle.manager.core.monitor.Metric.gauge;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.adapter.history.HistoryProjector;
+import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.core.monitor.ManagerCondition;
+import dev.waggle.manager.core.monitor.Metric;
+import dev.waggle.manager.core.monitor.Monitor;
+import dev.waggle.manager.core.monitor.Validity;
+import dev.waggle.node.AgentSocket;
+import dev.waggle.node.AgentSocket.Condition;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The collector of what monitoring gets from the parts of a node. Shared by all threads. */
+final class NodeMonitor implements Monitor {
+  /** Well below the 10 s that Prometheus waits for a scrape. */
+  private static final Duration AGENT = Duration.ofSeconds(3);
+
+  private final Supplier<ManagerNode> node;
+
+  /**
+   * @param node not called before the first check: the server wants its beans before the start
+   */
+  NodeMonitor(Supplier<ManagerNode> node) {
+    this.node = node;
+  }
+
+  @Override
+  public Check manager() {
+    return node.get().condition().check();
+  }
+
+  @Override
+  public Check agent() {
+    Condition agent = queryAgent();
+    return new Check(
+        "waggle-agent",
+        agent.notReady(),
+        Map.of("member", agent.member(), "session", agent.session(), "tasks", agent.tasks()));
+  }
+
+  @Override
+  public List<Metric> metrics() {
+    ManagerNode parts = node.get();
+    Condition agent = queryAgent();
+    ManagerCondition manager = parts.condition();
+    List<Metric> metrics = new ArrayList<>(manager.metrics());
+    metrics.add(
+        flag(
+            "waggle_manager_ready",
+            "1 while the check waggle-manager is up.",
+            manager.check().failure().isEmpty()));
+    metrics.add(
+        flag("waggle_agent_ready", "1 while this node can run tasks.", agent.notReady().isEmpty()));
+    if (agent.member()) {
+      metrics.add(
+          flag(
+              "waggle_agent_connected",
+              "1 while this node has a session with the leader.",
+              agent.session()));
+    }
+    metrics.add(gauge("waggle_agent_tasks", "Tasks that this node keeps.", agent.tasks()));
+    parts.certificate().ifPresent(own -> metrics.addAll(ofCertificates(own)));
+    metrics.addAll(parts.requests());
+    metrics.add(
+        gauge(
+            "waggle_console_refusals",
+            "Requests to the console that got 401 or 403.",
+            (double) parts.consoleRefusals()));
+    metrics.addAll(ofHistory(parts.history()));
+    return metrics;
+  }
+
+  /** The agent is another application: the two share only the data directory. */
+  private Condition queryAgent() {
+    String why;
+    try {
+      HttpAnswer answer =
+          new LocalHttp(AgentSocket.in(node.get().dataDir()))
+              .post(AgentSocket.CONDITION, "{}", AGENT);
+      if (answer.isSuccess()) {
+        return EngineJson.log().fromJson(answer.body(), Condition.class);
+      }
+      why = "status " + answer.status();
+    } catch (IOException | MalformedJsonException e) {
+      why = String.valueOf(e.getMessage());
+    }
+    return new Condition(Optional.of("the agent does not answer: " + why), false, false, 0);
+  }
+
+  private static List<Metric> ofCertificates(NodeCertificate own) {
+    X509Certificate root = own.root().certificate();
+    return Validity.metrics(
+        List.of(
+            new Validity("node", own.validFrom(), own.validUntil()),
+            new Validity("ca", root.getNotBefore().toInstant(), root.getNotAfter().toInstant())),
+        Instant.now());
+  }
+
+  private static List<Metric> ofHistory(HistoryProjector history) {
+    return List.of(
+        flag(
+            "waggle_history_writing",
+            "1 while a manager's history database works.",
+            history.isWriting()),
+        flag("waggle_history_copying", "1 while copying to PostgreSQL works.", history.isCopying()),
+        gauge(
+            "waggle_history_waiting", "Rows that wait to be written.", (double) history.waiting()),
+        gauge(
+            "waggle_history_failures",
+            "Failures of the history's database.",
+            (double) history.failures()));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.waggle.manager.core.monitor;
+
+import static dev.waggle.manager.core.Clusters.clusterWith;
+import static dev.waggle.manager.core.Clusters.node;
+import static dev.waggle.manager.core.Clusters.service;
+import static dev.waggle.manager.core.Clusters.task;
+import static dev.waggle.testing.NetworkFixtures.attachable;
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
+import static dev.waggle.testing.NetworkFixtures.publishing;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.network.IngressExtensions;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SwarmMetricsTest {
+  private static List<String> lines(ClusterState state) {
+    return Exposition.of(SwarmMetrics.details(state, Map.of())).lines().toList();
+  }
+
+  @Test
+  void a_task_that_last_ran_on_a_dead_node_does_not_count_as_running() {
+    ClusterState state =
+        clusterWith(
+            node("n1"),
+            node("n2").down(),
+            service("web").replicas(2),
+            task("web", 1).on("n1").observed(TaskState.RUNNING),
+            task("web", 2).on("n2").observed(TaskState.RUNNING),
+            service("off").replicas(0));
+
+    assertThat(lines(state))
+        .contains(
+            "waggle_services 2",
+            "waggle_services_not_as_wanted 1",
+            "waggle_service_replicas_desired{service=\"web\"} 2",
+            "waggle_service_replicas_running{service=\"web\"} 1",
+            "waggle_service_as_wanted{service=\"web\"} 0",
+            "waggle_service_as_wanted{service=\"off\"} 1");
+  }
+
+  @Test
+  void the_limit_on_labels_never_hides_the_service_that_is_in_trouble() {
+    List<Clusters.Part> parts = new ArrayList<>(List.of(service("zz").replicas(1)));
+    for (int i = 0; i < SwarmMetrics.MOST_SERVICES + 5; i++) {
+      parts.add(service("s" + i + "x").replicas(0));
+    }
+
+    assertThat(lines(clusterWith(parts)))
+        .filteredOn(line -> line.startsWith("waggle_service_as_wanted{"))
+        .hasSize(SwarmMetrics.MOST_SERVICES)
+        .contains("waggle_service_as_wanted{service=\"zz\"} 0");
+  }
+
+  @Test
+  void an_ingress_that_was_enlarged_is_not_full_and_unused_slices_are_free() {
+    NetworkedSwarm swarm = new NetworkedSwarm().with("n1", "n2");
+    swarm.removeNetwork("ingress");
+    swarm.create(overlay("ingress", "10.9.0.0/29").withIngress(Optional.of(true)));
+    swarm.create(publishing(on("web", 2), 8080, 80));
+    swarm.create(attachable(overlay("app", "10.7.0.0/24")));
+    swarm.work();
+    assertThat(lines(swarm.state()))
+        .contains(
+            "waggle_network_addresses_free{network=\"ingress\"} 0",
+            "waggle_network_growable{network=\"ingress\"} 0",
+            "waggle_network_addresses_free{network=\"app\"} 253");
+
+    swarm.done(
+        IngressExtensions.enlarge(new IngressExtensions.Enlargement(Optional.of("10.8.0.0/24"))));
+
+    assertThat(lines(swarm.state()))
+        .contains("waggle_network_addresses_free{network=\"ingress\"} 253")
+        .noneMatch(line -> line.contains("ingress-2"));
+  }
+}
