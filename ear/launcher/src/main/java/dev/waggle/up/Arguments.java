@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Settings as the script hands them on: {@code name=value}, checked by it. */
-final class Arguments {
+public final class Arguments {
   private Arguments() {}
 
-  static Map<String, String> settings(String[] arguments) {
+  public static Map<String, String> settings(String[] arguments) {
     Map<String, String> settings = new HashMap<>();
     for (String argument : arguments) {
       int equals = argument.indexOf('=');

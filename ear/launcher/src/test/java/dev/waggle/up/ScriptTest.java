@@ -29,6 +29,7 @@ class ScriptTest {
     "--listen 127.0.0.1:70000, is not a port",
     "--listen 127.0.0.1:65535, no port is left",
     "--raft-port 0, is not a port",
+    "--metrics 9377, is not ADDR:PORT",
     "--engine tcp://127.0.0.1:2375, is not unix:///PATH",
     "--runtime podman, is neither docker nor process",
     "--join SWMTKN-1-a-b, not TOKEN@ADDR:PORT",

@@ -1,0 +1,42 @@
+package dev.waggle.up.doctor;
+
+import java.util.List;
+
+/**
+ * The result of one check.
+ *
+ * @param subject what was checked, or the name of another node
+ * @param remedy lines to type
+ */
+record Finding(Level level, String subject, String text, List<String> remedy) {
+  /** How bad it is. */
+  enum Level {
+    OK,
+    /** It cannot be checked from here. That is never shown as ok. */
+    UNKNOWN,
+    WARN,
+    FAIL
+  }
+
+  static Finding ok(String subject, String text) {
+    return new Finding(Level.OK, subject, text, List.of());
+  }
+
+  static Finding unknown(String subject, String text, String... remedy) {
+    return new Finding(Level.UNKNOWN, subject, text, List.of(remedy));
+  }
+
+  static Finding warn(String subject, String text, String... remedy) {
+    return new Finding(Level.WARN, subject, text, List.of(remedy));
+  }
+
+  static Finding fail(String subject, String text, String... remedy) {
+    return new Finding(Level.FAIL, subject, text, List.of(remedy));
+  }
+
+  /** A word for a line to type: a shell reads it as it is. */
+  static String quoted(Object word) {
+    String text = word.toString();
+    return text.matches("[\\w./:@%+=,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,107 @@
+package dev.waggle.up.doctor;
+
+import static dev.waggle.up.doctor.Finding.fail;
+import static dev.waggle.up.doctor.Finding.ok;
+import static dev.waggle.up.doctor.Finding.quoted;
+import static dev.waggle.up.doctor.Finding.warn;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The checks of Java, the engine and the {@code docker} command. */
+final class Software {
+  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final int OLDEST_ENGINE = 20;
+  private static final String ENGINE = "engine";
+
+  private record Info(String serverVersion, Optional<Swarm> swarm) {}
+
+  private record Swarm(String localNodeState) {}
+
+  private Software() {}
+
+  /** The script has refused a Java before 17. */
+  static Finding java(int version, String arch) {
+    if (!Set.of("amd64", "aarch64").contains(arch)) {
+      return fail("java", "a node needs a Java for x86_64 or aarch64, not " + arch, "uname -m");
+    }
+    return version >= 21
+        ? ok("java", "Java " + version)
+        : warn(
+            "java",
+            "Java "
+                + version
+                + " works, but only with a server that gets no security fixes: use 21 or newer",
+            "apt-get install openjdk-21-jdk-headless   # from Debian 13 and Ubuntu 22.04 on");
+  }
+
+  static List<Finding> engine(Machine machine, NodeOptions node) {
+    List<Finding> findings = new ArrayList<>();
+    findings.add(
+        node.usesEngine()
+            ? engine(machine, node.engine())
+            : ok(ENGINE, "not needed with --runtime process"));
+    if (machine.program("docker").isEmpty()) {
+      findings.add(
+          warn("programs", "the docker command is not installed", "apt-get install docker.io"));
+    }
+    return findings;
+  }
+
+  private static Finding engine(Machine machine, String url) {
+    Path socket = Path.of(url.substring("unix://".length()));
+    String start = "systemctl enable --now docker";
+    if (!Files.exists(socket)) {
+      String text = "no Docker Engine at " + url + " (others: --engine, --runtime process)";
+      return machine.program("dockerd").isPresent()
+          ? fail(ENGINE, text, start)
+          : fail(ENGINE, text, "apt-get install docker.io", start);
+    }
+    if (!Files.isWritable(socket)) {
+      String user = System.getProperty("user.name");
+      return fail(
+          ENGINE,
+          "the user " + user + " may not use " + url,
+          "sudo usermod -aG docker " + quoted(user) + "   # then log in again");
+    }
+    String why;
+    try {
+      HttpAnswer answer = new LocalHttp(socket).get("/info", LIMIT);
+      if (answer.isSuccess()) {
+        return judged(EngineJson.api().fromJson(answer.body(), Info.class), url);
+      }
+      why = "status " + answer.status();
+    } catch (IOException | MalformedJsonException e) {
+      why = String.valueOf(e.getMessage());
+    }
+    return fail(
+        ENGINE, "the engine at " + url + " does not answer: " + why, "systemctl restart docker");
+  }
+
+  private static Finding judged(Info info, String url) {
+    String engine = "Docker Engine " + info.serverVersion();
+    String major = info.serverVersion().replaceFirst("\\D.*", "");
+    if (major.matches("\\d{1,4}") && Integer.parseInt(major) < OLDEST_ENGINE) {
+      return fail(ENGINE, engine + " is older than 20.10", "apt-get install docker.io");
+    }
+    if (info.swarm().filter(own -> !own.localNodeState().matches("|inactive")).isPresent()) {
+      return warn(
+          ENGINE,
+          engine
+              + " is in Docker's own swarm, which uses the ports 2377 and 4789. Leave that swarm"
+              + " once its services have moved",
+          "docker -H " + quoted(url) + " swarm leave");
+    }
+    return ok(ENGINE, engine + " at " + url);
+  }
+}

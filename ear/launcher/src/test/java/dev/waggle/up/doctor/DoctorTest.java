@@ -1,0 +1,201 @@
+package dev.waggle.up.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.up.doctor.Finding.Level;
+import dev.waggle.up.doctor.Probes.Echo;
+import dev.waggle.up.doctor.Verdicts.Firewall;
+import dev.waggle.up.doctor.Verdicts.Listens;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The doctor on a machine that is a directory. */
+class DoctorTest {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  @TempDir Path root;
+  private Machine machine;
+
+  @BeforeEach
+  void create() throws IOException {
+    machine = new Machine(root, List.of(root.resolve("bin")));
+    file("proc/self/status", "Uid:\t0\t0\t0\t0\nGid:\t0");
+    file("proc/sys/net/ipv4/ip_forward", "0");
+    file("proc/sys/kernel/osrelease", "6.1.0-1");
+  }
+
+  private Path file(String name, String text) throws IOException {
+    Files.createDirectories(root.resolve(name).getParent());
+    return Files.writeString(root.resolve(name), text);
+  }
+
+  private void programs(String script, String... names) throws IOException {
+    for (String name : names) {
+      assertThat(file("bin/" + name, "#!/bin/sh\n" + script).toFile().setExecutable(true)).isTrue();
+    }
+  }
+
+  private static String text(List<Finding> findings) {
+    return String.join("\n", new Report(findings).lines()).replaceAll(" +", " ");
+  }
+
+  @Test
+  void a_bare_machine_is_told_all_that_it_lacks_and_stays_as_it_is() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, LOOPBACK)) {
+      String port = Integer.toString(taken.getLocalPort());
+      Report report =
+          Doctor.examine(
+              machine,
+              Map.of(
+                  "data",
+                  root.resolve("var/data").toString(),
+                  "engine",
+                  "unix://" + root.resolve("docker.sock"),
+                  "listen",
+                  "127.0.0.1:" + port,
+                  "raft-port",
+                  port));
+
+      assertThat(report.hasFailures()).isTrue();
+      assertThat(text(report.findings()))
+          .contains(
+              "FAIL engine no Docker Engine",
+              "\n apt-get install docker.io\n systemctl enable --now docker\n",
+              "\n apt-get install --no-install-recommends iproute2 nftables conntrack dnsmasq-base\n",
+              "unknown kernel",
+              "FAIL ports cannot listen on 127.0.0.1:" + port,
+              "\n ss -ltnp 'sport = :" + port + "'\n",
+              "unknown clock");
+      assertThat(root.toFile().list()).containsExactly("proc");
+    }
+  }
+
+  @Test
+  void a_missing_module_is_named_and_after_an_upgrade_the_cure_is_a_reboot() throws IOException {
+    programs("", "ip", "bridge", "nft", "conntrack", "dnsmasq", "wg", "modprobe");
+    programs("case $* in *vxlan*) echo 'Unknown device type.' >&2; exit 2; esac", "unshare");
+    assertThat(text(new MeshNeeds(machine).check()))
+        .contains("FAIL kernel no vxlan (Unknown device type.)\n modprobe vxlan\n", "1 failed");
+
+    file("lib/modules/6.1.0-2/modules.dep", "");
+    assertThat(text(new MeshNeeds(machine).check())).contains("\n reboot\n");
+  }
+
+  @Test
+  void a_kernel_that_cannot_be_tried_is_neither_ok_nor_broken() throws IOException {
+    programs("", "ip", "bridge", "nft", "conntrack", "dnsmasq");
+    programs("echo 'unshare: Operation not permitted' >&2; exit 1", "unshare");
+    assertThat(text(new MeshNeeds(machine).check()))
+        .contains("unknown kernel", "0 failed")
+        .doesNotContain("ok kernel");
+  }
+
+  @Test
+  void forwarding_matters_once_there_is_an_overlay() throws IOException {
+    assertThat(text(new MeshNeeds(machine).check())).contains("ok settings");
+    file("proc/self/net/dev", "    lo: 0\nwb-abc: 0");
+    file("proc/sys/net/netfilter/nf_conntrack_count", "950");
+    file("proc/sys/net/netfilter/nf_conntrack_max", "1000");
+    assertThat(text(new MeshNeeds(machine).check()))
+        .contains("sysctl -w net.ipv4.ip_forward=1", "nf_conntrack_max=2000");
+  }
+
+  @Test
+  void the_data_path_port_may_be_held_by_the_nodes_own_devices() throws IOException {
+    file("proc/self/net/udp", "sl local\n  12: 00000000:12B5 00000000:0000 07");
+    OwnPorts ports =
+        new OwnPorts(
+            machine, new NodeOptions(root, Map.of(), true), KnownSwarm.none(Optional.of("member")));
+    assertThat(text(ports.check(true))).contains("WARN ports 4789/udp is in use");
+    file("proc/self/net/dev", "wx-abc: 0");
+    assertThat(text(ports.check(true))).doesNotContain("4789");
+  }
+
+  @Test
+  void the_options_of_the_running_node_count_and_one_that_hangs_is_found() throws IOException {
+    file("proc/7/cmdline", "java\0-Dwaggle.data.dir=" + root + "2\0-Dwaggle.networks=local\0");
+    file("proc/8/cmdline", "java\0-Dwaggle.data.dir=" + root + "\0-Dwaggle.runtime=process\0");
+    NodeOptions options = NodeOptions.of(machine, root, Map.of());
+
+    assertThat(options.usesEngine()).isFalse();
+    assertThat(options.usesMesh()).isTrue();
+    assertThat(text(new RunningNode(options).check(KnownSwarm.none(Optional.empty()))))
+        .contains("FAIL node the node does not answer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SILENCE, PERHAPS, UNKNOWN",
+    "SILENCE, YES, UNKNOWN",
+    "SILENCE, NO, FAIL",
+    "REFUSED, NO, OK",
+    "REFUSED, YES, FAIL",
+    "UNREACHABLE, PERHAPS, FAIL",
+    "NOT_SENT, NO, UNKNOWN"
+  })
+  void silence_on_udp_is_never_ok_and_fails_only_if_an_answer_was_due(
+      Echo echo, Listens listens, Level level) {
+    Verdicts verdicts =
+        new Verdicts("b", new Endpoint("192.0.2.2", 4789), Firewall.UFW, "192.0.2.1");
+    Finding finding = verdicts.datagram("overlays", echo, listens, Level.FAIL);
+
+    assertThat(finding.level()).isEqualTo(level);
+    if (level == Level.FAIL) {
+      assertThat(finding.remedy())
+          .containsExactly("ufw allow proto udp from 192.0.2.1 to any port 4789   # on b");
+    }
+  }
+
+  @Test
+  void probes_tell_an_open_port_from_a_closed_one() throws IOException {
+    Endpoint tcp;
+    Endpoint udp;
+    try (ServerSocket open = new ServerSocket(0, 1, LOOPBACK);
+        DatagramSocket bound = new DatagramSocket(0, LOOPBACK)) {
+      tcp = Endpoint.of("127.0.0.1:" + open.getLocalPort());
+      udp = tcp.withPort(bound.getLocalPort());
+      assertThat(Probes.tcp(Optional.empty(), tcp)).isEqualTo(Echo.ACCEPTED);
+    }
+    assertThat(Probes.tcp(Optional.empty(), tcp)).isEqualTo(Echo.REFUSED);
+    assertThat(Probes.udp(udp)).isEqualTo(Echo.REFUSED);
+  }
+
+  @Test
+  void disks_and_clocks_are_judged() {
+    Endpoint manager = Endpoint.of("[2001:db8::1]");
+    Instant now = Instant.EPOCH;
+    assertThat(
+            List.of(
+                Disk.judged(root, "ext4", 5_000, 3),
+                Disk.judged(root, "ext4", 5_000, 300),
+                Disk.judged(root, "tmpfs", 5_000, 0),
+                Disk.judged(root, "ext4", 100, 3),
+                Clocks.judged(manager, Duration.ofSeconds(2)),
+                Clocks.judged(manager, Duration.ofMinutes(-2)),
+                Clocks.judged(manager, Duration.ofDays(-2)),
+                Clocks.judged(now.plusSeconds(1), now.plusSeconds(9), now)))
+        .map(finding -> finding.level().name())
+        .containsExactly("OK", "WARN", "WARN", "FAIL", "OK", "WARN", "FAIL", "FAIL");
+    assertThat(manager).hasToString("[2001:db8::1]:2377");
+  }
+
+  @Test
+  void what_another_node_says_cannot_control_the_terminal() {
+    assertThat(text(List.of(Finding.warn("b", "x\u001b[2J\nok y"))))
+        .startsWith("WARN b x [2J ok y");
+  }
+}
