@@ -2,6 +2,7 @@ package dev.waggle.dist;
 
 import static dev.waggle.dist.Shell.HERE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -9,12 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /** The life of the package on one {@link Machine}. Each scene goes on from the one before. */
 @Tag("broad")
@@ -35,6 +40,22 @@ class DebianIT {
   private Shell root;
   private Shell anna;
   private String containers;
+  private boolean failed;
+
+  /** A scene after a failed one would only wait for what never comes. */
+  @RegisterExtension
+  final TestWatcher watcher =
+      new TestWatcher() {
+        @Override
+        public void testFailed(ExtensionContext scene, Throwable cause) {
+          failed = true;
+        }
+      };
+
+  @BeforeEach
+  void goOn() {
+    assumeFalse(failed, "an earlier scene failed");
+  }
 
   @BeforeAll
   void boot() throws IOException {
@@ -64,7 +85,7 @@ class DebianIT {
   @Test
   @Order(1)
   void the_installation_starts_nothing_and_says_how_to_go_on() {
-    String said = root.run("apt-get install -qq -y /srv/waggle.deb");
+    String said = root.run("apt-get install -qq -y --no-install-recommends /srv/waggle.deb");
 
     assertThat(said).contains("systemctl enable --now waggle", "export " + HOST);
     assertThat(root.attempt("systemctl is-active waggle").output()).isEqualTo("inactive");
@@ -183,19 +204,29 @@ class DebianIT {
     assertThat(root.attempt(purge).output()).contains("a node runs on this host", "is kept");
 
     root.run(
-        "systemctl stop waggle; cp -a /usr/share/waggle /opt; cp -a /etc/default/waggle /srv/settings");
-    root.run(
-        "systemd-run -u other -p Type=notify -p KillMode=process /opt/waggle/bin/waggle node; systemctl stop other");
+        """
+        systemctl stop waggle; cp -a /usr/share/waggle /opt
+        sed s,/usr/bin,/opt/waggle/bin, /usr/lib/systemd/system/waggle.service >/etc/systemd/system/waggle.service
+        systemctl daemon-reload; systemctl start waggle; systemctl stop waggle
+        """);
     assertThat(root.run(purge)).contains("not the last to run it");
+    assertThat(root.run("systemctl is-enabled waggle; cat /etc/default/waggle"))
+        .contains("enabled", "WAGGLE_ADVERTISE=192.0.2.1\n");
 
-    root.run("cp -a /srv/settings /etc/default/waggle; systemctl enable --now waggle");
+    root.run(
+        "rm /etc/systemd/system/waggle.service; systemctl daemon-reload; systemctl start waggle");
     assertUndisturbed();
   }
 
   @Test
   @Order(7)
   void a_purge_deletes_the_node_and_nothing_of_the_administrators() {
-    root.run("echo mine >/var/lib/waggle/monday.backup");
+    root.run(
+        """
+        echo mine >/var/lib/waggle/monday.backup
+        id=0123456789012345678901234
+        docker create --name other.1.$id -l com.docker.swarm.task.id=$id -l com.docker.swarm.node.id=$id busybox true
+        """);
 
     assertThat(root.run("apt-get purge -qq -y waggle")).contains("this host is clean");
 
@@ -207,7 +238,7 @@ class DebianIT {
     assertThat(
             root.run(
                 "docker restart mine >/dev/null; docker ps -a --format '{{.Names}}'; docker volume ls -q"))
-        .isEqualTo("mine\norders");
+        .isEqualTo("other.1.0123456789012345678901234\nmine\norders");
   }
 
   @Test
