@@ -32,6 +32,7 @@ import dev.waggle.model.object.Network;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.BootId;
 import dev.waggle.node.Hosting;
+import dev.waggle.node.Leftovers;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.ServerStart;
 import dev.waggle.node.SharedSocket;
@@ -183,6 +184,9 @@ public class AgentWiring {
   /** While classes can still be loaded: when the bean is destroyed that is over. */
   void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object context) {
     stop();
+    if (Hosting.shared()) {
+      Leftovers.sweep();
+    }
   }
 
   @PreDestroy

@@ -3,6 +3,7 @@ package dev.waggle.it.servers;
 import static dev.waggle.it.servers.Machine.eventually;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -125,7 +126,18 @@ abstract class AppServer {
 
   /** Keeps the log where the test reports are. */
   void keepLog(String name) {
-    String reports = Machine.ROOT + "/integration-tests/target/app-servers";
-    machine.tryAs(0, "mkdir -p %s && cp %s %1$s/%s.log".formatted(reports, logFile(), name));
+    keep(logFile(), name + ".log");
+  }
+
+  /** Keeps a heap dump there. */
+  Path keepHeap() {
+    jcmd("GC.heap_dump " + machine.home().resolve("heap"));
+    return keep("heap", getClass().getSimpleName() + ".hprof");
+  }
+
+  private Path keep(String file, String name) {
+    Path kept = Machine.ROOT.resolve("integration-tests/target/app-servers").resolve(name);
+    machine.tryAs(0, "install -D %s %s".formatted(file, kept));
+    return kept;
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** What a server had before Waggle was deployed, and must have again after the undeploy. */
 record Footprint(AppServer server, Set<Integer> ports) {
@@ -24,9 +25,15 @@ record Footprint(AppServer server, Set<Integer> ports) {
               assertThat(server.machine.run("ls -l /proc/" + server.pid() + "/fd/ || true"))
                   .doesNotContain(server.machine.data() + "/");
             });
-    eventually("the node's classes are unloaded")
-        .pollInterval(Duration.ofSeconds(3))
-        .untilAsserted(() -> assertThat(classes(server).stream().limit(5)).isEmpty());
+    // Threads of the JDK that have worked for the node end after a minute without work.
+    try {
+      eventually("the node's classes are unloaded")
+          .atMost(Duration.ofSeconds(150))
+          .pollInterval(Duration.ofSeconds(5))
+          .until(() -> classes(server).isEmpty());
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError("the node's classes stay loaded: see " + server.keepHeap(), e);
+    }
     assertThat(server.jcmd("Thread.print")).doesNotContain("\"waggle-", "\"gate-");
   }
 

@@ -69,6 +69,7 @@ record Machine(Hosts hosts, int number, int user) {
     words.addAll(List.of("sh", "-c", "mkdir -p \"$HOME\" && cd && " + line));
     Map<String, String> environment = new HashMap<>(hosts.environment());
     environment.put("HOME", home().toString());
+    environment.put("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE", "1");
     environment.put("JAVA_HOME", JAVA_HOME);
     environment.put("PATH", JAVA_HOME + "/bin:" + System.getenv("PATH"));
     return new Command(hosts.on(number, words), environment).run(PATIENCE);

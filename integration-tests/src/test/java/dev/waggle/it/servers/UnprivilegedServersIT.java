@@ -51,6 +51,7 @@ class UnprivilegedServersIT {
 
   private void play(AppServer server) throws IOException {
     server.start();
+    Footprint before = Footprint.of(server);
     Map<String, String> settings = new HashMap<>(server.usualSettings());
     settings.put("waggle.runtime", "process");
     settings.put("waggle.socket.group", String.valueOf(NOBODY));
@@ -91,6 +92,9 @@ class UnprivilegedServersIT {
     assertThat(machine.docker("service ps -q nap").lines())
         .hasSize(3)
         .containsAll(tasks.lines().toList());
+
+    server.undeploy();
+    before.assertRestored();
   }
 
   /** The log says why, the server lives on, and the next deployment can take the directory. */

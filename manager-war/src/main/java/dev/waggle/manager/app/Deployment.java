@@ -3,6 +3,7 @@ package dev.waggle.manager.app;
 import dev.waggle.manager.adapter.gate.GateFilter;
 import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import dev.waggle.node.Hosting;
+import dev.waggle.node.Leftovers;
 import dev.waggle.node.ServerStart;
 import jakarta.servlet.ServletContext;
 import java.util.function.BooleanSupplier;
@@ -60,7 +61,7 @@ final class Deployment implements AutoCloseable {
       Leftovers.aside(
           () -> {
             node.close();
-            Leftovers.deregisterDrivers();
+            Leftovers.sweep();
             return node;
           });
     } else {

@@ -34,10 +34,12 @@ import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.ConsoleDesk;
 import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.node.SharedSocket;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.time.InstantSource;
@@ -144,6 +146,14 @@ final class ManagerNode implements AutoCloseable {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException e) {
+      return unresolvedHostname();
+    }
+  }
+
+  private static String unresolvedHostname() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    } catch (IOException e) {
       return "localhost";
     }
   }

@@ -20,7 +20,10 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
@@ -41,6 +44,7 @@ public final class AgentEndpoint extends HttpServlet {
 
   private final transient AgentDesk desk;
   private final transient Writers writers;
+  private final transient Set<EventStream> streams = Collections.newSetFromMap(new WeakHashMap<>());
 
   @Inject
   public AgentEndpoint(AgentDesk desk) {
@@ -48,8 +52,12 @@ public final class AgentEndpoint extends HttpServlet {
     this.writers = new Writers(System::nanoTime);
   }
 
+  /** A server that lives on would keep an open stream's connection, and this application with it. */
   @Override
   public void destroy() {
+    synchronized (streams) {
+      streams.forEach(EventStream::close);
+    }
     writers.end();
   }
 
@@ -145,6 +153,9 @@ public final class AgentEndpoint extends HttpServlet {
     AsyncContext async = request.startAsync();
     async.setTimeout(0);
     EventStream stream = new EventStream(async, writers);
+    synchronized (streams) {
+      streams.add(stream);
+    }
     desk.stream(
         node.get(), session.get(), stream, known -> soon(() -> began(async, stream, known)));
   }

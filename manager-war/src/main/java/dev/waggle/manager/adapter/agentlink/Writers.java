@@ -97,8 +97,13 @@ final class Writers implements Executor {
         });
   }
 
-  /** Takes nothing more; what was given before is still written. */
+  /** Takes nothing more; waits a moment for what was given before. */
   void end() {
     pool.shutdown();
+    try {
+      pool.awaitTermination(2, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

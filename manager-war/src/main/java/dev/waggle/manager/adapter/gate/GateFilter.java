@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.model.object.ConsoleRole;
+import io.netty.util.concurrent.FastThreadLocal;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -59,11 +60,19 @@ public final class GateFilter implements Filter {
       refuse((HttpServletResponse) response);
       return;
     }
-    if (!http.getContextPath().isEmpty()) {
+    boolean shared = !http.getContextPath().isEmpty();
+    if (shared) {
       ((HttpServletResponse) response).setHeader(Headers.SERVED, "1");
     }
     actor(http).ifPresent(actor -> http.setAttribute(ACTOR, actor));
-    chain.doFilter(new Identified(http, caller(http)), response);
+    try {
+      chain.doFilter(new Identified(http, caller(http)), response);
+    } finally {
+      if (shared) {
+        // A request may open a listener, and the server's thread outlives this application.
+        FastThreadLocal.removeAll();
+      }
+    }
   }
 
   private static boolean cameThroughTheGate(HttpServletRequest request) {

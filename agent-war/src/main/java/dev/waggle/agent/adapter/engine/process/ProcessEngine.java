@@ -17,6 +17,7 @@ import dev.waggle.dispatch.logs.LogWish;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.EngineDescription;
+import dev.waggle.node.Hosting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -299,7 +300,9 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
 
   private void spawn(TaskDirectory directory, Collection<String> command) {
     List<String> line = new ArrayList<>(enter);
-    line.addAll(List.of("setsid", "sh", supervise.toString()));
+    // The JDK's thread that waits for a child would keep an undeployed application in memory.
+    line.addAll(Hosting.shared() ? List.of("setsid", "--fork") : List.of("setsid"));
+    line.addAll(List.of("sh", supervise.toString()));
     line.add(directory.path().toString());
     line.add(Long.toString(OUTPUT_LIMIT_BYTES));
     line.addAll(command);

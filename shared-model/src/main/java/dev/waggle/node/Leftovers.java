@@ -1,16 +1,17 @@
-package dev.waggle.manager.app;
+package dev.waggle.node;
 
-import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.runtime.ObjectMethods;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,16 +21,17 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The measures without which a shared server would keep the node's classes after an undeploy. */
-final class Leftovers {
+public final class Leftovers {
   private static final Logger LOG = System.getLogger(Leftovers.class.getName());
   private static final long POOL_SECONDS = 10;
 
   private Leftovers() {}
 
   /** Runs it on a new thread, and waits: libraries leave thread locals on the server's threads. */
-  static <T> T aside(Supplier<T> work) {
+  public static <T> T aside(Supplier<T> work) {
     try {
       return CompletableFuture.supplyAsync(
               work, task -> Threads.daemon("waggle-deployment", task).start())
@@ -44,7 +46,7 @@ final class Leftovers {
    * CompletableFuture} and the poller of asynchronous sockets. A thread keeps the class loaders of
    * the stack that creates it, so no method of ours may be on that stack.
    */
-  static void startJdkThreads() {
+  public static void startJdkThreads() {
     MethodHandles.Lookup jdk = MethodHandles.publicLookup();
     try {
       MethodHandle timeout =
@@ -83,8 +85,54 @@ final class Leftovers {
     }
   }
 
+  /** Takes from the JDK what it holds of this application, which has stopped. */
+  public static void sweep() {
+    deregisterDrivers();
+    endHttpClients();
+    evictRecords();
+  }
+
+  /**
+   * Java 17 cannot close a client, and after a cancelled response its thread runs for ever. An
+   * interrupt ends it. Other applications' clients are told apart by their class loader.
+   */
+  private static void endHttpClients() {
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (thread.getName().matches("HttpClient-\\d+-SelectorManager")
+          && isOurs(thread.getContextClassLoader())) {
+        thread.interrupt();
+      }
+    }
+  }
+
+  /** A server may give threads a loader that only delegates to the application's. */
+  private static boolean isOurs(@Nullable ClassLoader loader) {
+    try {
+      return Class.forName(Leftovers.class.getName(), false, loader) == Leftovers.class;
+    } catch (ClassNotFoundException | RuntimeException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Java 17 keeps the types of the last record for which it has generated each of these methods.
+   * Generating them for a class of the JDK replaces ours.
+   */
+  private static void evictRecords() {
+    try {
+      MethodHandles.Lookup lookup = MethodHandles.lookup();
+      MethodHandle getter =
+          lookup.findVirtual(String.class, "strip", MethodType.methodType(String.class));
+      for (String method : List.of("equals", "hashCode", "toString")) {
+        ObjectMethods.bootstrap(lookup, method, MethodHandle.class, String.class, "text", getter);
+      }
+    } catch (Throwable e) {
+      LOG.log(Level.DEBUG, "the JDK may keep the classes of this deployment", e);
+    }
+  }
+
   /** H2 and PostgreSQL's driver register themselves with the JDK when they are loaded. */
-  static void deregisterDrivers() {
+  private static void deregisterDrivers() {
     // Twice: listing the drivers loads ours where the server has one of the same name.
     DriverManager.getDrivers();
     for (Driver driver : DriverManager.drivers().toList()) {
