@@ -35,6 +35,7 @@
     <liberty.version>26.0.0.3</liberty.version>
     <jakartaee.version>10.0.0</jakartaee.version>
     <microprofile.version>6.1</microprofile.version>
+    <fault-tolerance.version>4.0.2</fault-tolerance.version>
     <jgroups.version>5.4.13.Final</jgroups.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <netty.version>4.1.141.Final</netty.version>

@@ -41,6 +41,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The agent reads these annotations itself, so the server need not have them. -->
+    <dependency>
+      <groupId>org.eclipse.microprofile.fault-tolerance</groupId>
+      <artifactId>microprofile-fault-tolerance-api</artifactId>
+      <version>${fault-tolerance.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For target/node, not for the EAR. -->
     <dependency>
       <groupId>dev.waggle</groupId>

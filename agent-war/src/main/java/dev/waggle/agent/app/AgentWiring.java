@@ -9,6 +9,7 @@ import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.gate.GateSocket;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
+import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.NodeTls;
 import dev.waggle.agent.adapter.managerlink.Standby;
 import dev.waggle.agent.adapter.mesh.HostSurvey;
@@ -76,31 +77,20 @@ public class AgentWiring {
 
   @Inject
   AgentWiring(GuardedEngine engine, GuardedManagers managers, AgentCondition condition) {
-    this.engine = engine;
-    this.managers = managers;
+    // Not the beans, whose calls the server would intercept: see Guards.
+    this.engine = Hosting.shared() ? new GuardedEngine() : engine;
+    this.managers = Hosting.shared() ? new GuardedManagers() : managers;
     this.condition = condition;
   }
 
   void start(@Observes @Initialized(ApplicationScoped.class) Object context) {
     Config settings = ConfigProvider.getConfig();
     try {
-      requireFaultTolerance();
       AgentConfig config = AgentConfig.from(settings);
       start = Optional.of(ServerStart.when(Hosting::hasManager, () -> begin(config)));
     } catch (IllegalArgumentException e) {
       StartFailure.end(String.valueOf(e.getMessage()));
       throw e;
-    }
-  }
-
-  /** Without it a server ignores the annotations, and calls to the engine have no timeout. */
-  private static void requireFaultTolerance() {
-    try {
-      Class.forName("org.eclipse.microprofile.faulttolerance.Timeout");
-    } catch (ClassNotFoundException e) {
-      throw new IllegalArgumentException(
-          "Waggle needs MicroProfile Fault Tolerance: enable it in the server, and deploy again",
-          e);
     }
   }
 
@@ -147,16 +137,17 @@ public class AgentWiring {
             chosen instanceof TaskContainers own ? Optional.of(own) : Optional.empty());
     Standby standby = new Standby(Map.of(LogQuestion.PURPOSE, logs, ExecFrame.PURPOSE, containers));
     managers.takeCalls(standby);
+    ManagerClient reached = guarded(ManagerClient.class, managers);
     AgentKeeper started =
         new AgentKeeper(
             config,
             new AgentPorts(
-                engine,
+                guarded(Engine.class, engine),
                 (identity, credentials) -> {
                   NodeTls tls = NodeTls.of(credentials, identity.clusterId());
                   managers.use(HttpManagers.over(tls));
                   standby.use(identity.nodeId(), tls);
-                  return new AgentPorts.Link(managers, tls.shown());
+                  return new AgentPorts.Link(reached, tls.shown());
                 },
                 store,
                 new NodeDirectory(config.dataDir()),
@@ -164,6 +155,10 @@ public class AgentWiring {
                 desk));
     agent = Optional.of(started);
     started.start();
+  }
+
+  private static <T> T guarded(Class<T> type, T annotated) {
+    return Hosting.shared() ? Guards.around(type, annotated) : annotated;
   }
 
   /** A full disk must not keep the agent from its tasks. */

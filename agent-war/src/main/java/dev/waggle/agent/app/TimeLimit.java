@@ -7,6 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Gives up calls that take too long, each by a limit of its own, which {@code @Timeout} cannot
@@ -30,12 +31,17 @@ final class TimeLimit {
    * @throws EngineFailure a temporary one if it takes longer
    */
   <T> T within(Duration limit, String late, Supplier<T> call) {
+    return within(limit, broken -> EngineFailure.temporary(late, broken), call);
+  }
+
+  /** The same with another failure, made from what the interrupted call has thrown. */
+  <T> T within(Duration limit, UnaryOperator<RuntimeException> late, Supplier<T> call) {
     Call underWay = new Call(Thread.currentThread());
     Future<?> alarm = clock.schedule(underWay::giveUp, limit.toMillis(), TimeUnit.MILLISECONDS);
     try {
       return call.get();
     } catch (RuntimeException e) {
-      throw underWay.isGivenUp() ? EngineFailure.temporary(late, e) : e;
+      throw underWay.isGivenUp() ? late.apply(e) : e;
     } finally {
       alarm.cancel(false);
       underWay.end();

@@ -27,7 +27,6 @@ final class Liberty extends AppServer {
           <featureManager>
             <feature>webProfile-10.0</feature>
             <feature>mpConfig-3.1</feature>
-            <feature>mpFaultTolerance-4.0</feature>
             <feature>mpHealth-4.0</feature>
           </featureManager>
           <httpEndpoint id="defaultHttpEndpoint" httpPort="9080" httpsPort="-1"/>

@@ -5,7 +5,7 @@ import static dev.waggle.it.servers.Machine.eventually;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** WildFly with its MicroProfile configuration. */
+/** WildFly with its default configuration. */
 final class WildFly extends AppServer {
   private static final String CLI = "wildfly/bin/jboss-cli.sh -c ";
 
@@ -26,7 +26,7 @@ final class WildFly extends AppServer {
         () ->
             machine.operate(
                 "LAUNCH_JBOSS_IN_BACKGROUND=1 JBOSS_PIDFILE=$HOME/pid setsid -f"
-                    + " wildfly/bin/standalone.sh -c standalone-microprofile.xml >/dev/null 2>&1"));
+                    + " wildfly/bin/standalone.sh >/dev/null 2>&1"));
   }
 
   @Override

@@ -1,0 +1,117 @@
+package dev.waggle.agent.app;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.faulttolerance.Bulkhead;
+import org.eclipse.microprofile.faulttolerance.Retry;
+import org.eclipse.microprofile.faulttolerance.Timeout;
+import org.eclipse.microprofile.faulttolerance.exceptions.BulkheadException;
+import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The annotations {@link Retry}, {@link Timeout} and {@link Bulkhead}, applied without the server.
+ * A shared server's Fault Tolerance is not used: WildFly has none by default, and Payara's keeps
+ * the classes of an EAR for ever. Retries have no jitter. Thread-safe.
+ */
+final class Guards implements InvocationHandler {
+  private final Object target;
+  private final TimeLimit limit = new TimeLimit();
+  private final Map<Method, Semaphore> places = new ConcurrentHashMap<>();
+
+  private Guards(Object target) {
+    this.target = target;
+  }
+
+  /** The target behind what its methods are annotated with. */
+  static <T> T around(Class<T> type, T target) {
+    return type.cast(
+        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Guards(target)));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method called, Object @Nullable [] arguments)
+      throws NoSuchMethodException {
+    Method method = target.getClass().getMethod(called.getName(), called.getParameterTypes());
+    return retried(
+            method.getAnnotation(Retry.class),
+            () ->
+                timed(
+                    method.getAnnotation(Timeout.class),
+                    () -> bounded(method, () -> call(called, arguments))))
+        .orElse(null);
+  }
+
+  private static <T> T retried(@Nullable Retry retry, Supplier<T> call) {
+    long began = System.nanoTime();
+    for (int retries = 0; ; retries++) {
+      try {
+        return call.get();
+      } catch (RuntimeException e) {
+        if (retry == null
+            || retries == retry.maxRetries()
+            || Stream.of(retry.abortOn()).anyMatch(type -> type.isInstance(e))
+            || Stream.of(retry.retryOn()).noneMatch(type -> type.isInstance(e))
+            || System.nanoTime() - began
+                > Duration.of(retry.maxDuration(), retry.durationUnit()).toNanos()
+            || !pause(Duration.of(retry.delay(), retry.delayUnit()))) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static boolean pause(Duration delay) {
+    try {
+      Thread.sleep(delay.toMillis());
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private <T> T timed(@Nullable Timeout timeout, Supplier<T> call) {
+    return timeout == null
+        ? call.get()
+        : limit.within(Duration.of(timeout.value(), timeout.unit()), TimeoutException::new, call);
+  }
+
+  private <T> T bounded(Method method, Supplier<T> call) {
+    Bulkhead bulkhead = method.getAnnotation(Bulkhead.class);
+    if (bulkhead == null) {
+      return call.get();
+    }
+    Semaphore free = places.computeIfAbsent(method, any -> new Semaphore(bulkhead.value()));
+    if (!free.tryAcquire()) {
+      throw new BulkheadException("too many calls of " + method.getName());
+    }
+    try {
+      return call.get();
+    } finally {
+      free.release();
+    }
+  }
+
+  private Optional<Object> call(Method method, Object @Nullable [] arguments) {
+    try {
+      return Optional.ofNullable(method.invoke(target, arguments));
+    } catch (InvocationTargetException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
