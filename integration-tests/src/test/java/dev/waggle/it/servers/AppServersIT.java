@@ -56,6 +56,8 @@ class AppServersIT {
     Web.create(machine);
     Web.awaitAt(machine);
     assertThat(machine.docker("service logs --raw web")).isEqualTo("started");
+    assertThat(api().get("/health/ready").body()).contains("waggle-manager", "waggle-agent");
+    assertThat(api().get("/metrics").body()).contains("waggle_manager_leader");
     assertDockersErrors();
     assertConsoleOpens();
     String container = Web.container(machine);
@@ -70,6 +72,7 @@ class AppServersIT {
 
     server.undeploy();
     before.assertRestored();
+    assertThat(server.log()).as("drivers offered to the server").doesNotContain("war_org.h2");
     assertOthersUntouched(server);
     assertThat(Web.container(machine)).isNotEmpty().isEqualTo(container);
     Web.awaitAt(machine);
@@ -83,6 +86,7 @@ class AppServersIT {
     assertThat(server.get("/")).isEqualTo("200 shop");
     eventually("the server is healthy").until(() -> server.health().startsWith("200 "));
     assertThat(server.health()).doesNotContain("waggle-manager", "waggle-agent");
+    assertThat(server.get("/metrics")).doesNotContain("waggle_manager");
     assertThat(server.get("/openapi")).doesNotContain("/services");
     assertThat(server.get("/waggle/services")).startsWith("404");
   }

@@ -17,6 +17,10 @@ final class WildFly extends AppServer {
   void install() {
     machine.run("mv wildfly-* wildfly && cp ROOT.war wildfly/standalone/deployments");
     machine.run("echo 'JAVA_OPTS=\"$JAVA_OPTS " + JVM + "\"' >>wildfly/bin/standalone.conf");
+    // A worker thread keeps the application of its first request, and core threads never end.
+    machine.run(
+        "sed -i 's/<worker name=.default./& task-core-threads=\"0\"/'"
+            + " wildfly/standalone/configuration/standalone.xml");
   }
 
   @Override

@@ -52,7 +52,9 @@ public final class AgentEndpoint extends HttpServlet {
     this.writers = new Writers(System::nanoTime);
   }
 
-  /** A server that lives on would keep an open stream's connection, and this application with it. */
+  /**
+   * A server that lives on would keep an open stream's connection, and this application with it.
+   */
   @Override
   public void destroy() {
     synchronized (streams) {
