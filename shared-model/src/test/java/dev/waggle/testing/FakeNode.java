@@ -77,7 +77,7 @@ public final class FakeNode implements AutoCloseable {
       int read = client.read(buffer.clear());
       bytes.write(buffer.array(), 0, Math.max(read, 0));
       String text = bytes.toString(UTF_8);
-      if (read < 0 || text.startsWith("GET") && text.endsWith("\r\n\r\n") || isWholePost(text)) {
+      if (read < 0 || !text.startsWith("POST") && text.endsWith("\r\n\r\n") || isWholePost(text)) {
         return text;
       }
     }

@@ -68,6 +68,23 @@ class ScriptTest {
 
   @ParameterizedTest
   @CsvSource({
+    "--apply, import needs --from",
+    "--from tcp://a:1, is not unix:///PATH",
+    "--from a web, only import --start takes names",
+    "--from a --save b --apply, takes only --from",
+    "--start --stopped, takes only --apply and names",
+    "--from a --apply=no, unknown option",
+  })
+  void a_bad_request_to_import_is_one_line_and_status_2(String option, String line)
+      throws Exception {
+    Ended ended = waggle(List.of(("import " + option).split(" ")));
+
+    assertThat(ended.lines()).singleElement().asString().contains(line);
+    assertThat(ended.status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "--role root, is neither viewer nor operator nor administrator",
     "--for 1y, is not a duration",
     "--as a/b, is not a valid name",

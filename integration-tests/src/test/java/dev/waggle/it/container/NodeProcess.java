@@ -40,7 +40,8 @@ final class NodeProcess implements AutoCloseable {
   private final int clusterPort;
   private final Process process;
 
-  private NodeProcess(Path dir, int clusterPort, List<String> more, String javaOptions)
+  private NodeProcess(
+      Path dir, int clusterPort, List<String> more, String javaOptions, List<String> wrapper)
       throws IOException {
     this.dir = dir;
     this.clusterPort = clusterPort;
@@ -53,6 +54,7 @@ final class NodeProcess implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(console().toFile());
     builder.environment().put("WAGGLE_JAVA_OPTS", javaOptions);
+    builder.command().addAll(0, wrapper);
     this.process = builder.start();
   }
 
@@ -81,9 +83,28 @@ final class NodeProcess implements AutoCloseable {
     return started(List.of("--runtime", "process", "--hostname", "java"), options);
   }
 
-  private static NodeProcess started(List<String> more, String javaOptions) throws IOException {
+  /** The same in a network namespace of its own, where it may publish ports. Needs root. */
+  static NodeProcess isolated(String hostname) throws IOException {
+    return started(
+        List.of("--runtime", "process", "--hostname", hostname),
+        "",
+        "unshare",
+        "--net",
+        "sh",
+        "-c",
+        "ip link set lo up && exec \"$@\"",
+        "sh");
+  }
+
+  private static NodeProcess started(List<String> more, String javaOptions, String... wrapper)
+      throws IOException {
     NodeProcess node =
-        new NodeProcess(Files.createTempDirectory("wgl"), FreePorts.inARow(2), more, javaOptions);
+        new NodeProcess(
+            Files.createTempDirectory("wgl"),
+            FreePorts.inARow(2),
+            more,
+            javaOptions,
+            List.of(wrapper));
     boolean answers = false;
     try {
       await("answer of the node, see " + node.console())

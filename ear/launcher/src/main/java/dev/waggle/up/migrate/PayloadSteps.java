@@ -1,0 +1,107 @@
+package dev.waggle.up.migrate;
+
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.FileTarget;
+import dev.waggle.model.spec.SecretReference;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.validation.SpecNormalizer;
+import dev.waggle.model.validation.SpecValidator;
+import dev.waggle.model.validation.Violation;
+import dev.waggle.up.migrate.Step.Action;
+import dev.waggle.up.migrate.Step.Kind;
+import dev.waggle.up.migrate.Step.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The configs, which are copied, and the secrets, whose content no API returns. */
+final class PayloadSteps {
+  private PayloadSteps() {}
+
+  static List<Step> of(Inventory docker, Inventory here) {
+    return Stream.concat(
+            docker.configs().stream().map(config -> config(config.spec(), here)),
+            docker.secrets().stream().map(secret -> secret(secret.spec(), here)))
+        .toList();
+  }
+
+  private static Step config(ConfigSpec spec, Inventory here) {
+    String name = spec.nameOrEmpty();
+    Optional<ConfigSpec> own = here.config(name).map(config -> config.spec());
+    if (own.isPresent()) {
+      return Step.compared(
+          Kind.CONFIG, name, Differences.between(SpecNormalizer.config(spec), own.get()));
+    }
+    Optional<Violation> fault = SpecValidator.config(spec);
+    return fault.isPresent()
+        ? Step.of(Kind.CONFIG, name, Action.REFUSED, fault.get().text())
+        : Step.of(Kind.CONFIG, name, Action.CREATE, "")
+            .writing(Write.post("/configs/create", spec));
+  }
+
+  private static Step secret(SecretSpec spec, Inventory here) {
+    String name = spec.nameOrEmpty();
+    Optional<SecretSpec> own = here.secret(name).map(Secret::spec);
+    if (own.isPresent()) {
+      return Step.compared(
+          Kind.SECRET, name, Differences.between(SpecNormalizer.secret(spec), own.get()));
+    }
+    StringBuilder line = new StringBuilder("  docker secret create");
+    new TreeMap<>(spec.labelsOrEmpty())
+        .forEach((key, value) -> line.append(" -l ").append(Text.quoted(key + "=" + value)));
+    spec.templating()
+        .flatMap(Driver::name)
+        .ifPresent(driver -> line.append(" --template-driver ").append(Text.quoted(driver)));
+    String summary =
+        spec.driver().isPresent() ? "secret drivers are not supported: bring the value" : "";
+    return Step.of(Kind.SECRET, name, Action.BRING, summary)
+        .noting(List.of(line + " " + Text.quoted(name) + " " + file(name)));
+  }
+
+  /** For each secret, how to copy it out of a task while Docker's swarm still runs one. */
+  static List<Step> toFetch(Inventory docker) {
+    return docker.secrets().stream()
+        .map(
+            secret ->
+                Step.of(Kind.SECRET, secret.spec().nameOrEmpty(), Action.BRING, "")
+                    .noting(fetch(secret, docker)))
+        .toList();
+  }
+
+  private static List<String> fetch(Secret secret, Inventory docker) {
+    for (Service service : docker.services()) {
+      Optional<Inventory.Placed> task =
+          docker.tasksOf(service).stream().filter(Inventory.Placed::running).findFirst();
+      for (SecretReference used : References.container(service.spec()).secretsOrEmpty()) {
+        if (task.isPresent() && used.secretId().equals(Optional.of(secret.key()))) {
+          return fetch(secret.spec(), used.file().flatMap(FileTarget::name).orElse(""), task.get());
+        }
+      }
+    }
+    return List.of("No running task has it. Use your own copy.");
+  }
+
+  private static List<String> fetch(SecretSpec spec, String target, Inventory.Placed task) {
+    List<String> notes = new ArrayList<>();
+    if (spec.templating().isPresent()) {
+      notes.add("It is a template. A task has only the result.");
+    }
+    notes.add("If you have no copy, run on " + task.hostname() + ":");
+    notes.add(
+        "  docker exec -u 0 %s cat %s > %3$s || rm %3$s"
+            .formatted(
+                Text.quoted(task.container()),
+                Text.quoted(target.startsWith("/") ? target : "/run/secrets/" + target),
+                file(spec.nameOrEmpty())));
+    return notes;
+  }
+
+  private static String file(String name) {
+    return Text.quoted(name + ".secret");
+  }
+}

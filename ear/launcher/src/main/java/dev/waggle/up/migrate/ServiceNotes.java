@@ -1,0 +1,75 @@
+package dev.waggle.up.migrate;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.constraint.Constraint;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.validation.ImageReference;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The ways in which a copy of a service is not what ran in Docker. */
+final class ServiceNotes {
+  private static final Set<UpdateState> SETTLED =
+      Set.of(UpdateState.COMPLETED, UpdateState.ROLLBACK_COMPLETED);
+
+  private ServiceNotes() {}
+
+  static List<String> of(Service old, Inventory docker) {
+    List<String> notes = new ArrayList<>();
+    for (String expression : Constraints.of(old.spec())) {
+      Optional<Constraint> onId = Constraints.onNodeId(expression);
+      if (onId.isPresent()) {
+        notes.add(
+            Constraints.node(onId.get(), docker).isEmpty()
+                ? "Its constraint " + expression + " names no node of Docker's swarm, and is kept."
+                : "Its constraint %s becomes %s. Change its stack file, too."
+                    .formatted(expression, Constraints.byHostname(expression, docker)));
+      }
+    }
+    if (EngineJson.api().toJson(old.spec()).contains(".Node.ID")) {
+      notes.add("Its template .Node.ID gets other values: each node has a new id.");
+    }
+    if (old.updateStatus().filter(status -> !SETTLED.contains(status.state())).isPresent()) {
+      notes.add("Its update in Docker has not completed. All tasks here get the newest spec.");
+    }
+    Set<String> unknown = new TreeSet<>();
+    collectUnknown(old.spec(), unknown);
+    if (!unknown.isEmpty()) {
+      notes.add("These fields are stored, but have no effect: " + String.join(", ", unknown) + ".");
+    }
+    ImageReference.repository(References.container(old.spec()).imageOrEmpty())
+        .filter(repository -> !repository.startsWith("docker.io/library/"))
+        .ifPresent(
+            repository -> {
+              notes.add(
+                  "No API returns registry credentials. If its image needs them, log in and run:");
+              notes.add("  docker service update --detach --with-registry-auth " + old.name());
+            });
+    return notes;
+  }
+
+  /** A newer Docker has fields that this version does not know, at any depth. */
+  private static void collectUnknown(Object value, Set<String> names) {
+    if (value instanceof Extra extra) {
+      names.addAll(extra.fields().keySet());
+    } else if (value instanceof Optional<?> optional) {
+      optional.ifPresent(present -> collectUnknown(present, names));
+    } else if (value instanceof List<?> list) {
+      list.forEach(element -> collectUnknown(element, names));
+    } else if (value instanceof Record) {
+      for (RecordComponent component : value.getClass().getRecordComponents()) {
+        try {
+          collectUnknown(component.getAccessor().invoke(value), names);
+        } catch (ReflectiveOperationException e) {
+          throw new LinkageError("cannot read " + component, e);
+        }
+      }
+    }
+  }
+}
