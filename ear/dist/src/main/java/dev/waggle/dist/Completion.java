@@ -26,7 +26,7 @@ final class Completion {
         case $wanted in
           "") ;;
           DIR) kind=(-d) ;;
-          FILE) kind=(-f) ;;
+          *FILE) kind=(-f) ;;
           *"|"*) kind=(-W "${wanted//|/ }") ;;
           *) kind=(-W "") ;;
         esac

@@ -77,7 +77,7 @@ record Help(List<Paragraph> paragraphs) {
     return rows().filter(Row::isCommand).toList();
   }
 
-  /** The options that a command's row names, and prose whose first sentence names the command. */
+  /** The options that a command's row names, and the paragraph "Run …" if it names the command. */
   SortedSet<String> optionsOf(Row command) {
     SortedSet<String> options = new TreeSet<>();
     List<String> texts = new ArrayList<>(List.of(command.term(), command.text()));
@@ -85,8 +85,8 @@ record Help(List<Paragraph> paragraphs) {
       rows().map(Row::term).filter(term -> term.startsWith("--")).forEach(texts::add);
     }
     for (Paragraph paragraph : paragraphs) {
-      List<String> first = List.of(paragraph.prose().split("\\. ")[0].split("[ ,]+"));
-      if (first.get(0).equals("Run") && first.contains(command.words().get(0))) {
+      List<String> words = List.of(paragraph.prose().split("[ ,.]+"));
+      if (words.get(0).equals("Run") && words.contains(command.words().get(0))) {
         texts.add(paragraph.prose());
       }
     }

@@ -148,7 +148,7 @@ class DebianIT {
     assertThat(
             root.attempt("runuser -u bob -- env HOME=/home/bob %s docker node ls", HOST).output())
         .contains("permission denied");
-    assertThat(root.run("find /var/cache/waggle /usr/share/waggle ! -user root -o -perm /6022"))
+    assertThat(root.run("find /var/cache/waggle /usr/share/waggle ! -user root -o ! -type l -perm /6022"))
         .isEmpty();
   }
 
