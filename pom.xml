@@ -363,6 +363,8 @@
           <configuration>
             <attachClasses>true</attachClasses>
             <failOnMissingWebXml>false</failOnMissingWebXml>
+            <!-- Else the WAR keeps a class whose source is gone, and the server takes it for a bean. -->
+            <outdatedCheckPath>WEB-INF/</outdatedCheckPath>
             <!-- Each start of a node unpacks the WAR: the libraries in it are compressed already. -->
             <archive><compress>false</compress></archive>
             <webResources>

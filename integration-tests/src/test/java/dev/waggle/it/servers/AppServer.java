@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * An application server, operated with the lines of {@code docs/app-servers.md}. It has another
@@ -104,7 +105,7 @@ abstract class AppServer {
     return machine.run("cat " + logFile());
   }
 
-  /** Runs the action, and waits until the log has one more line with this text. */
+  /** Runs the action, and waits until the log has one more line with a match of this pattern. */
   void untilLogged(String text, Runnable action) {
     long before = logged(text);
     action.run();
@@ -116,7 +117,7 @@ abstract class AppServer {
         .tryAs(0, "cat " + logFile())
         .output()
         .lines()
-        .filter(line -> line.contains(text))
+        .filter(Pattern.compile(text).asPredicate())
         .count();
   }
 

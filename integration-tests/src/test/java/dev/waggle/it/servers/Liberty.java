@@ -70,7 +70,8 @@ final class Liberty extends AppServer {
                             "<property name='%s' value='%s'/>"
                                 .formatted(one.getKey(), one.getValue()))
                     .collect(Collectors.joining())));
-    machine.operate("mv waggle.xml " + DROPIN);
+    // Started or not. Liberty deletes the classes of an application that is removed before that.
+    untilLogged("CWWKZ00(01I|02E|12I)", () -> machine.operate("mv waggle.xml " + DROPIN));
   }
 
   @Override

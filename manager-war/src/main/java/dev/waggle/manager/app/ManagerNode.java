@@ -263,8 +263,16 @@ final class ManagerNode implements AutoCloseable {
    */
   @Override
   public void close() {
+    try {
     console.port().close();
     gate.close();
+    } finally {
+      // A shared server lives on, and the log must not. Its classes may be unreadable by now.
+      closeState();
+    }
+  }
+
+  private void closeState() {
     membership.close();
     history.close();
     home.close();

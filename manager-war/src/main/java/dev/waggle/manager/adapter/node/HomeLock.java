@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -68,6 +69,11 @@ final class HomeLock implements AutoCloseable {
       channel.write(ByteBuffer.wrap(pid.getBytes(US_ASCII)), 0);
       channel.force(true);
       return channel;
+    } catch (OverlappingFileLockException e) {
+      channel.close();
+      throw new HomeRefused(
+          "data directory " + home + " is still held by an earlier deployment: restart the server",
+          e);
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
