@@ -264,8 +264,8 @@ final class ManagerNode implements AutoCloseable {
   @Override
   public void close() {
     try {
-    console.port().close();
-    gate.close();
+      console.port().close();
+      gate.close();
     } finally {
       // A shared server lives on, and the log must not. Its classes may be unreadable by now.
       closeState();
