@@ -133,10 +133,18 @@ class HistoryProjectorTest {
     forced.applied(log.put(web(1)));
     forced.applied(log.put(web(2)));
 
+    // A read waits only some seconds for rows that are still being written.
     List<HistoryRow> all =
-        projector.backwards(Query.of("").build(), HistoryProjectorTest::listed).orThrow();
+        await()
+            .atMost(PATIENCE)
+            .until(
+                () ->
+                    projector
+                        .backwards(Query.of("").build(), HistoryProjectorTest::listed)
+                        .orThrow(),
+                found -> found.size() == 4_100 + 299 + 3);
 
-    assertThat(all).hasSize(4_100 + 299 + 3).startsWith(rows(projector).toArray(HistoryRow[]::new));
+    assertThat(all).startsWith(rows(projector).toArray(HistoryRow[]::new));
     assertThat(projector.backwardsFrom(301, Iterator::next).orThrow()).isEqualTo(all.get(1));
     HistoryQuery rest = HistoryQuery.allBefore(LINE.swarm().value(), all.get(4_000).key().cursor());
     assertThat(projector.backwards(rest, HistoryProjectorTest::listed).orThrow())
