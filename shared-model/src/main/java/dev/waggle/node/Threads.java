@@ -19,10 +19,14 @@ public final class Threads {
    * interrupted it returns at once, with the interrupt flag set.
    */
   public static void end(Duration atMost, Thread... threads) {
-    List<Thread> all = List.of(threads);
-    all.forEach(Thread::interrupt);
+    List.of(threads).forEach(Thread::interrupt);
+    join(atMost, threads);
+  }
+
+  /** Waits for each of them that long at most. */
+  public static void join(Duration atMost, Thread... threads) {
     try {
-      for (Thread thread : all) {
+      for (Thread thread : threads) {
         thread.join(atMost.toMillis());
       }
     } catch (InterruptedException e) {

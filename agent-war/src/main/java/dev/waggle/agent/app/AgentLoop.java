@@ -112,8 +112,11 @@ final class AgentLoop
   /** Ends the agent; the containers run on. */
   @Override
   public void close() {
-    closed = true;
-    Threads.end(END, thread);
+    synchronized (this) {
+      closed = true;
+      thread.interrupt();
+    }
+    Threads.join(END, thread);
   }
 
   private void run() {
@@ -128,11 +131,15 @@ final class AgentLoop
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the agent stops");
     } catch (RuntimeException | Error e) {
-      fault = Optional.of(e);
+      // The interrupt of a stop closes the file that is being read or written.
+      fault = closed ? Optional.empty() : Optional.of(e);
     }
     boolean stops = fault.isEmpty();
-    if (Thread.interrupted()) {
-      LOG.log(Level.DEBUG, "interrupted while busy; still telling the managers that it stops");
+    // An interrupt that came later would end the farewell.
+    synchronized (this) {
+      if (Thread.interrupted()) {
+        LOG.log(Level.DEBUG, "interrupted while busy; still telling the managers that it stops");
+      }
     }
     end(stops ? swarm::stop : swarm, engine, runner); // which ends the engine's watch
     fault.ifPresent(failed);

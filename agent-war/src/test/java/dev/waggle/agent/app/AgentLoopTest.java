@@ -41,6 +41,8 @@ import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +53,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +76,7 @@ class AgentLoopTest {
   @TempDir Path data;
 
   private final List<Error> faults = new CopyOnWriteArrayList<>();
+  private volatile Runnable whileDialing = () -> {};
   private TestManager manager;
   private Engine engine;
   private AgentKeeper loop;
@@ -116,6 +121,7 @@ class AgentLoopTest {
   private AgentPorts.Link dial() {
     Optional<Error> fault = faults.isEmpty() ? Optional.empty() : Optional.of(faults.remove(0));
     fault.ifPresent(AgentLoopTest::raise);
+    whileDialing.run();
     return new AgentPorts.Link(PlainManagers.dial(), TlsInfo.EMPTY);
   }
 
@@ -124,9 +130,13 @@ class AgentLoopTest {
   }
 
   private void join() throws IOException {
+    join("");
+  }
+
+  private void join(String renewal) throws IOException {
     Map<String, Payload> files = new TreeMap<>();
     for (String pem : List.of("cert.pem", "key.pem", "ca.pem")) {
-      files.put(pem, Payload.of(pem.getBytes(StandardCharsets.UTF_8)));
+      files.put(pem, Payload.of((pem + renewal).getBytes(StandardCharsets.UTF_8)));
     }
     byte[] identity = EngineJson.log().toJsonBytes(TestTasks.worker(manager.address()));
     files.put(NodeDirectory.IDENTITY, Payload.of(identity));
@@ -324,6 +334,28 @@ class AgentLoopTest {
     leave();
     await().atMost(BUDGET).until(() -> farewells().size() == 2);
     assertThat(farewells()).endsWith(Farewell.LEAVING);
+  }
+
+  /** An interrupt closes the file that its thread reads or writes. */
+  @Test
+  void a_stop_that_breaks_off_the_agents_work_is_told_all_the_same() throws IOException {
+    join();
+    awaitSession(1);
+    CompletableFuture<Void> busy = new CompletableFuture<>();
+    whileDialing =
+        () -> {
+          busy.complete(null);
+          while (!Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+          }
+          throw new UncheckedIOException(new ClosedByInterruptException());
+        };
+    join("renewed");
+    await().atMost(BUDGET).until(busy::isDone);
+
+    loop.close();
+
+    assertThat(farewells()).containsExactly(Farewell.STOPPING);
   }
 
   @Test
