@@ -83,6 +83,11 @@ final class NodeProcess implements AutoCloseable {
     return started(List.of("--runtime", "process", "--hostname", "java"), options);
   }
 
+  /** The same with its metrics on this address. */
+  static NodeProcess withMetrics(String address) throws IOException {
+    return started(List.of("--runtime", "process", "--hostname", "seen", "--metrics", address), "");
+  }
+
   /** The same in a network namespace of its own, where it may publish ports. Needs root. */
   static NodeProcess isolated(String hostname) throws IOException {
     return started(
