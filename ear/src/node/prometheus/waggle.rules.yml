@@ -35,6 +35,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no session with the leader"
           description: "Run waggle doctor on that machine."
+      # Nodes are Ready and tasks run, even if no packet passes between them.
+      - alert: WaggleNetworkProblem
+        expr: waggle_agent_network_problems > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The overlay networks of {{ $labels.instance }} have a problem"
+          description: "Run waggle doctor on that machine."
+      - alert: WaggleNodeWarns
+        expr: waggle_local_node_warnings > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} warns about its address, its key or a second swarm"
+          description: "See docker info on that machine."
       - alert: WaggleNodesDown
         expr: |
           max by (job) (

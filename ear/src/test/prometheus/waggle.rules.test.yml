@@ -205,3 +205,17 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 20m
         exp_samples: []
+
+  - name: a node that is ready, but has a closed data path and warns
+    interval: 1m
+    input_series:
+      - series: 'waggle_agent_network_problems{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_local_node_warnings{job="waggle",instance="a"}'
+        values: 1x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="WaggleNetworkProblem"}', value: 1}
+          - {labels: '{alertname="WaggleNodeWarns"}', value: 1}

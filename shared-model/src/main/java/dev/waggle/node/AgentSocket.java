@@ -1,5 +1,6 @@
 package dev.waggle.node;
 
+import java.util.List;
 import dev.waggle.dispatch.network.Attach;
 import dev.waggle.model.id.NetworkId;
 import java.nio.file.Path;
@@ -43,8 +44,14 @@ public final class AgentSocket {
    * @param member whether the node is in a swarm
    * @param session whether it has a session with the leader
    * @param tasks how many it keeps
+   * @param troubles what is wrong with its networks, such as a machine that they do not reach
    */
-  public record Condition(Optional<String> notReady, boolean member, boolean session, int tasks) {}
+  public record Condition(Optional<String> notReady, boolean member, boolean session, int tasks, List<String> troubles) {
+    /** Of an agent of which nothing else is known. */
+    public static Condition down(String why) {
+      return new Condition(Optional.of(why), false, false, 0, List.of());
+    }
+  }
 
   /** An attachable network with a local driver, which the engine is to have for a container. */
   public record Provide(NetworkId network) {}

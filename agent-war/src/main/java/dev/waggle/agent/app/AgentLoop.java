@@ -1,5 +1,6 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
@@ -286,7 +287,7 @@ final class AgentLoop
             .with(faults));
     ports
         .condition()
-        .set(new Condition(notReady, member.isPresent(), swarm.hasSession(), tasks.tasks().size()));
+        .set(new Condition(notReady, member.isPresent(), swarm.hasSession(), tasks.tasks().size(), ports.networks().report().map(NetworkReport::troubles).orElse(List.of())));
   }
 
   /** A swarm that was made anew on this node is followed at once. */

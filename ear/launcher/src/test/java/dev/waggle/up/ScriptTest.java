@@ -67,6 +67,16 @@ class ScriptTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"--peer, needs HOST", "--peer a:70000, is not a port", "all, unknown option"})
+  void a_bad_request_to_the_doctor_is_one_line_and_status_2(String option, String line)
+      throws Exception {
+    Ended ended = waggle(List.of(("doctor " + option).split(" ")));
+
+    assertThat(ended.lines()).singleElement().asString().contains(line);
+    assertThat(ended.status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "--apply, import needs --from",
     "--from tcp://a:1, is not unix:///PATH",

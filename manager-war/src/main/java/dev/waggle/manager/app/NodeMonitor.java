@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The collector of what monitoring gets from the parts of a node. Shared by all threads. */
@@ -74,6 +73,7 @@ final class NodeMonitor implements Monitor {
               agent.session()));
     }
     metrics.add(gauge("waggle_agent_tasks", "Tasks that this node keeps.", agent.tasks()));
+    metrics.add(gauge("waggle_agent_network_problems", "Problems of this node's networks, such as a machine that they do not reach.", agent.troubles().size()));
     parts.certificate().ifPresent(own -> metrics.addAll(ofCertificates(own)));
     metrics.addAll(parts.requests());
     metrics.add(
@@ -99,7 +99,7 @@ final class NodeMonitor implements Monitor {
     } catch (IOException | MalformedJsonException e) {
       why = String.valueOf(e.getMessage());
     }
-    return new Condition(Optional.of("the agent does not answer: " + why), false, false, 0);
+    return Condition.down("the agent does not answer: " + why);
   }
 
   private static List<Metric> ofCertificates(NodeCertificate own) {

@@ -13,7 +13,7 @@ public class AgentCondition {
   private static final long HUNG_SECONDS = 30;
 
   private final LongSupplier nanoTime;
-  private volatile Condition current = new Condition(Optional.of("starting"), false, false, 0);
+  private volatile Condition current = Condition.down("starting");
   private volatile long toldAt;
 
   public AgentCondition() {
@@ -32,7 +32,7 @@ public class AgentCondition {
       return told;
     }
     String why = "the agent has made no progress for " + silence + " s: check its disk";
-    return new Condition(Optional.of(why), told.member(), told.session(), told.tasks());
+    return new Condition(Optional.of(why), told.member(), told.session(), told.tasks(), told.troubles());
   }
 
   public void set(Condition condition) {
@@ -42,6 +42,6 @@ public class AgentCondition {
 
   /** Nobody looks after the tasks until it is set again. */
   public void failed(String why) {
-    current = new Condition(Optional.of(why), false, false, 0);
+    current = Condition.down(why);
   }
 }

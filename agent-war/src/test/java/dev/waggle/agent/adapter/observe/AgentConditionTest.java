@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import dev.waggle.node.AgentSocket.Condition;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,7 @@ class AgentConditionTest {
   void a_loop_that_hangs_is_not_ready_until_it_goes_on() {
     AtomicLong nanos = new AtomicLong();
     AgentCondition condition = new AgentCondition(nanos::get);
-    Condition well = new Condition(Optional.empty(), true, true, 3);
+    Condition well = new Condition(Optional.empty(), true, true, 3, List.of());
     condition.set(well);
 
     nanos.set(TimeUnit.SECONDS.toNanos(29));

@@ -48,6 +48,9 @@ record KnownSwarm(
   }
 
   static KnownSwarm read(Path data) {
+    if (Files.exists(data) && !Files.isReadable(data)) {
+      return none(Optional.of("this user may not read " + data));
+    }
     Optional<NodeIdentity> self;
     try {
       self = new NodeDirectory(data).identity();

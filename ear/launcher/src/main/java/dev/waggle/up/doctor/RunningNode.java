@@ -7,6 +7,7 @@ import static dev.waggle.up.doctor.Finding.unknown;
 import static dev.waggle.up.doctor.Finding.warn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.node.AgentSocket;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HttpAnswer;
@@ -86,7 +87,10 @@ final class RunningNode {
           .orElse(List.of())
           .forEach(
               warning ->
-                  findings.add(warn(NODE, warning.replaceFirst("^WARNING: ", ""), docker("info"))));
+                  findings.add(warn(NODE, warning.replaceFirst("^WARNING: ", "").replaceAll("\\s+", " "), docker("info"))));
+      if (!info.swarm().controlAvailable()) {
+        troubles().forEach(trouble -> findings.add(warn(NODE, trouble, log())));
+      }
       if (findings.isEmpty()) {
         findings.add(ok(NODE, "ready, " + part(info.swarm())));
       }
@@ -139,6 +143,19 @@ final class RunningNode {
           fail(NODE, "no session with the leader, so this node gets no tasks", docker("info")));
     }
     return findings;
+  }
+
+  /** What a worker's agent finds wrong with its networks. Only the node's user may query it. */
+  private List<String> troubles() {
+    try {
+      HttpAnswer answer =
+          new LocalHttp(AgentSocket.in(options.data())).post(AgentSocket.CONDITION, "{}", LIMIT);
+      return answer.isSuccess()
+          ? EngineJson.log().fromJson(answer.body(), AgentSocket.Condition.class).troubles()
+          : List.of();
+    } catch (IOException e) {
+      return List.of();
+    }
   }
 
   /** Each node's status has what its own agent found, such as a peer that it cannot reach. */

@@ -134,6 +134,12 @@ class ManagerConditionTest {
   }
 
   @Test
+  void a_node_that_is_ready_but_warns_of_a_second_swarm_shows_that() {
+    LocalSwarm warning = local(State.ACTIVE, "", "n2").withWarnings(List.of("another swarm"));
+    assertThat(lines(withoutLog(warning))).contains("waggle_local_node_warnings 1");
+  }
+
+  @Test
   void without_a_quorum_the_log_runs_and_the_margin_is_negative() {
     reachable = Set.of("a");
     assertThat(as(Role.CANDIDATE).check().failure()).isEmpty();

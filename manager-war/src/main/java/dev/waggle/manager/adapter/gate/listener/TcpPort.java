@@ -63,7 +63,7 @@ final class TcpPort {
           + option
           + " ADDR:PORT";
     }
-    if (error == NO_SUCH_ADDRESS) {
+    if (error == NO_SUCH_ADDRESS || listen.isUnresolved()) {
       return "cannot listen on "
           + listen.getHostString()
           + ": this machine has no such address; choose one that it has with "
