@@ -1,9 +1,9 @@
 package dev.waggle.node;
 
-import java.util.List;
 import dev.waggle.dispatch.network.Attach;
 import dev.waggle.model.id.NetworkId;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -46,7 +46,12 @@ public final class AgentSocket {
    * @param tasks how many it keeps
    * @param troubles what is wrong with its networks, such as a machine that they do not reach
    */
-  public record Condition(Optional<String> notReady, boolean member, boolean session, int tasks, List<String> troubles) {
+  public record Condition(
+      Optional<String> notReady,
+      boolean member,
+      boolean session,
+      int tasks,
+      List<String> troubles) {
     /** Of an agent of which nothing else is known. */
     public static Condition down(String why) {
       return new Condition(Optional.of(why), false, false, 0, List.of());

@@ -1,6 +1,5 @@
 package dev.waggle.agent.app;
 
-import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
@@ -17,6 +16,7 @@ import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentSocket.Condition;
@@ -287,7 +287,13 @@ final class AgentLoop
             .with(faults));
     ports
         .condition()
-        .set(new Condition(notReady, member.isPresent(), swarm.hasSession(), tasks.tasks().size(), ports.networks().report().map(NetworkReport::troubles).orElse(List.of())));
+        .set(
+            new Condition(
+                notReady,
+                member.isPresent(),
+                swarm.hasSession(),
+                tasks.tasks().size(),
+                ports.networks().report().map(NetworkReport::troubles).orElse(List.of())));
   }
 
   /** A swarm that was made anew on this node is followed at once. */

@@ -73,7 +73,11 @@ final class NodeMonitor implements Monitor {
               agent.session()));
     }
     metrics.add(gauge("waggle_agent_tasks", "Tasks that this node keeps.", agent.tasks()));
-    metrics.add(gauge("waggle_agent_network_problems", "Problems of this node's networks, such as a machine that they do not reach.", agent.troubles().size()));
+    metrics.add(
+        gauge(
+            "waggle_agent_network_problems",
+            "Problems of this node's networks, such as a machine that they do not reach.",
+            agent.troubles().size()));
     parts.certificate().ifPresent(own -> metrics.addAll(ofCertificates(own)));
     metrics.addAll(parts.requests());
     metrics.add(

@@ -32,7 +32,8 @@ public class AgentCondition {
       return told;
     }
     String why = "the agent has made no progress for " + silence + " s: check its disk";
-    return new Condition(Optional.of(why), told.member(), told.session(), told.tasks(), told.troubles());
+    return new Condition(
+        Optional.of(why), told.member(), told.session(), told.tasks(), told.troubles());
   }
 
   public void set(Condition condition) {

@@ -2,8 +2,8 @@ package dev.waggle.agent.adapter.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import dev.waggle.node.AgentSocket.Condition;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

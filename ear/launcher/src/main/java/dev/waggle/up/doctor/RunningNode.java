@@ -7,9 +7,9 @@ import static dev.waggle.up.doctor.Finding.unknown;
 import static dev.waggle.up.doctor.Finding.warn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.node.AgentSocket;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.AgentSocket;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import java.io.IOException;
@@ -87,7 +87,11 @@ final class RunningNode {
           .orElse(List.of())
           .forEach(
               warning ->
-                  findings.add(warn(NODE, warning.replaceFirst("^WARNING: ", "").replaceAll("\\s+", " "), docker("info"))));
+                  findings.add(
+                      warn(
+                          NODE,
+                          warning.replaceFirst("^WARNING: ", "").replaceAll("\\s+", " "),
+                          docker("info"))));
       if (!info.swarm().controlAvailable()) {
         troubles().forEach(trouble -> findings.add(warn(NODE, trouble, log())));
       }

@@ -54,7 +54,11 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
             Stream.of(LocalSwarm.State.values())
                 .map(state -> Sample.of("state", state.word(), state == local.state() ? 1 : 0))
                 .toList()));
-    metrics.add(gauge("waggle_local_node_warnings", "Warnings about this node's membership in docker info.", local.warnings().size()));
+    metrics.add(
+        gauge(
+            "waggle_local_node_warnings",
+            "Warnings about this node's membership in docker info.",
+            local.warnings().size()));
     metrics.add(flag("waggle_manager", "1 on a manager.", isManager()));
     metrics.add(
         flag(
