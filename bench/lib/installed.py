@@ -11,6 +11,7 @@ from machines import ROOT, CannotRun, eventually, say
 from report import Results
 from swarms import WAGGLE, WaggleSwarm
 
+ARCHIVES = os.path.join(ROOT, "target", "dist", "*.tar.gz")
 EVENT = "start of a member → first answer to `docker node ls`, "
 
 
@@ -31,16 +32,19 @@ def _restart(swarm: WaggleSwarm, script: str) -> float:
     return time.monotonic() - began
 
 
+def can_run() -> bool:
+    return bool(glob.glob(ARCHIVES)) and not os.environ.get("WAGGLE_HOME")
+
+
 def run(rounds: int) -> Results:
-    archives = glob.glob(os.path.join(ROOT, "target", "dist", "*.tar.gz"))
-    if not archives or os.environ.get("WAGGLE_HOME"):
+    if not can_run():
         raise CannotRun("installed: run make dist first, and do not set WAGGLE_HOME")
     results = Results("an installed node")
     directory = tempfile.mkdtemp(prefix="wbi.")
     script = os.path.join(directory, "bin", "waggle")
     classes = None
     try:
-        _run("tar", "-xf", max(archives, key=os.path.getmtime), "-C", directory, "--strip-components=1")
+        _run("tar", "-xf", max(glob.glob(ARCHIVES), key=os.path.getmtime), "-C", directory, "--strip-components=1")
         classes = _run(script, "prepare").split()[-1]
         with WaggleSwarm(1) as swarm:
             for number in range(rounds):

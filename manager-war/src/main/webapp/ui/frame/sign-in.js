@@ -50,6 +50,7 @@ export function signInBox() {
         </p>
       </div>
       ${command("waggle console")}
+      <p class="muted">In a clone of the repository, the command is bin/waggle.</p>
       <div aria-live="polite">
         ${field({ name: "Link", label: "Link", value: signIn.unused, mono: true }, refusal)}
       </div>

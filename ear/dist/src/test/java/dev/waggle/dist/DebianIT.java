@@ -105,6 +105,8 @@ class DebianIT {
     assertThat(root.refusal("runuser -u bob -- env HOME=/home/bob waggle node"))
         .contains("may not use the Docker Engine");
 
+    assertThat(root.refusal("waggle node --data-dir /home/bob")).contains("belongs to another user");
+
     root.run("docker swarm init --advertise-addr 192.0.2.1");
     String held = root.refusal(node + "--listen 0.0.0.0:2377");
     root.run("docker swarm leave --force");
@@ -224,14 +226,17 @@ class DebianIT {
     root.run(
         """
         echo mine >/var/lib/waggle/monday.backup
+        echo mine >/var/lib/waggle/log/notes
+        docker network create --label dev.waggle.network=a --label dev.waggle.swarm=other theirs
         id=0123456789012345678901234
         docker create --name other.1.$id -l com.docker.swarm.task.id=$id -l com.docker.swarm.node.id=$id busybox true
         """);
 
     assertThat(root.run("apt-get purge -qq -y waggle")).contains("this host is clean");
 
-    assertThat(root.run("ls -A /var/lib/waggle").lines())
-        .containsExactly("monday.backup", "resolv");
+    assertThat(root.run("docker network ls -f label=dev.waggle.network --format '{{.Name}}'")).isEqualTo("theirs");
+    assertThat(root.run("cd /var/lib/waggle; ls -A; ls log").lines())
+        .containsExactly("log", "monday.backup", "resolv", "notes");
     assertThat(root.run(KERNEL + "; pgrep -a 'dnsmasq|java' || true")).isEmpty();
     assertThat(root.run("find /etc /usr /var/cache -name '*waggle*'; find /run/waggle* -type f"))
         .isEmpty();
