@@ -71,6 +71,7 @@ class UnprivilegedServersIT {
 
     machine.docker("swarm init --advertise-addr " + machine.address());
     machine.docker("service create -q --name nap --replicas 2 --no-resolve-image any sleep 600");
+    machine.docker("network create -d overlay --attachable front");
     eventually("the node says what it lacks")
         .until(
             () -> machine.docker("node inspect self -f {{.Status.Message}}").contains("need root"));
