@@ -32,6 +32,9 @@ public final class Paths {
   public static final String PROBE = RAFT + "/probe";
   public static final String SHOWN = RAFT + "/shown";
 
+  /** What a restored manager asks of every node. */
+  public static final String FOLLOWED = V1 + "/followed";
+
   // What a manager asks the leader about its own seat among the voters.
   public static final String SEAT = V1 + "/seat";
   public static final String TAKE_SEAT = SEAT + "/take";
@@ -45,6 +48,9 @@ public final class Paths {
   public static final String SETTINGS = V1 + "/settings";
   public static final String ENLARGE_INGRESS = V1 + "/ingress/enlarge";
   public static final String CLIENTS = V1 + "/clients";
+  public static final String BACKUP = V1 + "/backup";
+  public static final String RESTORE = V1 + "/local/restore";
+  public static final String RESTORE_PARTS = RESTORE + "/parts";
   public static final String OPENAPI = V1 + "/openapi";
   public static final String EXPLAIN = V1 + "/tasks/{id}/explain";
   public static final String EXPLAIN_SERVICE = V1 + "/services/{id}/explain";

@@ -127,6 +127,11 @@ public final class EngineJson {
     return encode(CBOR, out -> forms.of(as).write(value, out));
   }
 
+  /** {@link #toCbor(Object)} into a stream, which stays open. */
+  public void writeCbor(Object value, OutputStream to) throws IOException {
+    write(CBOR, to, out -> write(value, out));
+  }
+
   /** How many bytes {@link #toCbor(Object, Class)} gives. */
   public <T> long cborLength(T value, Class<? super T> as) {
     return length(out -> forms.of(as).write(value, out));

@@ -436,6 +436,8 @@ class EngineJsonTest {
             Map.of(),
             Cluster.Settings.DEFAULT,
             List.of(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     Cluster cluster =
         API.fromJson(

@@ -280,7 +280,7 @@ final class AgentLoop
         new AgentMessage.Heartbeat(
                 tasks.sequence(),
                 tasks.refused(),
-                notReady,
+                notReady.or(tasks::whyNotReady),
                 tasks.beside(),
                 remark.filter(said -> nowMillis() < remarkUntilMillis),
                 ports.networks().report())

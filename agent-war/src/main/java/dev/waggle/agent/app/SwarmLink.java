@@ -14,6 +14,7 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * The loop's side of the session: what the session's threads ask is published here, what they tell
@@ -99,8 +101,13 @@ final class SwarmLink implements AutoCloseable {
 
   /** Begins to keep a session as this member, or goes on with it. */
   void follow(Member member, ManagerClient reached) {
-    Set<ManagerAddress> all = new LinkedHashSet<>(member.identity().managers());
-    all.addAll(rememberedManagers());
+    List<ManagerAddress> remembered = rememberedManagers();
+    Set<ManagerAddress> all = new LinkedHashSet<>();
+    // A manager of an earlier epoch that runs again would keep this node in a useless session.
+    if (remembered.isEmpty() || !isOutdated(member.identity())) {
+      all.addAll(member.identity().managers());
+    }
+    all.addAll(remembered);
     known = List.copyOf(all);
     own =
         member
@@ -122,6 +129,18 @@ final class SwarmLink implements AutoCloseable {
     mail = Optional.of(told);
     session = Optional.of(fresh);
     fresh.start();
+  }
+
+  /** A worker's identity keeps its epoch and managers until the next renewal. */
+  private boolean isOutdated(NodeIdentity identity) {
+    return identity.seat().isEmpty()
+        && store
+            .fence()
+            .filter(
+                held ->
+                    held.swarm().equals(identity.clusterId())
+                        && held.epoch() > identity.epoch().count())
+            .isPresent();
   }
 
   private List<ManagerAddress> rememberedManagers() {
@@ -279,6 +298,13 @@ final class SwarmLink implements AutoCloseable {
    * machine, also where what others are told leads nowhere from here.
    */
   List<ManagerAddress> knownManagers() {
+    Optional<ManagerAddress> restored =
+        hello.flatMap(self -> store.restoredManager(self.nodeId(), highest));
+    return Stream.concat(followedManagers().stream(), restored.stream()).distinct().toList();
+  }
+
+  /** Without a restored manager that has only called: it must not reach this node's containers. */
+  private List<ManagerAddress> followedManagers() {
     Optional<ManagerAddress> here = own;
     return known.stream()
         .map(manager -> here.filter(self -> self.nodeId().equals(manager.nodeId())).orElse(manager))
@@ -333,7 +359,7 @@ final class SwarmLink implements AutoCloseable {
   }
 
   private void standBy() {
-    managers.ifPresent(reached -> reached.standBy(knownManagers()));
+    managers.ifPresent(reached -> reached.standBy(followedManagers()));
   }
 
   private void over() {

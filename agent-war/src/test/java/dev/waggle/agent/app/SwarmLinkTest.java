@@ -12,16 +12,19 @@ import dev.waggle.agent.core.session.Door;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.node.NodeCredentials;
+import dev.waggle.node.RestoredManager;
 import dev.waggle.node.ToldRole;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,6 +166,46 @@ class SwarmLinkTest {
         managers);
 
     assertThat(following.knownManagers()).contains(MANAGER).doesNotContain(told);
+  }
+
+  @Test
+  void a_restored_manager_is_tried_from_its_call_until_its_epoch_is_followed() throws IOException {
+    ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
+    SwarmLink following = following(new OneSession());
+    following.holds(Optional.of(new Fence(TestTasks.SWARM, 1, 1, 1)));
+    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored).write(data);
+    assertThat(following.knownManagers()).containsExactly(MANAGER, restored);
+
+    following.holds(Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1)));
+    assertThat(following.knownManagers()).containsExactly(MANAGER);
+  }
+
+  @Test
+  void a_restored_manager_cannot_reach_the_containers_of_a_node_that_follows_another()
+      throws Exception {
+    ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
+    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored).write(data);
+    List<ManagerAddress> callers = new ArrayList<>();
+    following(
+        new OneSession() {
+          @Override
+          public void standBy(List<ManagerAddress> managers) {
+            callers.addAll(managers);
+          }
+        });
+    onItsWay().run();
+
+    assertThat(callers).contains(MANAGER).doesNotContain(restored);
+  }
+
+  @Test
+  void after_a_restart_the_managers_of_an_earlier_epoch_are_not_tried() {
+    ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
+    LocalTaskStore store = new LocalTaskStore(data);
+    store.putManagers(List.of(restored));
+    store.putFence(Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1)));
+
+    assertThat(following(new OneSession()).knownManagers()).containsExactly(restored);
   }
 
   @Test

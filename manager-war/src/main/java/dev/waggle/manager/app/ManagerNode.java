@@ -25,6 +25,7 @@ import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.RemoteClients;
 import dev.waggle.manager.app.membership.Steps;
+import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.SwarmMembership;
@@ -238,6 +239,10 @@ final class ManagerNode implements AutoCloseable {
 
   Admission admission() {
     return membership.admission();
+  }
+
+  BackupDesk backups() {
+    return membership.backups();
   }
 
   ClientDesk clients() {

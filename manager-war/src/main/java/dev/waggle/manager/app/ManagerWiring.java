@@ -8,6 +8,7 @@ import dev.waggle.manager.adapter.rest.EngineHeaders;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.Forecasts;
 import dev.waggle.manager.app.manager.RequestProposals;
+import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.HostEngine;
@@ -159,6 +160,12 @@ public class ManagerWiring {
   @Singleton
   RootMaker rootMaker() {
     return new Roots(InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  BackupDesk backupDesk() {
+    return node().backups();
   }
 
   @Produces

@@ -13,6 +13,7 @@ import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.Step;
+import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientDesk;
 import dev.waggle.manager.core.cluster.LocalSwarm;
@@ -106,7 +107,7 @@ final class LoopbackNode implements AutoCloseable {
       home = Optional.of(opened);
       ManagerNode made =
           new ManagerNode(config, history(), opened, serving::port, this::stepDone, clock);
-      serving.serve(made.admission());
+      serving.serve(made.admission(), made.backups());
       node = Optional.of(made);
       made.open();
       return this;
@@ -210,6 +211,10 @@ final class LoopbackNode implements AutoCloseable {
 
   Admission admission() {
     return node.orElseThrow().admission();
+  }
+
+  BackupDesk backups() {
+    return node.orElseThrow().backups();
   }
 
   CurrentManager current() {

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.RenewRequest;
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
@@ -28,6 +30,7 @@ final class LoopbackServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private volatile Admission admission;
+  private volatile BackupDesk backups;
 
   LoopbackServer() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
@@ -36,7 +39,8 @@ final class LoopbackServer implements AutoCloseable {
     server.start();
   }
 
-  void serve(Admission by) {
+  void serve(Admission by, BackupDesk desk) {
+    backups = desk;
     admission = by;
   }
 
@@ -78,6 +82,12 @@ final class LoopbackServer implements AutoCloseable {
         return new byte[0];
       case "/waggle/v1/raft/epoch":
         return JSON.toJsonBytes(admission.life(Optional.of(caller(exchange))));
+      case "/waggle/v1/followed":
+        if (body.length == 0) {
+          return JSON.toJsonBytes(backups.followed());
+        }
+        backups.follow(decoded(body, Followed.Call.class));
+        return new byte[0];
       default:
         throw new RejectedException(new ByEngine(EngineKind.NOT_FOUND, "page not found"));
     }

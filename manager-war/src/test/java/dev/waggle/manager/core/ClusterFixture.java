@@ -51,6 +51,8 @@ public final class ClusterFixture implements Clusters.Part {
             Map.of(),
             Cluster.Settings.DEFAULT,
             List.of(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
   }
 

@@ -12,6 +12,7 @@ import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.manager.core.backup.RestoredState;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.cluster.NewNode;
@@ -57,6 +58,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -96,6 +98,7 @@ public final class NetworkedSwarm {
     public boolean runs = true;
     public boolean kernelAnswers = true;
     public boolean locked;
+    public Optional<String> notReady = Optional.empty();
     public NodeFaults faults = NodeFaults.NONE;
     private Optional<SessionId> session = Optional.empty();
     private long applied;
@@ -163,6 +166,15 @@ public final class NetworkedSwarm {
     settle();
   }
 
+  /** All managers are lost, and n1 is restored from this state; its agents still run. */
+  public void restore(ClusterState backup) {
+    leader.closeStreams();
+    RestoredState restored = new RestoredState(backup, context.wallClock());
+    long epoch = restored.epoch(0, context.wallClock());
+    leader = leaderOf(restored.with(newNode("n1", Role.MANAGER), epoch, Set.of(), context));
+    settle();
+  }
+
   /** Nothing commits after so many entries, until there is a new leader. */
   public void losesMajorityAfter(int entries) {
     entriesLeft = entries;
@@ -207,7 +219,7 @@ public final class NetworkedSwarm {
                 new Heartbeat(
                         Long.MAX_VALUE,
                         Optional.empty(),
-                        Optional.empty(),
+                        agent.notReady,
                         List.of(),
                         Optional.empty(),
                         agent.report.map(report -> report.withApplied(agent.applied)))

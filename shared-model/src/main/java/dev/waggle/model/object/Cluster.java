@@ -77,6 +77,8 @@ public record Cluster(
    * @param settings settings of our own
    * @param clients who has got a certificate for the API, the oldest first
    * @param unlockHandover how far the newest unlock key is on its way to the operator
+   * @param backedUpAt when the last backup was taken. An older leader drops it, which is harmless
+   * @param restoration present if the swarm was restored from a backup
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -93,7 +95,9 @@ public record Cluster(
       Map<String, Long> removedNodes,
       Settings settings,
       List<RemoteClient> clients,
-      Optional<UnlockHandover> unlockHandover)
+      Optional<UnlockHandover> unlockHandover,
+      Optional<Instant> backedUpAt,
+      Optional<Restoration> restoration)
       implements ClusterBookkeepingBuilder.With {
     public Bookkeeping {
       removedNodes = Copies.of(removedNodes);
@@ -184,6 +188,15 @@ public record Cluster(
       return "UnlockHandover[***]";
     }
   }
+
+  /**
+   * The last restore. No older manager can lead before it is over, unless one is promoted.
+   *
+   * @param takenAt when its backup was taken
+   * @param restoredAt empty until the restored manager has led
+   * @param holding whether nothing is decided about tasks, because nodes have not rejoined yet
+   */
+  public record Restoration(Instant takenAt, Optional<Instant> restoredAt, boolean holding) {}
 
   /**
    * Settings that the reference system does not have.

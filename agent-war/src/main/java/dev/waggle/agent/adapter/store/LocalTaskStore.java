@@ -11,6 +11,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.AgentDirectory.KeptFence;
 import dev.waggle.node.AgentDirectory.KeptManagers;
+import dev.waggle.node.RestoredManager;
 import dev.waggle.node.ToldRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,6 +51,7 @@ public final class LocalTaskStore {
   private static final String MANAGERS = AgentDirectory.MANAGERS;
   private static final String RUNTIME = "runtime.json";
 
+  private final Path data;
   private final Path directory;
   private final Path tasks;
   private final AgentDirectory fences;
@@ -66,6 +68,7 @@ public final class LocalTaskStore {
    * @param data the node's data directory
    */
   public LocalTaskStore(Path data) {
+    this.data = data;
     this.directory = data.resolve(AgentDirectory.NAME);
     this.tasks = directory.resolve(AgentDirectory.TASKS);
     this.fences = new AgentDirectory(data);
@@ -174,6 +177,11 @@ public final class LocalTaskStore {
     return read(directory.resolve(MANAGERS), KeptManagers.class)
         .map(KeptManagers::managers)
         .orElse(List.of());
+  }
+
+  /** The restored manager that has called this node, until the node follows it; any thread. */
+  public Optional<ManagerAddress> restoredManager(NodeId self, Optional<Fence> held) {
+    return RestoredManager.read(data, self, held).map(RestoredManager::manager);
   }
 
   public void putManagers(List<ManagerAddress> managers) {

@@ -44,6 +44,10 @@ public final class NodeTasks {
 
   private final SortedMap<TaskId, TaskRunner> runners = new TreeMap<>();
   private final Set<TaskId> strays = new TreeSet<>();
+
+  /** Tasks of an earlier epoch that the present one does not know. */
+  private final Set<TaskId> ofEarlierEpoch = new TreeSet<>();
+
   private final Orphans orphans = new Orphans();
   private final StatusOutbox outbox = new StatusOutbox();
   private final FollowedEpoch followed = new FollowedEpoch();
@@ -185,6 +189,7 @@ public final class NodeTasks {
     TaskRunner runner = runners.get(task);
     if (runner != null && runner.finished(action, outcome, now, effects, outbox)) {
       runners.remove(task);
+      ofEarlierEpoch.remove(task);
       outbox.forget(task);
       effects.add(new Effect.Forget(task));
       AssignedTask again = work.tasks().get(task);
@@ -255,6 +260,13 @@ public final class NodeTasks {
     return followed.only(work.highest(), now.millis());
   }
 
+  /** Why this node wants no task: the leader may give out the addresses and ports of these. */
+  public Optional<String> whyNotReady() {
+    return ofEarlierEpoch.stream().anyMatch(runners::containsKey)
+        ? Optional.of("the node is stopping containers that the restored swarm does not know")
+        : Optional.empty();
+  }
+
   /** What is to be told to the managers. */
   public StatusOutbox outbox() {
     return outbox;
@@ -305,6 +317,9 @@ public final class NodeTasks {
     List<Effect> effects = new ArrayList<>();
     if (!taken.work().highest().equals(work.highest())) {
       effects.add(new Effect.StoreFence(taken.work().highest()));
+    }
+    if (!taken.work().highest().map(Fence::epoch).equals(work.highest().map(Fence::epoch))) {
+      ofEarlierEpoch.addAll(taken.withdrawn());
     }
     work = taken.work();
     followed.led();

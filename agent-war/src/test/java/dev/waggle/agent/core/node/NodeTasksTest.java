@@ -239,6 +239,21 @@ class NodeTasksTest {
   }
 
   @Test
+  void a_node_is_not_ready_while_it_stops_what_a_new_epoch_does_not_know() {
+    run();
+    Fence restored = new Fence(fence(1, 5).swarm(), 7, 1, 1);
+    node.assigned(new AssignmentSet(restored, 1, List.of(), List.of(), List.of()), now());
+    assertThat(node.whyNotReady()).isPresent();
+
+    finish(new TaskAction.Remove(), StepOutcome.done());
+    assertThat(node.whyNotReady()).isEmpty();
+    node = new NodeTasks(Optional.empty(), List.of());
+    run();
+    set();
+    assertThat(node.whyNotReady()).isEmpty();
+  }
+
+  @Test
   void after_a_restart_nothing_is_stopped_or_started_until_a_complete_set_has_come() {
     LocalTask running = local(1, TaskState.RUNNING, TaskState.RUNNING);
     LocalTask ready = local(2, TaskState.RUNNING, TaskState.READY);

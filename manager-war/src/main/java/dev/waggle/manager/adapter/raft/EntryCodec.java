@@ -9,6 +9,8 @@ import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.StoredObject;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +57,12 @@ public final class EntryCodec {
     return payloadBytes(snapshot) > MUCH_PAYLOAD
         ? EngineJson.log().toCborBehind(format, snapshot)
         : withFormat(format, EngineJson.log().toCbor(snapshot));
+  }
+
+  /** The same bytes into a stream, so that they are never in memory as a whole. */
+  public static void write(Snapshot snapshot, OutputStream to) throws IOException {
+    to.write(formatOf(snapshot.objects().stream()));
+    EngineJson.log().writeCbor(snapshot, to);
   }
 
   private static long payloadBytes(Snapshot snapshot) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.backup.BackupResource;
 import dev.waggle.manager.adapter.rest.console.ApplyResource;
 import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
@@ -72,6 +73,7 @@ public class EngineApiApplication extends Application {
         PastResource.class,
         SettingsResource.class,
         ClientsResource.class,
+        BackupResource.class,
         ApplyResource.class,
         PlanResource.class,
         WhatIfResource.class,

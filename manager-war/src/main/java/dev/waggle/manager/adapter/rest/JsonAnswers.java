@@ -4,6 +4,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.StreamingOutput;
 import java.util.Map;
 
 /**
@@ -14,7 +15,7 @@ public final class JsonAnswers implements ContainerResponseFilter {
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     Object answer = response.getEntity();
-    if (answer != null && !(answer instanceof byte[])) {
+    if (answer != null && !(answer instanceof byte[] || answer instanceof StreamingOutput)) {
       response.setEntity(new JsonBody(plain(answer)), null, MediaType.APPLICATION_JSON_TYPE);
     }
   }

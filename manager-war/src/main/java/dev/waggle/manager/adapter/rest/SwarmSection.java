@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.backup.RestoreHold;
 import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.ManagerView;
@@ -73,6 +74,7 @@ public class SwarmSection {
     if (managers == 2) {
       warn(section, ManagerNodes.TWO_MANAGERS_WARNING);
     }
+    RestoreHold.warning(state).ifPresent(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
     OutdatedUsers.warnings(state, Instant.now()).forEach(warning -> warn(section, warning));

@@ -283,7 +283,7 @@ public final class JoinClient {
   /** The form of every error of the API. */
   private record ErrorAnswer(String message) {}
 
-  private static String message(ManagerCall.Answer answer) {
+  static String message(ManagerCall.Answer answer) {
     String told = "";
     try {
       told = JSON.fromJson(answer.body(), ErrorAnswer.class).message();

@@ -45,6 +45,17 @@ final class ManagerCall {
     this.limit = limit;
   }
 
+  private ManagerCall(ManagerCall other, String manager) {
+    this.client = other.client;
+    this.manager = manager;
+    this.limit = other.limit;
+  }
+
+  /** A call to another address, with the same HTTP client. */
+  ManagerCall at(String address) {
+    return new ManagerCall(this, address);
+  }
+
   /**
    * An answer.
    *

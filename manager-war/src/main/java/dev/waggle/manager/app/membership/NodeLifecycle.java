@@ -3,6 +3,8 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.node.PendingJoin;
+import dev.waggle.manager.app.backup.Backups;
+import dev.waggle.manager.core.backup.RestoredState;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -10,6 +12,8 @@ import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.id.NodeId;
@@ -35,6 +39,10 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   private static final Logger LOG = System.getLogger(NodeLifecycle.class.getName());
   private static final long JOIN_SECONDS = 20;
   private static final long CHANGE_SECONDS = 60;
+  private static final long RESTORE_SECONDS = 240;
+  private static final Rejection RESTORE_TIMEOUT =
+      Rejection.unavailable(
+          "The restore has not ended yet, and continues. \"docker info\" shows the result.");
 
   /** Looks between two attempts to open what has failed for long. */
   private static final int SELDOM = 12;
@@ -280,6 +288,29 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
       LOG.log(Level.WARNING, "the swarm is initialized, but this node cannot run tasks yet");
     }
     return founder;
+  }
+
+  /** Restores in turn with init, join and leave. */
+  Backups.Restorer restorer(SwarmRestore restore, Runnable then) {
+    return new Backups.Restorer() {
+      @Override
+      public void requireEmpty() {
+        requireInactive();
+      }
+
+      @Override
+      public RestoreReport restore(RestoredState backup, RestoreRequest request) {
+        Future<RestoreReport> done =
+            thread.submit(
+                () -> {
+                  requireInactive();
+                  return restore.restore(backup, request);
+                });
+        RestoreReport report = await(done, RESTORE_SECONDS, RESTORE_TIMEOUT);
+        then.run();
+        return report;
+      }
+    };
   }
 
   @Override

@@ -10,9 +10,13 @@ import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.PeerRule;
+import dev.waggle.manager.app.backup.Backups;
+import dev.waggle.manager.app.backup.Rejoin;
+import dev.waggle.manager.app.backup.RestoreCalls;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.LiveViews;
 import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.view.ViewSource;
@@ -44,6 +48,8 @@ public final class NodeMembership implements AutoCloseable {
   private final NodeLifecycle lifecycle;
   private final EpochWatch epochs;
   private final Renewal renewal;
+  private final RestoreCalls calls;
+  private final Backups backups;
 
   /**
    * Makes the parts; opens nothing and begins no thread yet.
@@ -96,6 +102,11 @@ public final class NodeMembership implements AutoCloseable {
                     runtime, addresses::now, addresses::isGone, admission, seats::moved)),
             new AgentReadiness(new AgentDirectory(home.directory())),
             thread);
+    this.calls = new RestoreCalls(runtime.current(), runtime::identity, runtime::heldTls);
+    this.backups =
+        new Backups(
+            lifecycle.restorer(new SwarmRestore(runtime, addresses, leadership), calls::poll),
+            new Rejoin(home, runtime::heldTls));
     RoleSwitch roles = new RoleSwitch(runtime, promotion);
     this.renewal =
         new Renewal(
@@ -188,9 +199,20 @@ public final class NodeMembership implements AutoCloseable {
    */
   public void start(Optional<SwarmJoinRequest> join) {
     lifecycle.resume(join);
-    thread.scheduleWithFixedDelay(lifecycle::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+    thread.scheduleWithFixedDelay(this::poll, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     renewal.start();
     epochs.start();
+  }
+
+  private void poll() {
+    lifecycle.look();
+    backups.poll();
+    calls.poll();
+  }
+
+  /** Backup and restore. */
+  public BackupDesk backups() {
+    return backups;
   }
 
   /** Init, join and leave. */
@@ -264,5 +286,6 @@ public final class NodeMembership implements AutoCloseable {
     renewal.close();
     epochs.close();
     lifecycle.close();
+    calls.close();
   }
 }

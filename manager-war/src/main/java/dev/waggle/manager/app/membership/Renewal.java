@@ -14,6 +14,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.NodeCredentials;
+import dev.waggle.node.RestoredManager;
 import dev.waggle.node.Threads;
 import dev.waggle.node.ToldRole;
 import java.lang.System.Logger;
@@ -350,8 +351,11 @@ final class Renewal implements AutoCloseable {
    * all be gone: its agent knows those of today.
    */
   private List<ManagerAddress> inTurn(NodeIdentity self) {
+    Optional<ManagerAddress> restored =
+        RestoredManager.read(runtime.home().directory(), self.nodeId(), agent.fence())
+            .map(RestoredManager::manager);
     Stream<ManagerAddress> today =
-        agent.managers().stream()
+        Stream.concat(restored.stream(), agent.managers().stream())
             .filter(manager -> self.seat().isEmpty() && !manager.nodeId().equals(self.nodeId()));
     Stream<ManagerAddress> others = Stream.concat(today, self.otherManagers().stream()).distinct();
     Stream<ManagerAddress> own =

@@ -53,6 +53,8 @@ final class NewObjects {
         Map.of(),
         Cluster.Settings.DEFAULT,
         List.of(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

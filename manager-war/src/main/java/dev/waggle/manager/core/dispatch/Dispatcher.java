@@ -47,6 +47,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private final NodeReports reports = new NodeReports();
   private final WriteBudget budget = new WriteBudget();
   private final HalfAlive halfAlive = new HalfAlive(sessions, liveness);
+  private final RejoinBarrier barrier = new RejoinBarrier();
   private long term;
   private long termSinceMillis;
   private long nowMillis;
@@ -98,6 +99,10 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       Optional<Rejection> refusal = refusal(hello, context);
       if (refusal.isPresent()) {
         return Verdict.refused(refusal.get());
+      }
+      if (!barrier.admits(draft.state(), node.get())) {
+        liveness.heard(hello.nodeId(), context.clusterMillis());
+        return Verdict.refused(RejoinBarrier.WAIT);
       }
       NodeRegistration.register(draft, node.get(), hello, address, context);
       SessionId id = new SessionId(context.freshId());

@@ -6,6 +6,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Node.ProbeTarget;
 import dev.waggle.model.object.NodeState;
+import dev.waggle.model.spec.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.TreeSet;
  *   <li>late → Down: the kernel answers, and grace is over without a heartbeat; ten times grace if
  *       the agent said that it stops, or the node that it is starting
  *   <li>late → Down: probes never told anything, and three heartbeat periods are over
+ *   <li>late → Down: a worker has not rejoined a restored swarm within ten times grace; probes do
+ *       not shorten that
  *   <li>late → late: a manager says that it is locked, which begins its grace anew
  *   <li>late → heard: a heartbeat
  * </ul>
@@ -131,7 +134,7 @@ final class NodeLiveness {
           found.add(node.id());
         }
         boolean isLate = nowMillis - watch.beatMillis() >= timeouts.late();
-        if (isLate && beginsToStart(node, watch)) {
+        if (isLate && !NodeStanding.isAwaited(node) && beginsToStart(node, watch)) {
           starting.add(node.id());
         } else if (isLate) {
           verdict(node, watch, quorum, suspicious, nowMillis)
@@ -174,6 +177,14 @@ final class NodeLiveness {
 
   private Optional<String> verdict(
       Node node, Watch watch, ProbeQuorum quorum, boolean suspicious, long nowMillis) {
+    // A firewall may drop the probes of a restored manager, whose address is new.
+    if (NodeStanding.isAwaited(node) && node.role() == Role.WORKER) {
+      long waited = nowMillis - stoppedMillis(node).orElse(nowMillis);
+      return waited >= timeouts.stoppedMillis()
+              && nowMillis - watch.beatMillis() >= timeouts.hungMillis()
+          ? Optional.of("the node has not rejoined within " + seconds(waited) + " of the restore")
+          : Optional.empty();
+    }
     long silence = nowMillis - watch.signMillis();
 
     // Probes that were not sent, or whose results are late, say nothing against the machine.

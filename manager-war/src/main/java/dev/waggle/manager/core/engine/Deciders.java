@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.engine;
 
 import dev.waggle.manager.core.allocate.Allocator;
+import dev.waggle.manager.core.backup.RestoreHold;
 import dev.waggle.manager.core.cluster.Promotion;
 import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.decision.Decider;
@@ -28,13 +29,22 @@ public final class Deciders {
 
   /** From who is there, to what should exist, to where it runs, to what may be forgotten. */
   public static List<Decider> inOrder(Dispatcher dispatcher) {
+    return inOrder(dispatcher, dispatcher::isSettled);
+  }
+
+  /**
+   * @param isSettled whether the scheduler may begin; the simulation plants a mistake there
+   */
+  public static List<Decider> inOrder(Dispatcher dispatcher, Predicate<ClusterState> isSettled) {
     List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
-    all.addAll(
-        ofTasks(
-            new ConstraintEnforcer(),
-            new Allocator(dispatcher.releases()),
-            dispatcher::takesTasks,
-            dispatcher::isSettled));
+    all.add(
+        new RestoreHold(
+            ofTasks(
+                new ConstraintEnforcer(),
+                new Allocator(dispatcher.releases()),
+                dispatcher::takesTasks,
+                isSettled),
+            dispatcher::takesTasks));
     all.add(new PayloadReaper());
     all.add(new SessionExpiry());
     return List.copyOf(all);

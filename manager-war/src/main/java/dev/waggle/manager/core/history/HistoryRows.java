@@ -36,6 +36,12 @@ import java.util.TreeMap;
  * managers know of an object makes no row.
  */
 public final class HistoryRows {
+  /** What has changed, in the swarm's row of a backup. */
+  public static final String BACKED_UP = "backup taken";
+
+  /** The same of a restore; the backup's time follows. */
+  public static final String RESTORED = "restored from the backup of ";
+
   private final Applied applied;
 
   /** What tasks were made from may go with the last of them, in the same entry. */
@@ -266,6 +272,14 @@ public final class HistoryRows {
       words.add("root rotation ended");
     }
     words.add(old.settings().equals(now.settings()) ? "" : "settings");
+    if (now.backedUpAt().isPresent() && !now.backedUpAt().equals(old.backedUpAt())) {
+      words.add(BACKED_UP);
+    }
+    if (old.restoration().filter(begun -> begun.restoredAt().isEmpty()).isPresent()) {
+      now.restoration()
+          .filter(done -> done.restoredAt().isPresent())
+          .ifPresent(done -> words.add(RESTORED + done.takenAt()));
+    }
     List<RemoteClient> known = old.clients().stream().map(RemoteClient::withoutRoot).toList();
     now.clients().stream()
         .filter(client -> !known.contains(client.withoutRoot()))

@@ -21,7 +21,15 @@ public final class NodeStanding {
   /** Stored, too: by it any leader knows that the wait for this start has begun. */
   public static final String STARTING = "the node is starting, its tasks run on";
 
+  /** Stored, too: the node has had no session since the swarm was restored from a backup. */
+  public static final String AWAITED = "the swarm was restored, and waits for this node to rejoin";
+
   private NodeStanding() {}
+
+  /** It may run tasks, and use addresses, that the restored swarm does not know. */
+  public static boolean isAwaited(Node node) {
+    return node.status().message().filter(AWAITED::equals).isPresent();
+  }
 
   /** It was killed, and has announced its next start. */
   public static boolean isStarting(Node node) {

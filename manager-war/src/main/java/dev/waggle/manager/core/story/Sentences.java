@@ -2,6 +2,7 @@ package dev.waggle.manager.core.story;
 
 import dev.waggle.manager.core.history.ChangedPart;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.HistoryRows;
 import dev.waggle.manager.core.history.TaskRow;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +21,7 @@ record Sentences(NodeNames names) {
       case "service" -> service(row, name);
       case "node" -> node(row, names.of(row.id()));
       case "session" -> session(row, name);
-      case "swarm" -> did(row, verb(row), "the swarm") + parts(row);
+      case "swarm" -> swarm(row);
       default -> did(row, verb(row), row.type() + " " + name) + because(row.facts().message());
     };
   }
@@ -34,6 +35,18 @@ record Sentences(NodeNames names) {
       case "service" -> ownDoing && (state.endsWith("paused") || state.equals("rollback_started"));
       default -> false;
     };
+  }
+
+  private String swarm(HistoryRow row) {
+    String changed = row.facts().changed().orElse("");
+    if (changed.equals(HistoryRows.BACKED_UP)) {
+      return did(row, "backed up", "the swarm");
+    }
+    return changed.startsWith(HistoryRows.RESTORED)
+        ? did(row, "restored", "the swarm")
+            + " from the backup of "
+            + changed.substring(HistoryRows.RESTORED.length())
+        : did(row, verb(row), "the swarm") + parts(row);
   }
 
   private String service(HistoryRow row, String name) {

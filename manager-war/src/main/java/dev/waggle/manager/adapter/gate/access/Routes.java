@@ -166,6 +166,9 @@ public final class Routes {
           new Row("GET", Paths.EPOCH, Open.FORMER_NODES, Served.HERE),
           new Row("*", Paths.RAFT + "/**", Open.PEERS, Served.HERE),
           new Row("*", Paths.SEAT + "/**", Open.PEERS, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.FOLLOWED, Open.PEERS, Served.AT_ONCE),
+          // It holds the CA's key, which outlasts any client's certificate or console session.
+          new Row("*", Paths.BACKUP + "/**", Open.PEERS, Served.AT_LEADER),
           new Row("*", Paths.V1 + "/local/**", Open.LOCAL, Served.HERE),
           new Row("GET", Paths.OPENAPI, Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE, Console.VIEWER),

@@ -6,6 +6,7 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.TEXT;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
+import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.ManagerLife;
@@ -24,9 +25,13 @@ import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.schedule.PlacementReport;
 import dev.waggle.manager.core.story.Story;
+import dev.waggle.model.api.BackupPart;
+import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.object.Cluster;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +45,7 @@ final class WaggleOperations {
     history(api);
     operating(api);
     clients(api);
+    backups(api);
     api.section(
         "Internal", "Requests from nodes to managers, with a node certificate. Not for clients.");
     membership(api);
@@ -135,6 +141,27 @@ final class WaggleOperations {
         .answersNothing(204);
   }
 
+  private static void backups(OpenApi api) {
+    api.post(
+            Paths.BACKUP,
+            "takeBackup",
+            "Sends an encrypted backup of the swarm. Without a Passphrase it is encrypted with the unlock key. A client certificate does not permit this.")
+        .takes(BackupRequest.class)
+        .sends("application/octet-stream", Shapes.BYTES, "The file for waggle restore.");
+    api.post(
+            Paths.RESTORE_PARTS,
+            "sendBackup",
+            "Sends the next part of a backup to a node that is in no swarm. It needs the API socket.")
+        .takes(BackupPart.class)
+        .answersNothing(204);
+    api.post(
+            Paths.RESTORE,
+            "restoreBackup",
+            "Restores the swarm from the parts that were sent. It needs the API socket.")
+        .takes(RestoreRequest.class)
+        .answers(RestoreReport.class);
+  }
+
   private static void membership(OpenApi api) {
     api.get(Paths.ROOT, "showRoot", "Shows the root certificate. It needs no authentication.")
         .answers(RootAnswer.class);
@@ -159,6 +186,11 @@ final class WaggleOperations {
             "showEpoch",
             "Shows this manager's epoch, which --force-new-cluster changes.")
         .answers(ManagerLife.class);
+    api.get(Paths.FOLLOWED, "showFollowed", "Shows which managers this node follows.")
+        .answers(Followed.class);
+    api.post(Paths.FOLLOWED, "followRestored", "Tells this node the address of a restored manager.")
+        .takes(Followed.Call.class)
+        .answersNothing(204);
     api.get(Paths.PROBE, "probeMachine", "Checks whether this manager can reach a machine.")
         .text("address", "Host and port.")
         .answers(ProbeAnswer.class);

@@ -59,6 +59,9 @@ class ClientGuardTest {
       for (String path :
           List.of(
               Paths.CLIENTS,
+              Paths.BACKUP,
+              Paths.RESTORE,
+              Paths.FOLLOWED,
               Paths.RENEW,
               Paths.SESSION,
               Paths.CALL,

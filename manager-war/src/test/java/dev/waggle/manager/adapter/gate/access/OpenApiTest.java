@@ -110,8 +110,8 @@ class OpenApiTest {
                 described.keySet().stream()
                     .noneMatch(request -> row.fits(method(request), segments(request))))
         .extracting(row -> String.join("/", row.path()))
-        .as("the page's files, and rows that only keep a path from the network")
-        .containsExactly("", "ui", "waggle/v1/local");
+        .as("the page's files")
+        .containsExactly("", "ui");
     for (Field constant : Paths.class.getFields()) {
       String part = (String) constant.get(null);
       assertThat(document.get("paths").fieldNames())

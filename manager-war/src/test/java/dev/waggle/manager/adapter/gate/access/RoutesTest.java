@@ -59,6 +59,9 @@ class RoutesTest {
       GET    /waggle/v1/clients                   administrator L
       DELETE /waggle/v1/clients/x                 administrator L
       POST   /waggle/v1/clients                   none          -
+      POST   /waggle/v1/backup                    none          -
+      POST   /waggle/v1/local/restore             none          -
+      POST   /waggle/v1/followed                  none          -
       GET    /services/x                          administrator L
       POST   /services/x/update                   administrator L
       POST   /nodes/x/update                      administrator L

@@ -1,0 +1,57 @@
+package dev.waggle.up.backup;
+
+import dev.waggle.model.api.RestoreReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What {@code waggle restore} prints: the result, and what to do about each node. */
+final class RestoreText {
+  private RestoreText() {}
+
+  static String of(RestoreReport report, Instant takenAt) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "The swarm is restored as of %s: %s, %s, %s."
+            .formatted(
+                takenAt,
+                count(report.services(), "service"),
+                count(report.secrets(), "secret"),
+                count(report.configs(), "config")));
+    lines.add("This node is its only manager, at " + report.addr() + ".");
+    if (!report.nodes().isEmpty()) {
+      lines.add("");
+      report.nodes().forEach(node -> lines.add("  " + line(node)));
+      lines.add("");
+      lines.add(
+          "No task starts until each node has rejoined or is Down. docker node ls shows the progress.");
+    }
+    if (report.nodes().stream().anyMatch(node -> !node.manager() && node.problem().isPresent())) {
+      lines.add(
+          "On a worker that runs but was not reached, run within five minutes: waggle rejoin "
+              + report.addr());
+      lines.add(
+          "Remove a worker that is lost, so that the swarm does not wait for it: docker node rm ID");
+    }
+    if (report.nodes().stream().anyMatch(RestoreReport.Found::manager)) {
+      lines.add("Never start an old manager with its data again. Remove it: docker node rm ID");
+    }
+    if (report.autolock()) {
+      lines.add(
+          "Autolock is on, with the key of the backup's time. Save it now: docker swarm unlock-key");
+    }
+    return String.join("\n", lines) + "\n";
+  }
+
+  private static String line(RestoreReport.Found node) {
+    String state =
+        node.problem()
+            .map(why -> node.manager() ? "an old manager" : "not reached (" + why + ")")
+            .orElse("rejoins in about a minute");
+    return node.id() + "  " + node.hostname() + ": " + state;
+  }
+
+  private static String count(long number, String thing) {
+    return number + " " + thing + (number == 1 ? "" : "s");
+  }
+}

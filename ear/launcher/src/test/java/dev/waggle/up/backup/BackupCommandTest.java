@@ -1,0 +1,120 @@
+package dev.waggle.up.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.model.spec.Payload;
+import dev.waggle.node.backup.BackupHeader;
+import dev.waggle.node.backup.BackupWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands against a socket that sends prepared bytes. */
+class BackupCommandTest {
+  private static final String SECRET = "correct horse";
+
+  @TempDir Path dir;
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+  private BackupCommand command() throws IOException {
+    Path secret = Files.writeString(dir.resolve("secret"), SECRET + "\r\nmore\n");
+    return new BackupCommand(
+        new NodeSocket(dir.resolve("s")),
+        new Passphrase(Optional.of(secret.toString())),
+        new PrintStream(printed, true, UTF_8));
+  }
+
+  private static byte[] backup(int length) throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    BackupWriter writer =
+        new BackupWriter(
+            file, new BackupHeader(false, 1, Payload.of(new byte[16]), Instant.EPOCH), SECRET);
+    writer.write(new byte[length]);
+    writer.finish();
+    return file.toByteArray();
+  }
+
+  /** Responds to one request with these bytes as a chunk, and hangs up. */
+  private CompletableFuture<Void> responds(String status, byte[] body) throws IOException {
+    Files.deleteIfExists(dir.resolve("s"));
+    ServerSocketChannel server =
+        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+            .bind(UnixDomainSocketAddress.of(dir.resolve("s")));
+    return CompletableFuture.runAsync(
+        () -> {
+          try (server;
+              SocketChannel client = server.accept()) {
+            InputStream in = Channels.newInputStream(client);
+            int last;
+            do {
+              last = in.read();
+            } while (last >= 0 && last != '}');
+            OutputStream out = Channels.newOutputStream(client);
+            out.write(
+                "HTTP/1.1 %s\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n"
+                    .formatted(status, body.length)
+                    .getBytes(UTF_8));
+            out.write(body);
+            out.write("\r\n0\r\n\r\n".getBytes(UTF_8));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  @Test
+  void only_a_complete_backup_replaces_the_last_one() throws Exception {
+    Path file = dir.resolve("backup");
+    byte[] first = backup(200_000);
+    CompletableFuture<Void> sent = responds("200 OK", first);
+    command().backup(file, false);
+    sent.join();
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+    sent = responds("200 OK", Arrays.copyOf(backup(300_000), 250_000));
+    assertThatThrownBy(() -> command().backup(file, false)).hasMessageContaining("incomplete");
+    sent.join();
+    sent = responds("503 No", "{\"message\":\"no leader\"}".getBytes(UTF_8));
+    assertThatThrownBy(() -> command().backup(file, false)).hasMessage("no leader");
+    sent.join();
+
+    assertThat(file).hasBinaryContent(first);
+    assertThat(dir).isDirectoryNotContaining("glob:**.part");
+    command().check(file);
+    assertThat(printed.toString(UTF_8)).contains("is an intact backup of 1970");
+  }
+
+  @Test
+  void another_file_is_not_overwritten() {
+    assertThatThrownBy(() -> command().backup(dir.resolve("secret"), false))
+        .hasMessageContaining("exists and is not a backup");
+  }
+
+  @Test
+  void a_truncated_file_is_refused_before_the_node_is_asked() throws IOException {
+    Path file = Files.write(dir.resolve("backup"), Arrays.copyOf(backup(100), 120));
+
+    assertThatThrownBy(() -> command().restore(file, name -> Optional.empty()))
+        .hasMessageContaining("truncated");
+  }
+}

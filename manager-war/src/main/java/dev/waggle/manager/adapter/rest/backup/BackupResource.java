@@ -1,0 +1,85 @@
+package dev.waggle.manager.adapter.rest.backup;
+
+import dev.waggle.dispatch.Followed;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.model.api.BackupPart;
+import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.api.RestoreRequest;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+
+/** Backup and restore, and what a restored manager asks of the nodes. */
+@RestResource
+@Path("/")
+public class BackupResource {
+  private final Proposals proposals;
+  private final BackupDesk desk;
+
+  @Inject
+  public BackupResource(Proposals proposals, BackupDesk desk) {
+    this.proposals = proposals;
+    this.desk = desk;
+  }
+
+  @POST
+  @Path(Paths.BACKUP)
+  public Response take(byte[] body) {
+    BackupDesk.Taken taken = desk.take(RequestBody.decode(body, BackupRequest.class), proposals);
+    StreamingOutput file = out -> send(taken, out);
+    return Response.ok(file, MediaType.APPLICATION_OCTET_STREAM_TYPE).build();
+  }
+
+  private static void send(BackupDesk.Taken taken, OutputStream out) throws IOException {
+    try {
+      taken.writeTo(
+          bytes -> {
+            try {
+              out.write(bytes);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    } catch (UncheckedIOException e) {
+      throw new IOException("the client has not taken the whole backup", e);
+    }
+  }
+
+  @POST
+  @Path(Paths.RESTORE_PARTS)
+  public Response receive(byte[] body) {
+    desk.receive(RequestBody.decode(body, BackupPart.class));
+    return Response.noContent().build();
+  }
+
+  @POST
+  @Path(Paths.RESTORE)
+  public RestoreReport restore(byte[] body) {
+    return desk.restore(RequestBody.decode(body, RestoreRequest.class), proposals);
+  }
+
+  @GET
+  @Path(Paths.FOLLOWED)
+  public Followed followed() {
+    return desk.followed();
+  }
+
+  @POST
+  @Path(Paths.FOLLOWED)
+  public Response follow(byte[] body) {
+    desk.follow(RequestBody.decode(body, Followed.Call.class));
+    return Response.noContent().build();
+  }
+}

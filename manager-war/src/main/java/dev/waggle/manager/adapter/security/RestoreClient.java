@@ -1,0 +1,92 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.dispatch.Followed;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.id.NodeId;
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+
+/**
+ * The requests between a restored manager and the nodes of its swarm. They accept expired
+ * certificates, because the swarm may have been without managers for long. Calls block, and an
+ * {@link IOException} has one line for people. Thread-safe.
+ */
+public final class RestoreClient {
+  /** A first handshake is slow on a busy machine, and silence is taken for a lost manager. */
+  private static final Duration MANAGER = Duration.ofSeconds(4);
+
+  /** A node queries managers before it answers, twice at most. */
+  private static final Duration NODE = MANAGER.multipliedBy(3);
+
+  private static final int OK = 200;
+  private static final int NO_CONTENT = 204;
+  private static final int NOT_FOUND = 404;
+
+  private final ManagerCall managers;
+  private final ManagerCall nodes;
+
+  /** A manager, known by its certificate, and its epoch. */
+  public record Answered(ManagerAddress manager, ManagerLife life) {}
+
+  public RestoreClient(ReloadableTls own) {
+    this.managers = new ManagerCall(own.context(PeerRule.MANAGER, EndedRule.ANYBODY), "", MANAGER);
+    this.nodes = new ManagerCall(own.context(PeerRule.MEMBER, EndedRule.ANYBODY), "", NODE);
+  }
+
+  /** The manager at that host and port. */
+  public Answered manager(String address) throws IOException, InterruptedException {
+    ManagerCall.Answer answer = managers.at(address).get(Paths.EPOCH);
+    return new Answered(new ManagerAddress(node(answer), address), read(answer, ManagerLife.class));
+  }
+
+  /** Whose commands that node takes. */
+  public Followed followed(NodeId node, String address) throws IOException, InterruptedException {
+    return read(from(node, nodes.at(address).get(Paths.FOLLOWED)), Followed.class);
+  }
+
+  /** Tells the node where the restored manager is. */
+  public void call(NodeId node, String address, Followed.Call call)
+      throws IOException, InterruptedException {
+    byte[] body = EngineJson.api().toJsonBytes(call);
+    requireSuccess(from(node, nodes.at(address).post(Paths.FOLLOWED, body)));
+  }
+
+  private static ManagerCall.Answer from(NodeId node, ManagerCall.Answer answer)
+      throws IOException {
+    if (!node(answer).equals(node)) {
+      throw new IOException("another node has its address");
+    }
+    return answer;
+  }
+
+  private static NodeId node(ManagerCall.Answer answer) throws IOException {
+    try {
+      return Identity.of(answer.shown().get(0)).nodeId();
+    } catch (CertificateException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static <T> T read(ManagerCall.Answer answer, Class<T> type) throws IOException {
+    requireSuccess(answer);
+    try {
+      return EngineJson.api().fromJson(answer.body(), type);
+    } catch (MalformedJsonException | IllegalArgumentException e) {
+      throw new IOException("its answer cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  private static void requireSuccess(ManagerCall.Answer answer) throws IOException {
+    if (answer.status() == NOT_FOUND) {
+      throw new IOException("its version of Waggle is too old to be called");
+    }
+    if (answer.status() != OK && answer.status() != NO_CONTENT) {
+      throw new IOException(JoinClient.message(answer));
+    }
+  }
+}

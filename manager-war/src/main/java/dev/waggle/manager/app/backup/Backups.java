@@ -1,0 +1,143 @@
+package dev.waggle.manager.app.backup;
+
+import dev.waggle.dispatch.Followed;
+import dev.waggle.manager.adapter.raft.EntryCodec;
+import dev.waggle.manager.core.backup.BackupCommands;
+import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.RestoredState;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.BackupPart;
+import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.node.backup.BackupFile;
+import dev.waggle.node.backup.BackupHeader;
+import dev.waggle.node.backup.BackupWriter;
+import dev.waggle.node.backup.BadBackup;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/** This node's part in backups. The content of a backup is a snapshot, as the log stores it. */
+public final class Backups implements BackupDesk {
+  private static final Logger LOG = System.getLogger(Backups.class.getName());
+
+  /** File, plaintext and state are in the heap together. */
+  private static final int HEAP_SHARE = 4;
+
+  private final Restorer restorer;
+  private final Rejoin rejoin;
+  private final Upload upload = new Upload(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+
+  /** The owner of this node's membership. */
+  public interface Restorer {
+    /** Refuses if this node is in a swarm. */
+    void requireEmpty();
+
+    /** Returns when this node leads the restored swarm. After a failure it is in no swarm. */
+    RestoreReport restore(RestoredState backup, RestoreRequest request);
+  }
+
+  public Backups(Restorer restorer, Rejoin rejoin) {
+    this.restorer = restorer;
+    this.rejoin = rejoin;
+  }
+
+  /** The state is immutable, so no write waits while the request's thread encodes it. */
+  @Override
+  public Taken take(BackupRequest request, Proposals proposals) {
+    proposals.submit(BackupCommands.taken(request));
+    ClusterState state = proposals.read();
+    String secret = BackupCommands.secret(request, state).orThrow();
+    BackupHeader header = BackupHeader.create(request.passphrase().isEmpty(), Instant.now());
+    return file -> {
+      try {
+        BackupWriter writer = new BackupWriter(into(file), header, secret);
+        EntryCodec.write(state.snapshot(), writer);
+        writer.finish();
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot encode the backup", e);
+      }
+    };
+  }
+
+  private static OutputStream into(Consumer<byte[]> file) {
+    return new OutputStream() {
+      @Override
+      public void write(int b) {
+        file.accept(new byte[] {(byte) b});
+      }
+
+      @Override
+      public void write(byte[] bytes, int offset, int length) {
+        file.accept(Arrays.copyOfRange(bytes, offset, offset + length));
+      }
+    };
+  }
+
+  @Override
+  public void receive(BackupPart part) {
+    restorer.requireEmpty();
+    upload.add(part, System.nanoTime());
+  }
+
+  @Override
+  public RestoreReport restore(RestoreRequest request, Proposals proposals) {
+    restorer.requireEmpty();
+    RestoreReport report = restorer.restore(read(upload.take(), request.passphrase()), request);
+    try {
+      proposals.submit(BackupCommands.restored());
+    } catch (RejectedException e) {
+      LOG.log(
+          Level.WARNING,
+          "the swarm is restored, but its history may not say so: " + e.getMessage());
+    }
+    return report;
+  }
+
+  /**
+   * The state in a file of any format so far.
+   *
+   * @throws RejectedException if it cannot be restored
+   */
+  static RestoredState read(ByteBuffer bytes, String secret) {
+    try {
+      BackupFile file = BackupFile.of(bytes);
+      ClusterState state = ClusterState.of(EntryCodec.decodeSnapshot(file.decrypt(secret)));
+      if (state.cluster().isEmpty()) {
+        throw new BadBackup("the backup holds no swarm: use another backup");
+      }
+      return new RestoredState(state, file.header().takenAt());
+    } catch (BadBackup e) {
+      throw new RejectedException(Rejection.badParameter(e.why()));
+    } catch (EntryCodec.UnreadableEntryException e) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "this version of Waggle cannot read the state in the backup: install the version that took it, or a newer one"));
+    }
+  }
+
+  @Override
+  public Followed followed() {
+    return rejoin.followed();
+  }
+
+  @Override
+  public void follow(Followed.Call call) {
+    rejoin.follow(call.addr());
+  }
+
+  /** To be called every few seconds. */
+  public void poll() {
+    upload.expire(System.nanoTime());
+  }
+}

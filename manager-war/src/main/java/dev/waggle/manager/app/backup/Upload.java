@@ -1,0 +1,76 @@
+package dev.waggle.manager.app.backup;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.BackupPart;
+import dev.waggle.model.spec.Payload;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The backup that is being sent to this node. It stays in memory, because nothing may be written
+ * before the whole file is checked. Thread-safe.
+ */
+final class Upload {
+  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  private final long mostBytes;
+  private ByteBuffer file = ByteBuffer.allocate(0);
+  private long touchedNanos;
+
+  Upload(long mostBytes) {
+    this.mostBytes = Math.min(mostBytes, Integer.MAX_VALUE / 2);
+  }
+
+  synchronized void add(BackupPart part, long nowNanos) {
+    if (part.size() > mostBytes) {
+      throw refused(
+          "the backup has "
+              + part.size()
+              + " bytes, and this node's heap can restore "
+              + mostBytes
+              + ": start the node with a larger --heap");
+    }
+    byte[] data = part.data().map(Payload::bytes).orElse(new byte[0]);
+    boolean first = part.offset() == 0 && data.length <= part.size();
+    boolean next =
+        part.size() == file.capacity()
+            && part.offset() == file.position()
+            && data.length <= file.remaining();
+    if (!first && !next) {
+      throw refused(
+          "this part does not continue the backup that is being sent: start again at offset 0");
+    }
+    if (first) {
+      drop();
+      file = ByteBuffer.allocate((int) part.size());
+    }
+    file.put(data);
+    touchedNanos = nowNanos;
+  }
+
+  /** What has arrived; it is not kept here any longer. */
+  synchronized ByteBuffer take() {
+    if (file.position() == 0) {
+      throw refused("no backup was sent to this node: use waggle restore FILE");
+    }
+    ByteBuffer taken = file.flip();
+    drop();
+    return taken;
+  }
+
+  /** Frees the memory of an upload that was abandoned. */
+  synchronized void expire(long nowNanos) {
+    if (file.capacity() > 0 && nowNanos - touchedNanos > PATIENCE_NANOS) {
+      drop();
+    }
+  }
+
+  private void drop() {
+    file = ByteBuffer.allocate(0);
+  }
+
+  private static RejectedException refused(String why) {
+    return new RejectedException(Rejection.badParameter(why));
+  }
+}

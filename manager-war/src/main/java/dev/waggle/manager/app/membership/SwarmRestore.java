@@ -1,0 +1,171 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.adapter.node.Addresses;
+import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.raft.EntryCodec;
+import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
+import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
+import dev.waggle.manager.adapter.raft.disk.LogCipher;
+import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.adapter.security.RestoreClient;
+import dev.waggle.manager.app.backup.OldSwarm;
+import dev.waggle.manager.app.manager.LeaderContext;
+import dev.waggle.manager.core.backup.RestoredState;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.raft.StoredSnapshot;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.model.api.SwarmInitRequest;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Role;
+import dev.waggle.node.NodeCredentials;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@code waggle restore}: a log that begins with the backup's state, in a new epoch. On disk it is
+ * like the founding of a swarm, so {@link SwarmInit#resume} completes or undoes it after a kill.
+ */
+final class SwarmRestore {
+  private final NodeRuntime runtime;
+  private final NodeAddresses addresses;
+  private final SoleLeadership leadership;
+
+  SwarmRestore(NodeRuntime runtime, NodeAddresses addresses, SoleLeadership leadership) {
+    this.runtime = runtime;
+    this.addresses = addresses;
+    this.leadership = leadership;
+  }
+
+  /** When anything fails the node is in no swarm, as before. */
+  RestoreReport restore(RestoredState restored, RestoreRequest request) {
+    ClusterState backup = restored.backup();
+    Doors doors = addresses.forInit(asInit(request));
+    NodeId id =
+        restored.managerAt(doors.advertise()).orElseGet(() -> new NodeId(LeaderContext.randomId()));
+    NodeCredentials credentials = credentials(backup.cluster().orElseThrow(), id);
+    OldSwarm old =
+        new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
+    Optional<String> refusal =
+        old.refusal().or(() -> ManagerLock.forbidForce(old.silentManagers()));
+    if (refusal.isPresent()) {
+      throw new RejectedException(Rejection.conflict(refusal.get()));
+    }
+    Epoch epoch = SwarmInit.epoch(restored.epoch(old.highestEpoch(), runtime.clock().instant()));
+    // The state lists a node's own certificate, without those that link it to a root.
+    String certificate = credentials.certificate();
+    String own =
+        certificate.substring(
+            0,
+            certificate.length() - backup.cluster().orElseThrow().bookkeeping().links().length());
+    NewNode self =
+        new NewNode(
+            id,
+            Role.MANAGER,
+            Availability.ACTIVE,
+            own,
+            NodeDescription.EMPTY,
+            doors.advertise(),
+            Optional.of(doors.raft()));
+    ClusterState state =
+        restored.with(
+            self, epoch.count(), old.alive(), LeaderContext.now(backup.clusterMillis(), id));
+    install(identity(state, id, epoch, doors), credentials, state);
+    return new RestoreReport(
+        doors.advertise(),
+        state.services().size(),
+        state.secrets().size(),
+        state.configs().size(),
+        state.cluster().orElseThrow().spec().autoLockManagers(),
+        old.found());
+  }
+
+  private static SwarmInitRequest asInit(RestoreRequest request) {
+    return new SwarmInitRequest(
+        request.listenAddr().or(() -> Optional.of(Addresses.DEFAULT_LISTEN)),
+        request.advertiseAddr(),
+        request.dataPathAddr(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Extra.NONE);
+  }
+
+  /** A backup holds no node's key, so its age does not matter: the CA signs a new one. */
+  private NodeCredentials credentials(Cluster cluster, NodeId id) {
+    NodeKey key = NodeKey.generate();
+    String certificate =
+        new LeaderCertificates(runtime.current(), runtime.clock())
+            .sign(cluster, key.request(), id, Role.MANAGER);
+    return new NodeCredentials(
+        certificate + cluster.bookkeeping().links(), key.pem(), cluster.bookkeeping().caCertPem());
+  }
+
+  private static NodeIdentity identity(ClusterState state, NodeId id, Epoch epoch, Doors doors) {
+    Roster roster = Roster.of(state);
+    return new NodeIdentity(
+        NodeIdentity.FORMAT,
+        id,
+        state.cluster().orElseThrow().id(),
+        Role.MANAGER,
+        Stage.ISSUED,
+        epoch,
+        roster.managers(),
+        Optional.of(new RaftSeat(roster.voters().get(0).raftId(), roster.voters())),
+        doors,
+        NodeIdentity.Place.NONE);
+  }
+
+  private void install(NodeIdentity identity, NodeCredentials credentials, ClusterState state) {
+    try {
+      runtime.home().install(identity, credentials, LockSetting.of(state.cluster().orElseThrow()));
+      runtime.done(Step.IDENTITY_KEPT);
+      writeLog(identity.seat().orElseThrow().raftId(), state);
+      runtime.done(Step.CLUSTER_WRITTEN);
+      runtime.open(identity);
+      leadership.await();
+      runtime.settled(identity);
+    } catch (RuntimeException e) {
+      runtime.closeParts();
+      runtime.home().wipe();
+      throw e;
+    }
+  }
+
+  private void writeLog(String raftId, ClusterState state) {
+    NodeHome home = runtime.home();
+    LogCipher cipher = ManagerStart.cipher(home);
+    try (ChecksummedLog log =
+        ChecksummedLog.open(DirectoryFiles.open(home.raftDirectory()), cipher)) {
+      log.vote(state.appliedTerm(), Optional.empty());
+      log.install(
+          new StoredSnapshot(
+              state.appliedIndex(),
+              state.appliedTerm(),
+              List.of(raftId),
+              () -> EntryCodec.encode(state.snapshot())));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the Raft log in " + home.raftDirectory(), e);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.waggle.manager.core.backup;
+
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.cluster.Admitted;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.cluster.RoleCommands;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.ConsoleSession;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeState;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * The first state of a restored swarm. It is complete before the log is opened, so that no decider
+ * and no agent ever meets the backup's epoch.
+ *
+ * @param backup has a cluster object
+ */
+public record RestoredState(ClusterState backup, Instant takenAt) {
+  /**
+   * The manager whose place a machine with this address takes. A new node could not: the old one
+   * would keep the data path address, and the containers that may still run there.
+   *
+   * @param addr host and port
+   */
+  public Optional<NodeId> managerAt(String addr) {
+    return backup.nodes().stream()
+        .filter(node -> node.bookkeeping().raftId().isPresent())
+        .filter(node -> node.bookkeeping().clusterAddr().equals(Optional.of(addr)))
+        .map(Node::id)
+        .findFirst();
+  }
+
+  /**
+   * The new epoch's number. Agents know epochs only by their numbers, and counting on from the
+   * backup would give two restores of one file the same. So it is at least the time in seconds.
+   *
+   * @param heard the highest that any node has reported
+   */
+  public long epoch(long heard, Instant now) {
+    long written = backup.cluster().orElseThrow().bookkeeping().epoch();
+    return Math.max(now.getEpochSecond(), Math.max(written, heard) + 1);
+  }
+
+  /**
+   * The state with one manager.
+   *
+   * @param self a new node, or that of {@link #managerAt}
+   * @param alive nodes that have answered; they are awaited even if the backup has them as Down
+   */
+  public ClusterState with(NewNode self, long epoch, Set<NodeId> alive, DecisionContext context) {
+    Draft draft = new Draft(backup);
+    Command<Admitted> admission =
+        backup.nodes().contains(self.id())
+            ? RoleCommands.readmit(self.id())
+            : ClusterCommands.admit(self);
+    String raftId = admission.decide(draft, context).orThrow().raftId().orElseThrow();
+    RaftSeat.Voter seat = new RaftSeat.Voter(raftId, self.raftAddr().orElseThrow());
+    RoleCommands.forced(self.id(), epoch, self.clusterAddr(), seat)
+        .decide(draft, context)
+        .orThrow();
+    ClusterCommands.renewed(self.id(), self.certificatePem(), self.raftAddr())
+        .decide(draft, context)
+        .orThrow();
+    draft.state().nodes().stream()
+        .filter(node -> !node.id().equals(self.id()))
+        .filter(node -> node.status().state() != NodeState.DOWN || alive.contains(node.id()))
+        .toList()
+        .forEach(node -> draft.put(awaited(node, context)));
+    // They may have been revoked since, and a new link is one command.
+    backup.snapshot().objects().stream()
+        .filter(ConsoleSession.class::isInstance)
+        .forEach(draft::remove);
+    Cluster cluster = draft.state().cluster().orElseThrow();
+    Cluster.Restoration begun = new Cluster.Restoration(takenAt, Optional.empty(), true);
+    draft.put(cluster.withBookkeeping(cluster.bookkeeping().withRestoration(Optional.of(begun))));
+    long term = backup.appliedTerm();
+    return StateReducer.apply(
+            backup,
+            backup.appliedIndex() + 1,
+            term,
+            draft.toTransaction(term, context.clusterMillis()))
+        .state();
+  }
+
+  private static Node awaited(Node node, DecisionContext context) {
+    return node.withStatus(
+            node.status().withState(NodeState.DISCONNECTED).withMessage(NodeStanding.AWAITED))
+        .withBookkeeping(
+            node.bookkeeping().withDownSinceMillis(OptionalLong.of(context.clusterMillis())))
+        .withUpdatedAt(context.wallClock());
+  }
+}

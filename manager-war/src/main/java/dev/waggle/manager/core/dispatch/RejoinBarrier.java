@@ -1,0 +1,35 @@
+package dev.waggle.manager.core.dispatch;
+
+import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * The rule that the nodes of a restored swarm rejoin together. A node that rejoins stops the
+ * containers that are newer than the backup, and nothing replaces them before the last node is
+ * back. So each node leaves its containers alone until all are willing. Confined to the control
+ * thread.
+ */
+final class RejoinBarrier {
+  static final Rejection WAIT =
+      Rejection.unavailable(
+          "the swarm was restored, and waits for other nodes: docker info on the manager names them");
+
+  private final Set<NodeId> willing = new HashSet<>();
+
+  /** The node would follow this epoch; returns whether it may. */
+  boolean admits(ClusterState state, Node node) {
+    if (!NodeStanding.isAwaited(node)) {
+      return true;
+    }
+    willing.add(node.id());
+    return state.nodes().stream()
+        .filter(NodeStanding::isAwaited)
+        .map(Node::id)
+        .allMatch(willing::contains);
+  }
+}

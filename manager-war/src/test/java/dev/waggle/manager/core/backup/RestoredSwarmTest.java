@@ -1,0 +1,206 @@
+package dev.waggle.manager.core.backup;
+
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.cluster.Autolock;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.HistoryRows;
+import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.Role;
+import dev.waggle.testing.NetworkFixtures;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** After a restore no running task is replaced, and no address that a node uses is given out. */
+class RestoredSwarmTest {
+  private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1", "n2", "n3");
+  private final NetworkedSwarm.PlayedAgent n3 = swarm.agent("n3");
+  private final ClusterState backup;
+
+  /** Each node has one task of web. */
+  RestoredSwarmTest() {
+    swarm.create(overlay("app", "10.9.0.0/28"));
+    swarm.create(on("web", 3, "app"));
+    swarm.work();
+    swarm.pass(6);
+    backup = swarm.state();
+  }
+
+  private NodeState state(String node) {
+    return swarm.state().nodes().get(Clusters.nodeId(node)).orElseThrow().status().state();
+  }
+
+  private void scaleTo(int replicas) {
+    swarm.done(swarm.updateTo(on("web", replicas, "app")));
+  }
+
+  @Test
+  void nodes_that_rejoin_keep_their_tasks() {
+    List<Task> before = swarm.tasks("web");
+    swarm.restore(backup);
+    swarm.pass(6);
+
+    assertThat(RestoreHold.warning(swarm.state())).isEmpty();
+    assertThat(List.of(state("n2"), state("n3"))).containsOnly(NodeState.READY);
+    assertThat(swarm.tasks("web")).isEqualTo(before);
+  }
+
+  @Test
+  void a_worker_keeps_its_tasks_for_ten_times_grace_even_if_it_drops_probes() {
+    n3.runs = false;
+    n3.kernelAnswers = false;
+    swarm.restore(backup);
+    swarm.pass(150);
+    swarm.newLeader();
+    swarm.pass(149);
+    assertThat(state("n3")).isEqualTo(NodeState.DISCONNECTED);
+    assertThat(RestoreHold.warning(swarm.state()).orElseThrow()).contains("n3");
+
+    swarm.pass(8);
+    assertThat(List.of(state("n2"), state("n3"))).containsExactly(NodeState.READY, NodeState.DOWN);
+    assertThat(swarm.tasks("web")).hasSize(4);
+  }
+
+  @Test
+  void no_node_is_told_anything_before_all_are_willing_or_removed() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.agent("n2").told.clear();
+    swarm.pass(100);
+    assertThat(swarm.agent("n2").told).isEmpty();
+
+    swarm.done(NodeCommands.remove(Clusters.id("n3"), false));
+    swarm.pass(6);
+    assertThat(state("n2")).isEqualTo(NodeState.READY);
+    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+  }
+
+  @Test
+  void an_address_that_is_newer_than_the_backup_is_given_out_only_when_its_container_has_stopped() {
+    scaleTo(4);
+    List<String> newer = NetworkFixtures.addresses(swarm.tasks("web").get(3));
+    n3.runs = false;
+    swarm.restore(backup);
+    scaleTo(4);
+    swarm.pass(70);
+    assertThat(swarm.tasks("web")).hasSize(3);
+
+    n3.runs = true;
+    n3.notReady = Optional.of("stopping containers");
+    swarm.pass(20);
+    assertThat(swarm.tasks("web")).hasSize(3);
+
+    n3.notReady = Optional.empty();
+    swarm.pass(1);
+    assertThat(NetworkFixtures.addresses(swarm.tasks("web").get(3))).isNotEmpty().isEqualTo(newer);
+  }
+
+  @Test
+  void a_node_that_rejoins_at_once_has_the_time_to_say_that_it_stops_containers() {
+    swarm.restore(backup);
+    swarm.beat();
+    swarm.pass(1);
+    n3.notReady = Optional.of("stopping containers");
+    swarm.pass(10);
+
+    assertThat(RestoreHold.holds(swarm.state())).isTrue();
+  }
+
+  @Test
+  void a_node_that_rejoins_and_never_gets_ready_holds_the_swarm_for_a_minute() {
+    n3.notReady = Optional.of("its disk is full");
+    swarm.restore(backup);
+    swarm.pass(55);
+    assertThat(RestoreHold.holds(swarm.state())).isTrue();
+    swarm.pass(10);
+    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+  }
+
+  @Test
+  void an_old_manager_whose_machine_is_off_is_not_waited_for() {
+    swarm.join("n4", Role.MANAGER, Optional.of(NetworkFixtures.report("n4")));
+    swarm.pass(20);
+    swarm.agent("n4").runs = false;
+    swarm.agent("n4").kernelAnswers = false;
+    swarm.restore(swarm.state());
+    swarm.pass(18);
+
+    assertThat(state("n4")).isEqualTo(NodeState.DOWN);
+    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+    swarm.done(NodeCommands.remove(Clusters.id("n4"), false));
+  }
+
+  @Test
+  void each_restore_of_one_file_has_a_higher_epoch_also_with_a_clock_that_is_behind() {
+    RestoredState restored = new RestoredState(backup, Clusters.WALL_CLOCK);
+    long first = restored.epoch(0, Clusters.WALL_CLOCK);
+
+    assertThat(restored.epoch(0, Clusters.WALL_CLOCK.plusSeconds(1))).isGreaterThan(first);
+    assertThat(restored.epoch(first, Instant.EPOCH)).isGreaterThan(first);
+  }
+
+  @Test
+  void only_a_machine_with_a_managers_address_takes_its_place() {
+    RestoredState restored = new RestoredState(backup, Clusters.WALL_CLOCK);
+
+    assertThat(restored.managerAt("n1:1")).contains(Clusters.nodeId("n1"));
+    assertThat(restored.managerAt("n2:1")).isEmpty();
+    assertThat(restored.managerAt("n9:1")).isEmpty();
+  }
+
+  @Test
+  void the_history_says_who_took_a_backup_and_who_restored_it() {
+    assertThat(rowOf(BackupCommands.taken(new BackupRequest(Optional.of("long enough")))))
+        .isEqualTo("uid 0: backup taken");
+    swarm.restore(backup);
+    assertThat(rowOf(BackupCommands.restored()))
+        .startsWith("uid 0: restored from the backup of 2026-");
+  }
+
+  private String rowOf(Command<ClusterId> command) {
+    ClusterState state = swarm.state();
+    Draft draft = new Draft(state);
+    command.by("uid 0").decide(draft, Clusters.at(state.clusterMillis())).orThrow();
+    Applied entry =
+        StateReducer.apply(
+            state, state.appliedIndex() + 1, 9, draft.toTransaction(9, state.clusterMillis()));
+    HistoryLine line = new HistoryLine(state.cluster().orElseThrow().id(), new Epoch(1, "a"));
+    HistoryRow row = HistoryRows.of(line, entry, Clusters.WALL_CLOCK).get(0);
+    return row.by().orElseThrow() + ": " + row.facts().changed().orElseThrow();
+  }
+
+  @Test
+  void no_backup_is_encrypted_with_a_weak_passphrase_or_a_key_that_nobody_has() {
+    BackupRequest byKey = new BackupRequest(Optional.empty());
+    assertThatThrownBy(
+            () -> swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("short")))))
+        .hasMessageContaining("8 to 1024");
+    assertThatThrownBy(() -> swarm.done(BackupCommands.taken(byKey)))
+        .hasMessageContaining("autolock is off");
+    swarm.done(Autolock.switchOn("key"));
+    assertThatThrownBy(() -> swarm.done(BackupCommands.taken(byKey)))
+        .hasMessageContaining("not been fetched");
+    assertThat(swarm.state().cluster().orElseThrow().bookkeeping().backedUpAt()).isEmpty();
+
+    swarm.done(Autolock.fetched("key"));
+    assertThat(BackupCommands.secret(byKey, swarm.state()).orThrow()).isEqualTo("key");
+  }
+}

@@ -1,0 +1,19 @@
+package dev.waggle.model.api;
+
+import java.util.Optional;
+
+/**
+ * Body of {@code POST /waggle/v1/local/restore}. The addresses are those of {@code swarm init}.
+ *
+ * @param passphrase or the unlock key
+ */
+public record RestoreRequest(
+    String passphrase,
+    Optional<String> listenAddr,
+    Optional<String> advertiseAddr,
+    Optional<String> dataPathAddr) {
+  @Override
+  public String toString() {
+    return "RestoreRequest[***]";
+  }
+}

@@ -1,0 +1,111 @@
+package dev.waggle.node.backup;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.function.Consumer;
+import javax.crypto.Cipher;
+
+/**
+ * A backup whose checksum is right: a {@link BackupHeader}, encrypted chunks, and the SHA-256 of
+ * both. The checksum needs no secret, and tells a damaged file from a wrong passphrase.
+ */
+public final class BackupFile {
+  private static final int SUM = 32;
+  private static final int SEALED = ChunkCipher.CHUNK + ChunkCipher.TAG;
+
+  private final BackupHeader header;
+  private final ByteBuffer chunks;
+
+  private BackupFile(BackupHeader header, ByteBuffer chunks) {
+    this.header = header;
+    this.chunks = chunks;
+  }
+
+  /**
+   * Checks the bytes from 0 to the buffer's limit.
+   *
+   * @throws BadBackup if they are no backup, damaged, truncated, or of a newer format
+   */
+  public static BackupFile of(ByteBuffer file) throws BadBackup {
+    if (!BackupHeader.hasMagic(file)) {
+      throw new BadBackup(
+          "the file is not a backup of Waggle: name one that \"waggle backup\" wrote");
+    }
+    int summed = file.limit() - SUM;
+    if (summed < BackupHeader.BYTES + ChunkCipher.TAG || !hasSum(file, summed)) {
+      throw new BadBackup(
+          "the backup is damaged or truncated: its checksum is wrong. Use another copy");
+    }
+    BackupHeader header = BackupHeader.read(file);
+    ByteBuffer chunks = file.slice(BackupHeader.BYTES, summed - BackupHeader.BYTES);
+    int last = (chunks.limit() - 1) % SEALED + 1;
+    if (last < ChunkCipher.TAG) {
+      throw altered();
+    }
+    return new BackupFile(header, chunks);
+  }
+
+  private static boolean hasSum(ByteBuffer file, int summed) {
+    MessageDigest sum = sha256();
+    sum.update(file.slice(0, summed));
+    return ByteBuffer.wrap(sum.digest()).equals(file.slice(summed, SUM));
+  }
+
+  static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every JDK has SHA-256", e);
+    }
+  }
+
+  public BackupHeader header() {
+    return header;
+  }
+
+  /**
+   * The content.
+   *
+   * @throws BadBackup if the secret is wrong, or the file was altered
+   */
+  public byte[] decrypt(String secret) throws BadBackup {
+    int count = (chunks.limit() - 1) / SEALED + 1;
+    ByteBuffer content = ByteBuffer.allocate(chunks.limit() - count * ChunkCipher.TAG);
+    decrypt(secret, content::put);
+    return content.array();
+  }
+
+  /** As {@link #decrypt(String)}, with only one chunk in memory. */
+  public void check(String secret) throws BadBackup {
+    decrypt(secret, chunk -> {});
+  }
+
+  private void decrypt(String secret, Consumer<byte[]> content) throws BadBackup {
+    ChunkCipher cipher = new ChunkCipher(header, header.byUnlockKey() ? secret.strip() : secret);
+    ByteBuffer in = chunks.duplicate();
+    byte[] chunk = new byte[SEALED];
+    while (in.hasRemaining()) {
+      boolean first = in.position() == 0;
+      int length = Math.min(chunk.length, in.remaining());
+      in.get(chunk, 0, length);
+      try {
+        content.accept(cipher.next(Cipher.DECRYPT_MODE, chunk, length, !in.hasRemaining()));
+      } catch (GeneralSecurityException e) {
+        throw first ? wrongSecret() : altered();
+      }
+    }
+  }
+
+  private BadBackup wrongSecret() {
+    return new BadBackup(
+        header.byUnlockKey()
+            ? "wrong key: this backup needs the swarm's unlock key of " + header.takenAt()
+            : "wrong passphrase: this backup needs the one that was given at " + header.takenAt());
+  }
+
+  private static BadBackup altered() {
+    return new BadBackup("the backup was altered after it was written: use another copy");
+  }
+}

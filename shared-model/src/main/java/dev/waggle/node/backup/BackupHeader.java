@@ -1,0 +1,82 @@
+package dev.waggle.node.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.waggle.model.spec.Payload;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * The unencrypted start of a backup. Each chunk's tag covers it.
+ *
+ * @param byUnlockKey whether the secret is the swarm's unlock key, and not a passphrase
+ * @param iterations of PBKDF2 with HMAC-SHA512
+ * @param salt random, so that no two files have the same key
+ * @param takenAt in whole seconds
+ */
+public record BackupHeader(boolean byUnlockKey, int iterations, Payload salt, Instant takenAt) {
+  /** The newest format. Every format starts with the magic and its number, and ends with a sum. */
+  public static final int FORMAT = 1;
+
+  private static final String MAGIC = "WAGGLEBK";
+  private static final int SALT = 16;
+  static final int BYTES = MAGIC.length() + Integer.BYTES + 1 + Integer.BYTES + SALT + Long.BYTES;
+
+  private static final int ITERATIONS = 210_000;
+
+  /** A file must not keep a node busy for hours. */
+  private static final int MOST_ITERATIONS = 10_000_000;
+
+  /** The header of a new file. */
+  public static BackupHeader create(boolean byUnlockKey, Instant takenAt) {
+    byte[] salt = new byte[SALT];
+    new SecureRandom().nextBytes(salt);
+    return new BackupHeader(
+        byUnlockKey, ITERATIONS, Payload.owning(salt), takenAt.truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /** Whether the file starts like a backup, as far as it goes. */
+  public static boolean hasMagic(ByteBuffer file) {
+    int length = Math.min(MAGIC.length(), file.limit());
+    return file.slice(0, length).equals(ByteBuffer.wrap(MAGIC.getBytes(US_ASCII), 0, length));
+  }
+
+  static BackupHeader read(ByteBuffer file) throws BadBackup {
+    ByteBuffer in = file.slice(MAGIC.length(), BYTES - MAGIC.length());
+    int format = in.getInt();
+    if (format != FORMAT) {
+      throw new BadBackup(
+          "the backup has format "
+              + format
+              + ", and this version of Waggle reads up to "
+              + FORMAT
+              + ": install a newer version");
+    }
+    boolean byUnlockKey = in.get() != 0;
+    int iterations = in.getInt();
+    byte[] salt = new byte[SALT];
+    in.get(salt);
+    long seconds = in.getLong();
+    if (iterations < 1
+        || iterations > MOST_ITERATIONS
+        || seconds < 0
+        || seconds > Instant.MAX.getEpochSecond()) {
+      throw new BadBackup("the backup's header is invalid: use another backup");
+    }
+    return new BackupHeader(
+        byUnlockKey, iterations, Payload.owning(salt), Instant.ofEpochSecond(seconds));
+  }
+
+  byte[] toBytes() {
+    return ByteBuffer.allocate(BYTES)
+        .put(MAGIC.getBytes(US_ASCII))
+        .putInt(FORMAT)
+        .put((byte) (byUnlockKey ? 1 : 0))
+        .putInt(iterations)
+        .put(salt.bytes())
+        .putLong(takenAt.getEpochSecond())
+        .array();
+  }
+}
