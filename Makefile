@@ -97,7 +97,7 @@ jmh: ## benchmark the scheduler and the reducer at 100,000 tasks. JMH='Scheduler
 	$(MVN) -Dfast -Pjmh -pl manager-war -am test -DskipTests -Djmh.arguments="$(JMH)"
 
 format: ## apply the formatter
-	$(MVN) -Dfast spotless:apply
+	$(MVN) -Dfast -Pdist spotless:apply
 
 reproducible: ## build twice and compare the checksums of the jars, the WARs, the EAR and target/dist
 	.ci/reproducible

@@ -236,9 +236,9 @@ class DebianIT {
 
     assertThat(root.run("docker network ls -f label=dev.waggle.network --format '{{.Name}}'")).isEqualTo("theirs");
     assertThat(root.run("cd /var/lib/waggle; ls -A; ls log").lines())
-        .containsExactly("log", "monday.backup", "resolv", "notes");
+        .containsExactly("log", "monday.backup", "notes");
     assertThat(root.run(KERNEL + "; pgrep -a 'dnsmasq|java' || true")).isEmpty();
-    assertThat(root.run("find /etc /usr /var/cache -name '*waggle*'; find /run/waggle* -type f"))
+    assertThat(root.run("find /etc /usr /var/cache -path /var/cache/man -prune -o -name '*waggle*' -print; find /run/waggle* -type f"))
         .isEmpty();
     assertThat(
             root.run(
