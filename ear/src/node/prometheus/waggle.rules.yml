@@ -21,12 +21,14 @@ groups:
           summary: "No manager of {{ $labels.job }} answers Prometheus"
           description: "All managers are down or lack --metrics. The other alerts are blind."
       - alert: WaggleNodeNotReady
-        expr: min by (job, instance) ({__name__=~"waggle_(agent|manager)_ready"}) == 0
+        expr: |
+          min by (job, instance) ({__name__=~"waggle_(agent|manager)_ready"}) == 0
+          or max by (job, instance) (waggle_local_node_state{state=~"error|pending"}) == 1
         for: 3m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is not ready"
-          description: "Its engine, disk or Raft log has failed, or it is locked. Run waggle doctor there."
+          description: "Its engine, disk or Raft log has failed, or it is locked, removed or cannot join. Run waggle doctor there."
       - alert: WaggleNodeDisconnected
         expr: |
           waggle_agent_connected == 0 and on (job) (waggle_manager_has_leader == 1)

@@ -92,6 +92,10 @@ final class RunningNode {
                           NODE,
                           warning.replaceFirst("^WARNING: ", "").replaceAll("\\s+", " "),
                           docker("info"))));
+      String state = info.swarm().localNodeState();
+      if (state.equals("error") || state.equals("pending")) {
+        findings.add(fail(NODE, "its state in the swarm is " + state, docker("info")));
+      }
       if (!info.swarm().controlAvailable()) {
         troubles().forEach(trouble -> findings.add(warn(NODE, trouble, log())));
       }

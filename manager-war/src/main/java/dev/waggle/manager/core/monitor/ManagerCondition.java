@@ -32,13 +32,16 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
   }
 
   private Optional<String> failure() {
+    if (!isManager()) {
+      return Optional.empty();
+    }
     return log.flatMap(LogCondition::failure)
         .or(
             () ->
                 switch (local.state()) {
                   case ERROR -> Optional.of(local.error());
                   case LOCKED -> Optional.of("the manager is locked: run docker swarm unlock");
-                  case PENDING -> Optional.of("the node is joining a swarm, or opening its log");
+                  case PENDING -> Optional.of("the manager is joining, or opening its log");
                   case ACTIVE, INACTIVE -> Optional.empty();
                 });
   }

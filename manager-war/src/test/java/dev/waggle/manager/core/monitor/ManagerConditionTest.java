@@ -123,14 +123,14 @@ class ManagerConditionTest {
   }
 
   @Test
-  void a_worker_is_ready_unless_it_was_removed_and_says_nothing_about_the_quorum() {
+  void a_worker_is_ready_as_in_released_versions_and_says_nothing_about_the_quorum() {
     ManagerCondition worker = withoutLog(local(State.ACTIVE, "", "n2"));
     assertThat(worker.check().failure()).isEmpty();
     assertThat(lines(worker))
         .contains("waggle_manager 0", "waggle_manager_leader 0")
         .noneMatch(line -> line.contains("has_leader") || line.contains("quorum"));
     assertThat(withoutLog(LocalSwarm.INACTIVE).check().failure()).isEmpty();
-    assertThat(withoutLog(local(State.ERROR, "removed", "n2")).check().failure()).isPresent();
+    assertThat(withoutLog(local(State.ERROR, "removed", "n2")).check().failure()).isEmpty();
   }
 
   @Test
