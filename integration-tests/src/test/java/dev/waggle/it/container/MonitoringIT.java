@@ -129,7 +129,8 @@ class MonitoringIT {
   }
 
   private JsonNode series(String query) throws IOException, InterruptedException {
-    HttpResponse<String> answer = get(prometheusPort, "/api/v1/query?query=" + URLEncoder.encode(query, UTF_8));
+    HttpResponse<String> answer =
+        get(prometheusPort, "/api/v1/query?query=" + URLEncoder.encode(query, UTF_8));
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     return new ObjectMapper().readTree(answer.body()).at("/data/result");
   }
