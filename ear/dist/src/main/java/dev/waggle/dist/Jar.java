@@ -22,7 +22,7 @@ import java.util.zip.ZipInputStream;
 
 /**
  * A jar, WAR or RAR that is shipped. The files are read, not Maven's dependencies: to Maven the
- * server with its 400 jars is one artifact.
+ * server with its 300 jars is one artifact.
  *
  * @param path in the installation; {@code !/} leads into another jar
  * @param notices the texts of its own licence and notice files

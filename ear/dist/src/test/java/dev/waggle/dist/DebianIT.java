@@ -105,7 +105,8 @@ class DebianIT {
     assertThat(root.refusal("runuser -u bob -- env HOME=/home/bob waggle node"))
         .contains("may not use the Docker Engine");
 
-    assertThat(root.refusal("waggle node --data-dir /home/bob")).contains("belongs to another user");
+    assertThat(root.refusal("waggle node --data-dir /home/bob"))
+        .contains("belongs to another user");
 
     root.run("docker swarm init --advertise-addr 192.0.2.1");
     String held = root.refusal(node + "--listen 0.0.0.0:2377");
@@ -150,7 +151,9 @@ class DebianIT {
     assertThat(
             root.attempt("runuser -u bob -- env HOME=/home/bob %s docker node ls", HOST).output())
         .contains("permission denied");
-    assertThat(root.run("find /var/cache/waggle /usr/share/waggle ! -user root -o ! -type l -perm /6022"))
+    assertThat(
+            root.run(
+                "find /var/cache/waggle /usr/share/waggle ! -user root -o ! -type l -perm /6022"))
         .isEmpty();
   }
 
@@ -234,11 +237,14 @@ class DebianIT {
 
     assertThat(root.run("apt-get purge -qq -y waggle")).contains("this host is clean");
 
-    assertThat(root.run("docker network ls -f label=dev.waggle.network --format '{{.Name}}'")).isEqualTo("theirs");
+    assertThat(root.run("docker network ls -f label=dev.waggle.network --format '{{.Name}}'"))
+        .isEqualTo("theirs");
     assertThat(root.run("cd /var/lib/waggle; ls -A; ls log").lines())
         .containsExactly("log", "monday.backup", "notes");
     assertThat(root.run(KERNEL + "; pgrep -a 'dnsmasq|java' || true")).isEmpty();
-    assertThat(root.run("find /etc /usr /var/cache -path /var/cache/man -prune -o -name '*waggle*' -print; find /run/waggle* -type f"))
+    assertThat(
+            root.run(
+                "find /etc /usr /var/cache -path /var/cache/man -prune -o -name '*waggle*' -print; find /run/waggle* -type f"))
         .isEmpty();
     assertThat(
             root.run(
