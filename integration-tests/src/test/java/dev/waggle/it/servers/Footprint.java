@@ -7,13 +7,21 @@ import dev.waggle.it.container.ListeningPorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** What a server had before Waggle was deployed, and must have again after the undeploy. */
-record Footprint(AppServer server, Set<Integer> ports) {
+record Footprint(AppServer server, List<Integer> ports) {
+  private static final int EPHEMERAL = 32_768;
+
   static Footprint of(AppServer server) throws IOException {
-    return new Footprint(server, ListeningPorts.of(server.pid()).keySet());
+    return new Footprint(server, listeners(server));
+  }
+
+  /** Ports that the kernel picks are only counted: they change when the server restarts. */
+  private static List<Integer> listeners(AppServer server) throws IOException {
+    return ListeningPorts.of(server.pid()).keySet().stream()
+        .map(port -> Math.min(port, EPHEMERAL))
+        .toList();
   }
 
   /** No port, open file, thread or class of the node is left in the server's process. */
@@ -21,7 +29,7 @@ record Footprint(AppServer server, Set<Integer> ports) {
     eventually("the node's ports and files are closed")
         .untilAsserted(
             () -> {
-              assertThat(ListeningPorts.of(server.pid()).keySet()).isEqualTo(ports);
+              assertThat(listeners(server)).isEqualTo(ports);
               assertThat(server.machine.run("ls -l /proc/" + server.pid() + "/fd/ || true"))
                   .doesNotContain(server.machine.data() + "/");
             });

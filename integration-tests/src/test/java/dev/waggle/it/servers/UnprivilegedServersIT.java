@@ -70,7 +70,7 @@ class UnprivilegedServersIT {
         .isEqualTo("OK");
 
     machine.docker("swarm init --advertise-addr " + machine.address());
-    machine.docker("service create -q --name nap --replicas 2 --no-resolve-image any sleep 600");
+    machine.docker("service create -q --name nap --replicas 2 --no-resolve-image any sleep 1h");
     machine.docker("network create -d overlay --attachable front");
     eventually("the node says what it lacks")
         .until(

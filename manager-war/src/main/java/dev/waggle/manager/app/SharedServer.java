@@ -2,6 +2,7 @@ package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import dev.waggle.manager.adapter.host.OwnListeners;
+import dev.waggle.manager.adapter.host.OwnListeners.Listener;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.Inet6Address;
@@ -34,7 +35,7 @@ final class SharedServer implements LocalServer {
   private final String root;
   private final List<Integer> ports;
   private final long sinceNanos = System.nanoTime();
-  private volatile Optional<InetSocketAddress> found = Optional.empty();
+  private volatile Optional<Listener> found = Optional.empty();
   private volatile boolean warned;
 
   SharedServer(String root, Optional<Integer> port) {
@@ -76,9 +77,11 @@ final class SharedServer implements LocalServer {
 
   /** Whether the server's port is open. If that takes long, the log says once what to set. */
   boolean listens() {
-    List<InetSocketAddress> own = OwnListeners.now();
+    List<Listener> own = OwnListeners.now();
     found =
-        ports.stream().flatMap(port -> own.stream().filter(at -> at.getPort() == port)).findFirst();
+        ports.stream()
+            .flatMap(port -> own.stream().filter(at -> at.address().getPort() == port))
+            .findFirst();
     if (found.isEmpty() && !warned && System.nanoTime() - sinceNanos > QUIET.toNanos()) {
       warned = true;
       LOG.log(
@@ -86,14 +89,29 @@ final class SharedServer implements LocalServer {
           "the node waits for the server's HTTP port "
               + ports
               + ", but the server listens on "
-              + own.stream().map(InetSocketAddress::getPort).distinct().sorted().toList()
+              + own.stream().map(at -> at.address().getPort()).distinct().sorted().toList()
               + ": set waggle.http.port to its port for plain HTTP, and deploy again");
     }
     return found.isPresent();
   }
 
+  /** A listener that the server has opened again counts from the next call on. */
+  @Override
+  public boolean holdsPort() {
+    if (found.filter(Listener::isOpen).isPresent()) {
+      return true;
+    }
+    OwnListeners.now().stream()
+        .filter(again -> again.address().getPort() == port())
+        .findFirst()
+        .ifPresent(again -> found = Optional.of(again));
+    return false;
+  }
+
   private InetSocketAddress address() {
-    return found.orElseThrow(() -> new IllegalStateException("the server does not listen yet"));
+    return found
+        .map(Listener::address)
+        .orElseThrow(() -> new IllegalStateException("the server does not listen yet"));
   }
 
   @Override

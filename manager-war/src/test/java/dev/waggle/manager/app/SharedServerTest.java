@@ -32,7 +32,15 @@ class SharedServerTest {
     try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2"))) {
       server = new SharedServer("/waggle", Optional.of(own.getLocalPort()));
       assertThat(server.listens()).isTrue();
+      assertThat(server.holdsPort()).isTrue();
       assertThat(server.host() + ":" + server.port()).isEqualTo("127.0.0.2:" + own.getLocalPort());
+    }
+    assertThat(server.holdsPort()).isFalse();
+    try (ServerSocket again =
+        new ServerSocket(server.port(), 1, InetAddress.getLoopbackAddress())) {
+      assertThat(server.holdsPort()).as("a stranger may have been between").isFalse();
+      assertThat(server.holdsPort()).isTrue();
+      assertThat(server.host()).isEqualTo(again.getInetAddress().getHostAddress());
     }
     assertThat(server.listens()).isFalse();
   }

@@ -79,7 +79,14 @@ public final class GateFilter implements Filter {
     String given = request.getHeader(Headers.GATE);
     return request.getServletContext().getAttribute(SECRET) instanceof GateSecret secret
         && given != null
-        && secret.matches(given);
+        && secret.matches(given)
+        && (request.getContextPath().isEmpty()
+            || isThisMachine(request.getRemoteAddr(), request.getLocalAddr()));
+  }
+
+  /** A shared server's port is public, and a log of its requests may tell the secret. */
+  static boolean isThisMachine(String peer, String own) {
+    return peer.startsWith("127.") || peer.equals(own);
   }
 
   private static void refuse(HttpServletResponse response) throws IOException {

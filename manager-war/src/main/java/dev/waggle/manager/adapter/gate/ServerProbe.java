@@ -61,31 +61,31 @@ final class ServerProbe {
             .header(Headers.CALLER, new Caller.Local(0, 0).text())
             .timeout(Duration.ofSeconds(30))
             .build();
-    client
-        .sendAsync(ping, HttpResponse.BodyHandlers.discarding())
-        .whenComplete(
-            (answer, failure) -> {
-              if (answer != null && isOurs(answer)) {
-                ready.complete(null);
-              } else if (System.nanoTime() - deadline > 0) {
-                ready.completeExceptionally(
-                    new GateException(
-                        "the server on "
-                            + to
-                            + " does not serve the API ("
-                            + (answer == null
-                                ? cause(failure)
-                                : "it answers " + answer.statusCode())
-                            + "): see its log for what failed to deploy"));
-              } else if (timer.isShuttingDown()) {
-                ready.completeExceptionally(new GateException("the gate was closed"));
-              } else {
-                timer.schedule(
-                    () -> ask(client, ready, timer, deadline),
-                    PERIOD.toMillis(),
-                    TimeUnit.MILLISECONDS);
-              }
-            });
+    CompletableFuture<HttpResponse<Void>> sent =
+        server.holdsPort()
+            ? client.sendAsync(ping, HttpResponse.BodyHandlers.discarding())
+            : CompletableFuture.failedFuture(new IOException("it has closed its HTTP port"));
+    sent.whenComplete(
+        (answer, failure) -> {
+          if (answer != null && isOurs(answer)) {
+            ready.complete(null);
+          } else if (System.nanoTime() - deadline > 0) {
+            ready.completeExceptionally(
+                new GateException(
+                    "the server on "
+                        + to
+                        + " does not serve the API ("
+                        + (answer == null ? cause(failure) : "it answers " + answer.statusCode())
+                        + "): see its log for what failed to deploy"));
+          } else if (timer.isShuttingDown()) {
+            ready.completeExceptionally(new GateException("the gate was closed"));
+          } else {
+            timer.schedule(
+                () -> ask(client, ready, timer, deadline),
+                PERIOD.toMillis(),
+                TimeUnit.MILLISECONDS);
+          }
+        });
   }
 
   /** Until the manager is deployed, an application at the server's root may answer every path. */

@@ -10,9 +10,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,18 +27,38 @@ public final class OwnListeners {
 
   private OwnListeners() {}
 
+  /**
+   * One listening socket.
+   *
+   * @param descriptor its link below {@code /proc}
+   * @param socket what that link names
+   */
+  public record Listener(InetSocketAddress address, Path descriptor, String socket) {
+    /** Costs one system call. */
+    public boolean isOpen() {
+      try {
+        return Files.readSymbolicLink(descriptor).toString().equals(socket);
+      } catch (IOException closed) {
+        return false;
+      }
+    }
+  }
+
   /** Blocks for a moment. */
-  public static List<InetSocketAddress> now() {
+  public static List<Listener> now() {
     try {
-      Set<String> open = descriptors();
-      List<InetSocketAddress> own = new ArrayList<>();
+      Map<String, Path> open = descriptors();
+      List<Listener> own = new ArrayList<>();
       for (Path table : List.of(SELF.resolve("net/tcp"), SELF.resolve("net/tcp6"))) {
         for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
           Matcher socket = LISTENING.matcher(line);
-          if (socket.matches() && open.contains("socket:[" + socket.group(3) + "]")) {
+          String name = socket.matches() ? "socket:[" + socket.group(3) + "]" : "";
+          Path descriptor = open.get(name);
+          if (descriptor != null) {
+            int port = Integer.parseInt(socket.group(2), 16);
             own.add(
-                new InetSocketAddress(
-                    address(socket.group(1)), Integer.parseInt(socket.group(2), 16)));
+                new Listener(
+                    new InetSocketAddress(address(socket.group(1)), port), descriptor, name));
           }
         }
       }
@@ -48,12 +68,12 @@ public final class OwnListeners {
     }
   }
 
-  private static Set<String> descriptors() throws IOException {
-    Set<String> targets = new HashSet<>();
+  private static Map<String, Path> descriptors() throws IOException {
+    Map<String, Path> targets = new HashMap<>();
     try (DirectoryStream<Path> links = Files.newDirectoryStream(SELF.resolve("fd"))) {
       for (Path link : links) {
         try {
-          targets.add(Files.readSymbolicLink(link).toString());
+          targets.put(Files.readSymbolicLink(link).toString(), link);
         } catch (IOException closedMeanwhile) {
           continue;
         }

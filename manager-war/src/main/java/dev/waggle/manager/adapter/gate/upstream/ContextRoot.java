@@ -51,6 +51,8 @@ final class ContextRoot extends ChannelDuplexHandler {
         closing.cancel(false);
       }
       headOnly = head.method().equals(HttpMethod.HEAD);
+      // A server may take these for the peer's address, which the filter checks.
+      head.headers().remove("X-Forwarded-For").remove("Forwarded");
       head.setUri(root + head.uri());
     }
     ctx.write(part, promise);

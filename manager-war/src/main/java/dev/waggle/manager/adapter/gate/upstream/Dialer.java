@@ -76,7 +76,10 @@ public final class Dialer {
         .connect(address)
         .addListener(
             connected -> {
-              if (connected.isSuccess()) {
+              if (connected.isSuccess() && !engine && !server.holdsPort()) {
+                back.close();
+                ready.tryFailure(new IOException("it has closed its HTTP port"));
+              } else if (connected.isSuccess()) {
                 if (!engine && !server.root().isEmpty()) {
                   ChannelPipeline pipeline = back.channel().pipeline();
                   pipeline.addBefore(

@@ -15,4 +15,11 @@ public interface LocalServer {
   default String root() {
     return "";
   }
+
+  /**
+   * Whether the server still holds its port. If not, a stranger may, and must not get the secret.
+   */
+  default boolean holdsPort() {
+    return true;
+  }
 }
