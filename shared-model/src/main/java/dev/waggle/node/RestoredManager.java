@@ -40,4 +40,8 @@ public record RestoredManager(int format, NodeId node, long epoch, ManagerAddres
     Path next = Files.write(data.resolve(NAME + ".next"), SummedJson.toBytes(this));
     Files.move(next, data.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
   }
+
+  public static void delete(Path data) throws IOException {
+    Files.deleteIfExists(data.resolve(NAME));
+  }
 }

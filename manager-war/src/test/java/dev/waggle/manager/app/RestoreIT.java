@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeCertificate;
@@ -23,6 +24,7 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.node.RestoredManager;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.ByteArrayOutputStream;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -74,7 +76,7 @@ class RestoreIT {
     }
     return node.backups()
         .restore(
-            new RestoreRequest(secret, Optional.empty(), Optional.empty(), Optional.empty()),
+            new RestoreRequest(secret, Optional.empty(), Optional.empty(), Optional.empty(), false),
             node.current());
   }
 
@@ -100,8 +102,7 @@ class RestoreIT {
   }
 
   @Test
-  void a_swarm_is_restored_only_when_it_is_lost_and_then_calls_its_workers()
-      throws InterruptedException {
+  void a_swarm_is_restored_only_when_it_is_lost_and_then_calls_its_workers() throws Exception {
     LoopbackNode old = node("m1");
     old.init(false);
     LoopbackNode worker = node("w1");
@@ -119,6 +120,10 @@ class RestoreIT {
         .hasMessageContaining("already part of a swarm");
 
     old.close();
+    try (ServerSocket mute = new ServerSocket()) {
+      mute.bind(Addressing.socketAddress(old.clusterAddress()));
+      refused(fresh, file, PASSPHRASE, "gives no usable answer");
+    }
     RestoreReport report = restore(fresh, file, PASSPHRASE);
     assertThat(report.nodes())
         .filteredOn(found -> found.problem().isEmpty())
@@ -160,6 +165,8 @@ class RestoreIT {
     old.close();
     LoopbackNode drill = node("m2");
     restore(drill, file, PASSPHRASE);
+    worker.backups().follow(new Followed.Call(drill.clusterAddress()));
+    assertThat(calledBy(worker)).isPresent();
     LoopbackNode back = tracked(old.restarted());
     await().atMost(PATIENCE).until(() -> back.current().thisNodeLeads());
 

@@ -170,7 +170,7 @@ public final class NetworkedSwarm {
   public void restore(ClusterState backup) {
     leader.closeStreams();
     RestoredState restored = new RestoredState(backup, context.wallClock());
-    long epoch = restored.epoch(0, context.wallClock());
+    long epoch = restored.epoch(List.of(), context.wallClock());
     leader = leaderOf(restored.with(newNode("n1", Role.MANAGER), epoch, Set.of(), context));
     settle();
   }

@@ -6,12 +6,14 @@ import java.util.Optional;
  * Body of {@code POST /waggle/v1/local/restore}. The addresses are those of {@code swarm init}.
  *
  * @param passphrase or the unlock key
+ * @param force go on although the swarm may run, as long as no manager itself says so
  */
 public record RestoreRequest(
     String passphrase,
     Optional<String> listenAddr,
     Optional<String> advertiseAddr,
-    Optional<String> dataPathAddr) {
+    Optional<String> dataPathAddr,
+    boolean force) {
   @Override
   public String toString() {
     return "RestoreRequest[***]";

@@ -143,7 +143,8 @@ public final class BackupCommand {
             secret,
             option.apply("listen-addr"),
             option.apply("advertise-addr"),
-            option.apply("data-path-addr"));
+            option.apply("data-path-addr"),
+            option.apply("force").isPresent());
     RestoreReport report =
         EngineJson.api().fromJson(node.post(Paths.RESTORE, request), RestoreReport.class);
     out.print(RestoreText.of(report, backup.header().takenAt()));

@@ -46,8 +46,15 @@ final class RestoreText {
   private static String line(RestoreReport.Found node) {
     String state =
         node.problem()
-            .map(why -> node.manager() ? "an old manager" : "not reached (" + why + ")")
-            .orElse("rejoins in about a minute");
+            .map(
+                why ->
+                    node.manager()
+                        ? "an old manager, not reached (" + why + ")"
+                        : "not reached (" + why + ")")
+            .orElse(
+                node.manager()
+                    ? "rejoins, and has a manager's rights until you demote it"
+                    : "rejoins in about a minute");
     return node.id() + "  " + node.hostname() + ": " + state;
   }
 

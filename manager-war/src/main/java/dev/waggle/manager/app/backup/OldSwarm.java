@@ -1,7 +1,9 @@
 package dev.waggle.manager.app.backup;
 
+import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.adapter.security.RestoreClient.Answered;
 import dev.waggle.manager.core.state.ClusterState;
@@ -9,6 +11,9 @@ import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.Socket;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +24,11 @@ import java.util.stream.Stream;
 
 /** What is left of a backup's swarm, as its nodes tell it before the restore writes anything. */
 public final class OldSwarm {
+  private static final int CONNECT_MILLIS = 2_000;
+
   private final Map<Node, Queries.Result<Followed>> nodes;
   private final List<ManagerAddress> named;
+  private final List<ManagerAddress> listening;
   private final List<Answered> managers;
 
   /** Queries all nodes but {@code self}, then all managers that the backup or a node names. */
@@ -44,6 +52,37 @@ public final class OldSwarm {
             .distinct()
             .toList();
     this.managers = Queries.managers(client, named.stream().map(ManagerAddress::addr));
+    this.listening =
+        Queries.ofAll(unanswered(), OldSwarm::connect).values().stream()
+            .flatMap(result -> result.answer().stream())
+            .toList();
+  }
+
+  /** Workers, too: one may have been promoted after the backup. */
+  private List<ManagerAddress> unanswered() {
+    Stream<ManagerAddress> listed =
+        nodes.keySet().stream()
+            .flatMap(
+                node ->
+                    node
+                        .bookkeeping()
+                        .clusterAddr()
+                        .map(addr -> new ManagerAddress(node.id(), addr))
+                        .stream());
+    Set<NodeId> alive = alive();
+    return Stream.concat(named.stream(), listed)
+        .distinct()
+        .filter(one -> !alive.contains(one.nodeId()))
+        .filter(
+            one -> managers.stream().noneMatch(said -> said.manager().addr().equals(one.addr())))
+        .toList();
+  }
+
+  private static ManagerAddress connect(ManagerAddress node) throws IOException {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(Addressing.socketAddress(node.addr()), CONNECT_MILLIS);
+      return node;
+    }
   }
 
   private Stream<Followed> answers() {
@@ -52,11 +91,9 @@ public final class OldSwarm {
 
   /** Why the backup must not be restored: the swarm runs, or a manager still has its data. */
   public Optional<String> refusal() {
-    return Stream.concat(
-            managers.stream()
-                .filter(one -> one.life().hasLeader())
-                .map(one -> one.manager().addr()),
-            answers().flatMap(said -> said.led().stream()))
+    return managers.stream()
+        .filter(one -> one.life().hasLeader())
+        .map(one -> one.manager().addr())
         .findFirst()
         .map(
             addr ->
@@ -76,19 +113,51 @@ public final class OldSwarm {
                                 + " is online, and may have newer data than the backup. Run \"docker swarm init --force-new-cluster\" there, or stop it to give up that data"));
   }
 
-  /** The managers that have not answered; a locked one cannot. */
-  public List<ManagerAddress> silentManagers() {
-    return named.stream()
-        .filter(
-            one -> managers.stream().noneMatch(said -> said.manager().addr().equals(one.addr())))
-        .toList();
+  /** Why the swarm may be running, although no manager says so. The operator can overrule it. */
+  public Optional<String> doubt() {
+    Stream<String> told =
+        nodes.entrySet().stream()
+            .flatMap(
+                one ->
+                    one
+                        .getValue()
+                        .answer()
+                        .flatMap(Followed::led)
+                        .map(
+                            addr ->
+                                "node "
+                                    + one.getKey().id()
+                                    + " says that its manager "
+                                    + Brief.text(addr)
+                                    + " has a leader")
+                        .stream());
+    Stream<String> mute =
+        listening.stream()
+            .filter(named::contains)
+            .map(
+                one ->
+                    "the port of its manager "
+                        + one.addr()
+                        + " is open, but gives no usable answer, as after a CA rotation");
+    return Stream.concat(told, mute)
+        .findFirst()
+        .map(
+            why ->
+                "the swarm of this backup may be running: "
+                    + why
+                    + ". Stop all its managers, or use --force if you are sure that none runs");
   }
 
-  /** The highest epoch that any node has told. */
-  public long highestEpoch() {
+  /** The nodes whose port is open, and that have not answered; a locked one cannot. */
+  public List<ManagerAddress> listening() {
+    return listening;
+  }
+
+  /** The epochs that nodes have told. */
+  public List<Long> epochs() {
     return Stream.concat(
             answers().map(Followed::epoch), managers.stream().map(one -> one.life().count()))
-        .reduce(0L, Math::max);
+        .toList();
   }
 
   /** The nodes that have answered. */

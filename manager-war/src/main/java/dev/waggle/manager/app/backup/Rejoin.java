@@ -57,9 +57,6 @@ public final class Rejoin {
       throw new RejectedException(
           Rejection.badParameter("expected HOST:PORT, got " + Brief.text(address)));
     }
-    if (called(self).filter(known -> known.manager().addr().equals(address)).isPresent()) {
-      return;
-    }
     RestoreClient client = new RestoreClient(tls.get());
     Answered restored = managerAt(client, address);
     long epoch = restored.life().count();
@@ -72,6 +69,7 @@ public final class Rejoin {
     // A restore that was made by mistake, or as a drill, must not wait here for the next outage.
     Optional<String> led = led(client, managers(self), epoch);
     if (led.isPresent()) {
+      forget(); // an earlier call may have met an election
       throw conflict(
           "this node's swarm is running: its manager "
               + led.get()
@@ -82,11 +80,22 @@ public final class Rejoin {
         new RestoredManager(RestoredManager.FORMAT, self.nodeId(), epoch, restored.manager()));
   }
 
+  private synchronized void forget() {
+    try {
+      RestoredManager.delete(home.directory());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write to " + home.directory(), e);
+    }
+  }
+
   /** Of two restored managers that call, all nodes choose the same. */
   private synchronized void note(NodeIdentity self, RestoredManager restored) {
     if (called(self).filter(known -> known.epoch() > restored.epoch()).isPresent()) {
       throw conflict(
           "a manager of a later restore has called this node: use that one, or restore again");
+    }
+    if (called(self).equals(Optional.of(restored))) {
+      return;
     }
     try {
       restored.write(home.directory());

@@ -63,11 +63,13 @@ final class SwarmRestore {
     OldSwarm old =
         new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
     Optional<String> refusal =
-        old.refusal().or(() -> ManagerLock.forbidForce(old.silentManagers()));
+        old.refusal()
+            .or(() -> ManagerLock.forbidForce(old.listening()))
+            .or(() -> old.doubt().filter(any -> !request.force()));
     if (refusal.isPresent()) {
       throw new RejectedException(Rejection.conflict(refusal.get()));
     }
-    Epoch epoch = SwarmInit.epoch(restored.epoch(old.highestEpoch(), runtime.clock().instant()));
+    Epoch epoch = SwarmInit.epoch(restored.epoch(old.epochs(), runtime.clock().instant()));
     // The state lists a node's own certificate, without those that link it to a root.
     String certificate = credentials.certificate();
     String own =

@@ -16,7 +16,9 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -28,6 +30,8 @@ import java.util.Set;
  * @param backup has a cluster object
  */
 public record RestoredState(ClusterState backup, Instant takenAt) {
+  private static final Duration MOST_AHEAD = Duration.ofDays(3_650);
+
   /**
    * The manager whose place a machine with this address takes. A new node could not: the old one
    * would keep the data path address, and the containers that may still run there.
@@ -46,11 +50,14 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
    * The new epoch's number. Agents know epochs only by their numbers, and counting on from the
    * backup would give two restores of one file the same. So it is at least the time in seconds.
    *
-   * @param heard the highest that any node has reported
+   * @param heard what nodes have reported. One far ahead of the time is ignored: a single worker
+   *     could otherwise use up all numbers
    */
-  public long epoch(long heard, Instant now) {
+  public long epoch(List<Long> heard, Instant now) {
     long written = backup.cluster().orElseThrow().bookkeeping().epoch();
-    return Math.max(now.getEpochSecond(), Math.max(written, heard) + 1);
+    long most = Math.max(now.getEpochSecond(), written) + MOST_AHEAD.toSeconds();
+    long highest = heard.stream().filter(told -> told <= most).reduce(written, Math::max);
+    return Math.max(now.getEpochSecond(), highest + 1);
   }
 
   /**

@@ -24,6 +24,7 @@ import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Role;
 import dev.waggle.testing.NetworkFixtures;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -151,10 +152,11 @@ class RestoredSwarmTest {
   @Test
   void each_restore_of_one_file_has_a_higher_epoch_also_with_a_clock_that_is_behind() {
     RestoredState restored = new RestoredState(backup, Clusters.WALL_CLOCK);
-    long first = restored.epoch(0, Clusters.WALL_CLOCK);
+    long first = restored.epoch(List.of(), Clusters.WALL_CLOCK);
 
-    assertThat(restored.epoch(0, Clusters.WALL_CLOCK.plusSeconds(1))).isGreaterThan(first);
-    assertThat(restored.epoch(first, Instant.EPOCH)).isGreaterThan(first);
+    assertThat(restored.epoch(List.of(), Clusters.WALL_CLOCK.plusSeconds(1))).isGreaterThan(first);
+    Instant behind = Clusters.WALL_CLOCK.minus(Duration.ofDays(400));
+    assertThat(restored.epoch(List.of(first, Long.MAX_VALUE - 1), behind)).isEqualTo(first + 1);
   }
 
   @Test
