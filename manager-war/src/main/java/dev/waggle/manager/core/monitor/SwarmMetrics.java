@@ -22,6 +22,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeNetwork;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.task.TaskState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -68,11 +69,20 @@ final class SwarmMetrics {
                 .toList()));
   }
 
-  /** Services and networks. */
+  /** Services, networks and the last backup. */
   static List<Metric> details(ClusterState state, Map<NodeId, ShownStatus> shown) {
     Survey survey = new Survey(state, new Facts(Optional.empty(), shown, Authors.NONE));
     List<Metric> metrics = new ArrayList<>(services(survey.services()));
     metrics.addAll(networks(survey));
+    metrics.add(
+        gauge(
+            "waggle_backup_last_timestamp_seconds",
+            "When the last backup was requested; 0 if never.",
+            state
+                .cluster()
+                .flatMap(cluster -> cluster.bookkeeping().backedUpAt())
+                .map(Instant::getEpochSecond)
+                .orElse(0L)));
     return metrics;
   }
 

@@ -14,16 +14,32 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.task.TaskState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SwarmMetricsTest {
   private static List<String> lines(ClusterState state) {
     return Exposition.of(SwarmMetrics.details(state, Map.of())).lines().toList();
+  }
+
+  @Test
+  void the_last_backup_has_its_time() {
+    ClusterState never = clusterWith(Clusters.cluster());
+    Cluster cluster = never.cluster().orElseThrow();
+    Optional<Instant> at = Optional.of(Instant.ofEpochSecond(1_800_000_000));
+    ClusterState once =
+        clusterWith(
+            () -> Stream.of(cluster.withBookkeeping(cluster.bookkeeping().withBackedUpAt(at))));
+
+    assertThat(lines(never)).contains("waggle_backup_last_timestamp_seconds 0");
+    assertThat(lines(once)).contains("waggle_backup_last_timestamp_seconds 1800000000");
   }
 
   @Test
