@@ -268,9 +268,6 @@ class DebianIT {
   @Order(9)
   void the_image_runs_a_swarm_with_a_published_port() throws IOException {
     HERE.run("DOCKER_HOST=%s '%s/ear/dist/image' '%s'", machine.engine(), Shell.ROOT, PACKAGE);
-    assumeTrue(
-        root.attempt("docker run --rm --privileged busybox true").status() == 0,
-        "needs a root that has all capabilities");
     String page = Files.readString(Shell.ROOT.resolve("docs/installing.md"));
     String documented =
         page.substring(page.indexOf("docker run -d --name waggle"))
