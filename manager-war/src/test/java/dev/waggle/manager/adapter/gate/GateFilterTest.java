@@ -51,6 +51,7 @@ class GateFilterTest {
             (proxy, method, args) ->
                 switch (method.getName()) {
                   case "getServletContext" -> context;
+                  case "getContextPath" -> "";
                   case "getHeader" -> headers.get((String) args[0]);
                   case "setAttribute" -> attributes.put((String) args[0], args[1]);
                   default -> null;
