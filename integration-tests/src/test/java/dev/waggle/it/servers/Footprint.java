@@ -24,8 +24,8 @@ record Footprint(AppServer server, List<Integer> ports) {
         .toList();
   }
 
-  /** No port, open file, thread or class of the node is left in the server's process. */
-  void assertRestored() throws IOException {
+  /** No port, open file or thread of the node is left in the server's process. */
+  void assertClosed() {
     eventually("the node's ports and files are closed")
         .untilAsserted(
             () -> {
@@ -33,6 +33,14 @@ record Footprint(AppServer server, List<Integer> ports) {
               assertThat(server.machine.run("ls -l /proc/" + server.pid() + "/fd/ || true"))
                   .doesNotContain(server.machine.data() + "/");
             });
+    eventually("the node's threads have ended")
+        .untilAsserted(
+            () -> assertThat(server.jcmd("Thread.print")).doesNotContain("\"waggle-", "\"gate-"));
+  }
+
+  /** Nor is a class left. */
+  void assertRestored() throws IOException {
+    assertClosed();
     // Threads of the JDK that have worked for the node end after a minute without work.
     try {
       eventually("the node's classes are unloaded")
@@ -42,7 +50,6 @@ record Footprint(AppServer server, List<Integer> ports) {
     } catch (ConditionTimeoutException e) {
       throw new AssertionError("the node's classes stay loaded: see " + server.keepHeap(), e);
     }
-    assertThat(server.jcmd("Thread.print")).doesNotContain("\"waggle-", "\"gate-");
   }
 
   /** Waggle's classes that are loaded after a full collection. */

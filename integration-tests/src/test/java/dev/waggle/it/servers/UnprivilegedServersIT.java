@@ -95,7 +95,11 @@ class UnprivilegedServersIT {
         .containsAll(tasks.lines().toList());
 
     server.undeploy();
-    before.assertRestored();
+    if (server instanceof Payara) {
+      before.assertClosed(); // its monitoring keeps the stack traces of all threads of its start
+    } else {
+      before.assertRestored();
+    }
   }
 
   /** The log says why, the server lives on, and the next deployment can take the directory. */
