@@ -36,6 +36,11 @@ class DebianIT {
   private static final String KERNEL =
       "ip -o link | grep ' w[bxtp]-' || true; nft list tables | grep waggle || true";
 
+  private static final String SUITE = System.getProperty("waggle.dist.suite", "bookworm");
+
+  /** Later suites have Java 21. */
+  private static final boolean HAS_CLASS_ARCHIVE = SUITE.equals("bookworm");
+
   private Machine machine;
   private Shell root;
   private Shell anna;
@@ -62,7 +67,7 @@ class DebianIT {
     assumeTrue(
         HERE.attempt("[ $EUID = 0 ] && type mmdebstrap systemd-nspawn docker").status() == 0,
         "needs root, mmdebstrap, systemd-container and docker");
-    machine = new Machine(System.getProperty("waggle.dist.suite", "bookworm"), PACKAGE);
+    machine = new Machine(SUITE, PACKAGE);
     root = machine.root();
     anna = root.then("runuser", "-u", "anna", "--", "env", "HOME=/home/anna", HOST);
     root.run(
@@ -93,7 +98,7 @@ class DebianIT {
     assertThat(root.run(KERNEL + "; pgrep -a java || true")).isEmpty();
     assertThat(root.run("stat -c %a /etc/default/waggle")).isEqualTo("600");
     assertThat(anna.run("man waggle")).contains("--data-dir DIR");
-    assertThat(anna.run("waggle prepare")).as("shares root's").contains("from /var/cache/waggle/");
+    assertThat(anna.run("waggle prepare")).as("shares root's").contains(HAS_CLASS_ARCHIVE ? "from /var/cache/waggle/" : "without a class archive");
   }
 
   @Test
@@ -153,7 +158,7 @@ class DebianIT {
         .contains("permission denied");
     assertThat(
             root.run(
-                "find /var/cache/waggle /usr/share/waggle ! -user root -o ! -type l -perm /6022"))
+                "find /var/cache /usr/share -path '*/waggle*' \\( ! -user root -o ! -type l -perm /6022 \\)"))
         .isEmpty();
   }
 
@@ -174,8 +179,7 @@ class DebianIT {
     root.run("dpkg --configure -a");
 
     assertThat(root.run("systemctl show -P MainPID waggle")).isNotIn(pid, "0");
-    assertThat(root.run("cat /proc/$(systemctl show -P MainPID waggle)/maps"))
-        .contains("/var/cache/waggle/classes-");
+    assertThat(root.run("cat /proc/$(systemctl show -P MainPID waggle)/maps").contains("/var/cache/waggle/classes-")).isEqualTo(HAS_CLASS_ARCHIVE);
     assertThat(root.run("waggle version; tail -n 1 /etc/default/waggle"))
         .isEqualTo("waggle 99\nWAGGLE_ADVERTISE=192.0.2.1");
     assertUndisturbed();
@@ -258,7 +262,7 @@ class DebianIT {
     root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
     try {
       root.until("journalctl -o cat -u up", "the next waggle up resumes");
-      assertThat(root.run("ls /home/bob/.cache/waggle")).contains(".jsa");
+      assertThat(root.attempt("ls /home/bob/.cache/waggle").output().contains(".jsa")).isEqualTo(HAS_CLASS_ARCHIVE);
     } finally {
       root.run("systemctl stop up");
     }
@@ -274,7 +278,7 @@ class DebianIT {
             .split("\n\n")[0]
             .split("\n *docker exec")[0];
     root.run("rm -rf /var/lib/waggle\n" + documented);
-    root.until("docker exec waggle docker version || docker logs waggle", "Server: Waggle");
+    root.until("docker logs waggle", "the engine answers");
     root.run(
         """
         docker exec waggle docker swarm init --advertise-addr 192.0.2.1

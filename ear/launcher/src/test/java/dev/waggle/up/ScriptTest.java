@@ -210,6 +210,17 @@ class ScriptTest {
   }
 
   @Test
+  void java_21_gets_no_class_archive() throws Exception {
+    Path java = jdk("21.0.1", "for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
+
+    Ended ended = waggle(List.of("prepare"), "JAVA_HOME=" + java);
+
+    assertThat(ended.status()).isZero();
+    assertThat(ended.lines()).singleElement().asString().contains("without a class archive");
+    assertThat(directory.resolve("home")).isDirectoryNotContaining("glob:**.jsa");
+  }
+
+  @Test
   void the_archive_of_one_other_java_is_kept_beside_a_new_one() throws Exception {
     Path java = jdk("17.0.1", "for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
     List<Path> archives = new ArrayList<>();
@@ -266,7 +277,7 @@ class ScriptTest {
 
   /** A JDK whose {@code java} writes its command line into {@code seen} and ends. */
   private Path recordingJava() throws IOException {
-    return jdk("24.0.1", "echo \"$* join=$WAGGLE_JOIN\" >>" + directory.resolve("seen"));
+    return jdk("25.0.1", "echo \"$* join=$WAGGLE_JOIN\" >>" + directory.resolve("seen"));
   }
 
   /** A JDK that says it is of this version, and whose {@code java} is this line of shell. */

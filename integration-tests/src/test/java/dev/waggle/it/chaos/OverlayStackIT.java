@@ -179,11 +179,15 @@ class OverlayStackIT {
     assertThatThrownBy(() -> swarm.client(3).docker(run + "--ip 10.88.0.9 traffic true").required())
         .hasMessageContaining("Address already in use");
 
-    for (int i = 0; i < 12; i++) {
-      Reply.answered(swarm.client(3).docker(run + "traffic traffic ask 1 far:80").required());
+    // One more than fit: the last gets the address of one that has ended, and so does the first.
+    for (int i = 0; i < 13; i++) {
+      Reply.answered(
+          swarm
+              .client(3)
+              .docker(run + "--name job" + i + " traffic traffic ask 1 far:80")
+              .required());
     }
-    assertThatThrownBy(() -> swarm.client(3).docker(run + "traffic true").required())
-        .hasMessageContaining("could not find an available IP");
+    Reply.answered(swarm.client(3).docker("start -a job0").required());
     swarm.engine(3).docker("container prune -f --filter label=small").required();
     swarm.docker(run + "--rm traffic true");
     swarm.docker("rm -f far");

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -21,6 +23,7 @@ class ClassArchiveIT {
   @TempDir private Path dir;
 
   @Test
+  @DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_24, disabledReason = "they get no archive")
   void the_classes_of_the_server_and_of_both_applications_come_out_of_it() throws IOException {
     Path log = dir.resolve("classes.log");
 
