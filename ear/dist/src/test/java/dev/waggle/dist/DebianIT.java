@@ -98,7 +98,9 @@ class DebianIT {
     assertThat(root.run(KERNEL + "; pgrep -a java || true")).isEmpty();
     assertThat(root.run("stat -c %a /etc/default/waggle")).isEqualTo("600");
     assertThat(anna.run("man waggle")).contains("--data-dir DIR");
-    assertThat(anna.run("waggle prepare")).as("shares root's").contains(HAS_CLASS_ARCHIVE ? "from /var/cache/waggle/" : "without a class archive");
+    assertThat(anna.run("waggle prepare"))
+        .as("shares root's")
+        .contains(HAS_CLASS_ARCHIVE ? "from /var/cache/waggle/" : "without a class archive");
   }
 
   @Test
@@ -179,7 +181,10 @@ class DebianIT {
     root.run("dpkg --configure -a");
 
     assertThat(root.run("systemctl show -P MainPID waggle")).isNotIn(pid, "0");
-    assertThat(root.run("cat /proc/$(systemctl show -P MainPID waggle)/maps").contains("/var/cache/waggle/classes-")).isEqualTo(HAS_CLASS_ARCHIVE);
+    assertThat(
+            root.run("cat /proc/$(systemctl show -P MainPID waggle)/maps")
+                .contains("/var/cache/waggle/classes-"))
+        .isEqualTo(HAS_CLASS_ARCHIVE);
     assertThat(root.run("waggle version; tail -n 1 /etc/default/waggle"))
         .isEqualTo("waggle 99\nWAGGLE_ADVERTISE=192.0.2.1");
     assertUndisturbed();
@@ -262,7 +267,8 @@ class DebianIT {
     root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
     try {
       root.until("journalctl -o cat -u up", "the next waggle up resumes");
-      assertThat(root.attempt("ls /home/bob/.cache/waggle").output().contains(".jsa")).isEqualTo(HAS_CLASS_ARCHIVE);
+      assertThat(root.attempt("ls /home/bob/.cache/waggle").output().contains(".jsa"))
+          .isEqualTo(HAS_CLASS_ARCHIVE);
     } finally {
       root.run("systemctl stop up");
     }
