@@ -38,15 +38,7 @@ public final class OldSwarm {
         Queries.ofAll(
             others, node -> Queries.ofNode(node, address -> client.followed(node.id(), address)));
     Stream<ManagerAddress> listed =
-        others.stream()
-            .filter(node -> node.role() == Role.MANAGER)
-            .flatMap(
-                node ->
-                    node
-                        .bookkeeping()
-                        .clusterAddr()
-                        .map(addr -> new ManagerAddress(node.id(), addr))
-                        .stream());
+        others.stream().filter(node -> node.role() == Role.MANAGER).flatMap(OldSwarm::address);
     this.named =
         Stream.concat(listed, answers().flatMap(said -> said.managers().stream()))
             .distinct()
@@ -60,15 +52,7 @@ public final class OldSwarm {
 
   /** Workers, too: one may have been promoted after the backup. */
   private List<ManagerAddress> unanswered() {
-    Stream<ManagerAddress> listed =
-        nodes.keySet().stream()
-            .flatMap(
-                node ->
-                    node
-                        .bookkeeping()
-                        .clusterAddr()
-                        .map(addr -> new ManagerAddress(node.id(), addr))
-                        .stream());
+    Stream<ManagerAddress> listed = nodes.keySet().stream().flatMap(OldSwarm::address);
     Set<NodeId> alive = alive();
     return Stream.concat(named.stream(), listed)
         .distinct()
@@ -76,6 +60,14 @@ public final class OldSwarm {
         .filter(
             one -> managers.stream().noneMatch(said -> said.manager().addr().equals(one.addr())))
         .toList();
+  }
+
+  private static Stream<ManagerAddress> address(Node node) {
+    return node
+        .bookkeeping()
+        .clusterAddr()
+        .map(addr -> new ManagerAddress(node.id(), addr))
+        .stream();
   }
 
   private static ManagerAddress connect(ManagerAddress node) throws IOException {
