@@ -100,6 +100,7 @@ public record NodeIdentity(
    * the node itself.
    *
    * @param machine the machine's id; empty where there is none
+   * @param device only released versions compare it
    */
   public record Place(String machine, long device, long inode) {
     /** Not known yet. */

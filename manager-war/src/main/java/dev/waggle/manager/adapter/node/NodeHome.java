@@ -39,7 +39,7 @@ public final class NodeHome implements AutoCloseable {
 
   private static final List<String> MEMBERSHIP = List.of(NodeDirectory.NAME, RAFT);
 
-  private static final Set<String> FILES =
+  static final Set<String> FILES =
       Set.of(
           NodeDirectory.IDENTITY,
           NodeDirectory.CERTIFICATE,
@@ -140,7 +140,7 @@ public final class NodeHome implements AutoCloseable {
     if (identity.isEmpty() || identity.get().place().equals(place)) {
       return;
     }
-    if (!moved) {
+    if (!moved && !Places.same(identity.get().place(), place)) {
       throw new HomeRefused(
           "data directory "
               + directory

@@ -28,6 +28,14 @@ final class Places {
     return new Place(machine, number(directory, "unix:dev"), number(directory, "unix:ino"));
   }
 
+  /**
+   * Whether both are one directory. The device does not count: the kernel numbers disks in the
+   * order in which it finds them, so a reboot may change it.
+   */
+  static boolean same(Place one, Place other) {
+    return one.machine().equals(other.machine()) && one.inode() == other.inode();
+  }
+
   private static long number(Path directory, String attribute) throws IOException {
     return ((Number) Files.getAttribute(directory, attribute)).longValue();
   }

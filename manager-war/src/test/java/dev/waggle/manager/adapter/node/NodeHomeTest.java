@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.NodeIdentity.Place;
+import dev.waggle.json.EngineJson;
+import dev.waggle.node.NodeDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -195,6 +199,22 @@ class NodeHomeTest {
     }
     assertThatThrownBy(() -> NodeHome.open(directory, false, new Disk(), "another"))
         .hasMessageContaining("was copied or moved");
+  }
+
+  @Test
+  void a_disk_may_have_another_device_number_after_a_reboot() throws IOException {
+    try (NodeHome home = open(temp)) {
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+    }
+    Place here = Places.of(temp, Homes.MACHINE);
+    Place before = new Place(here.machine(), here.device() + 1, here.inode());
+    FileSet files = new FileSet(temp.resolve(NodeDirectory.NAME), NodeHome.FILES, new Disk());
+    files.open(false);
+    byte[] identity = EngineJson.log().toJsonBytes(Homes.IDENTITY.withPlace(before));
+    files.change(Map.of(NodeDirectory.IDENTITY, Optional.of(identity)));
+    try (NodeHome home = open(temp)) {
+      assertThat(home.identity()).contains(Homes.IDENTITY.withPlace(here));
+    }
   }
 
   @Test
