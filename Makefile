@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
 
-.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
+.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults chaos networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -55,6 +55,13 @@ golden: ## replay the 661 recorded calls of a real swarm on five hosts, in 15 mi
 
 faults: ## inject every fault and pairs of faults on real hosts, in an hour. FAULTS=KILL,CUT runs only those and their pairs; PART=2/3 runs the second third (needs dockerd and root)
 	$(ITS) -Dit.test='*FaultsIT' -Dwaggle.faults=$(or $(FAULTS),all) $(if $(PART),-Dwaggle.faults.part=$(PART))
+
+chaos: ## check histories of API calls to three and five managers under faults for linearizability, in ten minutes. Takes MINUTES=2, MANAGERS=3, SEED=7 and FAULTS=PAUSE,KILL; READS=stale must fail. SCENE=power-cuts CUTS=20 cuts the power of all managers instead (needs root and faketime)
+	$(if $(filter-out histories power-cuts,$(SCENE)),$(error SCENE must be histories or power-cuts))
+	$(ITS) -Dit.test=$(if $(filter power-cuts,$(SCENE)),PowerCutFaultsIT -Dwaggle.power.cuts=$(or $(CUTS),20),LinearizabilityIT) \
+	  $(if $(SEED),-Dwaggle.chaos.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.chaos.minutes=$(MINUTES)) \
+	  $(if $(MANAGERS),-Dwaggle.chaos.managers=$(MANAGERS)) $(if $(FAULTS),-Dwaggle.chaos.faults=$(FAULTS)) \
+	  $(if $(READS),-Dwaggle.chaos.reads=$(READS))
 
 networks: ## test overlay networks on real hosts under load, faults and unusual settings, in 30 minutes (needs dockerd and root)
 	$(ITS) -Dit.test='Overlay*IT' -Dwaggle.test.jvms=1

@@ -12,6 +12,7 @@ import dev.waggle.it.container.UnixHttp;
 import dev.waggle.it.container.UnixHttp.Answer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +51,44 @@ final class FaultSwarm implements AutoCloseable {
   /** On machines without engines, where tasks are processes. */
   static FaultSwarm ofProcesses(int managers, int workers) {
     return begun(new FaultSwarm(Swarms.bareHosts("fltp", "10.57.0"), managers, workers));
+  }
+
+  /**
+   * Managers on machines without engines.
+   *
+   * @param clocks whether they get {@link WallClocks}
+   */
+  static FaultSwarm ofChaos(int managers, boolean clocks) {
+    FaultSwarm swarm = new FaultSwarm(Swarms.bareHosts("chao", "10.57.1"), managers, 0);
+    if (clocks) {
+      swarm.nodes.beforeLaunch(host -> WallClocks.environment(swarm.hosts(), host));
+    }
+    return begun(swarm);
+  }
+
+  /** Three managers without engines, each with its data directory on a disk of its own. */
+  static FaultSwarm ofDisks() {
+    FaultSwarm swarm = new FaultSwarm(Swarms.bareHosts("powr", "10.57.2"), 3, 0);
+    swarm.nodes.beforeLaunch(
+        host -> {
+          if (!Files.exists(swarm.nodes.dataDirectory(host))) {
+            swarm.addDisk(host);
+          }
+          return Map.of();
+        });
+    return begun(swarm);
+  }
+
+  /** The node's logs stay off it, because their last lines matter most. */
+  private void addDisk(int host) {
+    Path data = nodes.dataDirectory(host);
+    hosts().addDisk(host, data);
+    try {
+      Files.createSymbolicLink(
+          data.resolve("log"), Files.createDirectory(data.resolveSibling("log")));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** On machines with an engine each. */

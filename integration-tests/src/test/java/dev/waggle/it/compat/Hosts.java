@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Machines of a test's own, each with an address, a host name and a Docker Engine: network
@@ -69,6 +70,16 @@ public final class Hosts {
   public static void assumeInstalled(String... programs) {
     for (String program : programs) {
       assumeTrue(onPath(program), program + " is not installed");
+    }
+  }
+
+  /** For a proof that was asked for by name: it fails where another test is skipped. */
+  public static void require(String... programs) throws IOException {
+    try {
+      assumePossible();
+      assumeInstalled(programs);
+    } catch (TestAbortedException e) {
+      throw new AssertionError("this cannot run here: " + e.getMessage(), e);
     }
   }
 
@@ -166,6 +177,44 @@ public final class Hosts {
 
   public void mend(int one, int other) {
     tool("mend", name(one), name(other));
+  }
+
+  /** Nothing that the one sends reaches the other. */
+  public void cutOneWay(int from, int to) {
+    tool("cut1", name(from), name(to));
+  }
+
+  public void mendOneWay(int from, int to) {
+    tool("mend1", name(from), name(to));
+  }
+
+  /**
+   * Gives it a bad cable.
+   *
+   * @param how such as {@code loss=20}; see {@code tools/hosts}
+   */
+  public void impair(int host, List<String> how) {
+    tool(Stream.concat(Stream.of("impair", name(host)), how.stream()).toArray(String[]::new));
+  }
+
+  /** Gives it a good cable again. */
+  public void repair(int host) {
+    tool("heal", name(host));
+  }
+
+  /**
+   * Mounts a disk of that machine's own there, which loses in a {@link #blackout} what one does.
+   */
+  public void addDisk(int host, Path directory) {
+    tool("disk", name(host), directory.toString());
+  }
+
+  /**
+   * All machines lose power in one moment, and start again with their engines and nothing else.
+   * Their disks have lost what the kernel had not yet written.
+   */
+  public void blackout() {
+    tool("blackout");
   }
 
   /** A command line that runs the given one on that machine. */

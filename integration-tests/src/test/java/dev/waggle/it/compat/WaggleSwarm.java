@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 
 /**
  * A node of Waggle on each machine, in the foreground as a service unit would run it: beside the
@@ -24,6 +26,7 @@ public final class WaggleSwarm implements Swarm {
   private final WaggleBuild first;
   private final Map<Integer, WaggleBuild> replaced = new TreeMap<>();
   private final Map<Integer, Process> processes = new TreeMap<>();
+  private IntFunction<Map<String, String>> preparation = host -> Map.of();
 
   /**
    * @param first what all machines run at first
@@ -36,6 +39,11 @@ public final class WaggleSwarm implements Swarm {
   /** From its next start on the node of that machine is of this build. */
   public void install(int host, WaggleBuild build) {
     replaced.put(host, build);
+  }
+
+  /** This runs before each start of a node, and returns what to add to its environment. */
+  public void beforeLaunch(IntFunction<Map<String, String>> preparation) {
+    this.preparation = preparation;
   }
 
   @Override
@@ -98,6 +106,7 @@ public final class WaggleSwarm implements Swarm {
                 ProcessBuilder.Redirect.appendTo(
                     hosts.directory(host).resolve("node.log").toFile()));
     builder.environment().putAll(hosts.environment());
+    builder.environment().putAll(preparation.apply(host));
     builder.environment().put("WAGGLE_HOME", build.node().toString());
     try {
       processes.put(host, builder.start());
@@ -111,10 +120,15 @@ public final class WaggleSwarm implements Swarm {
     Process process = processes.get(host);
     await("an answer of " + hosts.name(host))
         .atMost(START)
-        .until(() -> !process.isAlive() || new Client(socket(host)).docker("version").ok());
+        .until(() -> !process.isAlive() || answers(host));
     if (!process.isAlive()) {
       throw new AssertionError(hosts.name(host) + " ended: exit " + process.exitValue());
     }
+  }
+
+  /** The docker command costs CPU time that the starting node needs. */
+  private boolean answers(int host) {
+    return Files.exists(socket(host)) && new Client(socket(host)).docker("version").ok();
   }
 
   /** Sends a signal to the node of a machine; to its tasks it does not. */

@@ -51,6 +51,11 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
     return writer;
   }
 
+  /** Whether an error says that the write may have been carried out all the same. */
+  public static boolean leavesOutcomeOpen(Answer answer) {
+    return UNKNOWN.stream().anyMatch(answer.body()::contains);
+  }
+
   /** What the names of its services begin with. */
   public String name() {
     return name;
@@ -85,7 +90,7 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
       Answer answer = door.post("/services/create", SPEC.formatted(service));
       if (answer.status() == CREATED) {
         acknowledged.add(service);
-      } else if (UNKNOWN.stream().anyMatch(answer.body()::contains)) {
+      } else if (leavesOutcomeOpen(answer)) {
         unknown.add(service);
       } else {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - asked);

@@ -13,6 +13,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -27,9 +28,18 @@ public final class UnixHttp {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path socket;
+  private final Duration timeout;
 
   public UnixHttp(Path socket) {
+    this(socket, Duration.ofSeconds(ANSWER_SECONDS));
+  }
+
+  /**
+   * @param timeout after which a request's connection is closed
+   */
+  public UnixHttp(Path socket, Duration timeout) {
     this.socket = socket;
+    this.timeout = timeout;
   }
 
   /**
@@ -106,7 +116,7 @@ public final class UnixHttp {
     }
   }
 
-  private static CompletableFuture<Void> closeLater(SocketChannel channel) {
+  private CompletableFuture<Void> closeLater(SocketChannel channel) {
     return CompletableFuture.runAsync(
         () -> {
           try {
@@ -115,7 +125,7 @@ public final class UnixHttp {
             throw new UncheckedIOException(e);
           }
         },
-        CompletableFuture.delayedExecutor(ANSWER_SECONDS, TimeUnit.SECONDS));
+        CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   private static void write(SocketChannel channel, byte[] bytes) throws IOException {

@@ -19,13 +19,18 @@ public final class TornEnds {
 
   /**
    * Adds nothing, zeros, or the beginning of the record that would have come next, as chance has
-   * it.
+   * it. A log that is torn already stays as it is.
    *
    * @param data a node's data directory; the node does not run
    * @return which of them
    */
   public static String tear(Path data, Random random) throws IOException {
     Path entries = data.resolve("raft/entries");
+    byte[] file = Files.readAllBytes(entries);
+    Optional<RecordHead> last = lastIfWhole(file);
+    if (last.isEmpty()) {
+      return "without a whole last record";
+    }
     byte[] torn = new byte[0];
     String what = "whole";
     int chance = random.nextInt(3);
@@ -33,7 +38,7 @@ public final class TornEnds {
       torn = new byte[1 + random.nextInt(MOST_ZEROS)];
       what = torn.length + " zeros";
     } else if (chance == 2) {
-      byte[] next = next(Files.readAllBytes(entries), random);
+      byte[] next = next(last.get(), random);
       torn = Arrays.copyOf(next, 1 + random.nextInt(next.length - 1));
       what = torn.length + " of " + next.length + " bytes";
     }
@@ -42,8 +47,7 @@ public final class TornEnds {
   }
 
   /** The key does not matter: nobody decrypts a record that is not whole. */
-  private static byte[] next(byte[] file, Random random) {
-    RecordHead last = last(file);
+  private static byte[] next(RecordHead last, Random random) {
     byte[] payload = new byte[1 + random.nextInt(MOST_PAYLOAD)];
     random.nextBytes(payload);
     return EntryRecord.encode(
@@ -54,7 +58,7 @@ public final class TornEnds {
         LogCipher.of(Map.of(1, new byte[32])));
   }
 
-  private static RecordHead last(byte[] file) {
+  private static Optional<RecordHead> lastIfWhole(byte[] file) {
     int at = FileFrame.size(new byte[2 * Long.BYTES]);
     Optional<RecordHead> last = Optional.empty();
     for (Optional<RecordHead> head = RecordHead.read(file, at);
@@ -63,6 +67,6 @@ public final class TornEnds {
       last = head;
       at += head.get().sizeOfRecord();
     }
-    return last.orElseThrow(() -> new AssertionError("a log without entries"));
+    return at == file.length ? last : Optional.empty();
   }
 }
