@@ -29,10 +29,12 @@ class RunDirectoryTest {
     Path server = Files.createDirectories(data.resolve("tmp/1/server"));
     Files.writeString(server.resolve("domain.xml"), "<domain/>");
     Path same = Files.createDirectories(data.resolve("tmp/" + ProcessHandle.current().pid()));
+    Path unpacked = Files.createDirectories(data.resolve("tmp/applications/manager"));
 
     RunDirectory.take(data, own).close();
 
     assertThat(hosts).exists();
+    assertThat(unpacked).exists();
     assertThat(server.getParent()).doesNotExist();
     assertThat(same).doesNotExist();
   }
