@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run of a node writes, {@code DATA/tmp/NAME}. Who else is alive is told by
- * locks, which end with their process, and never by a process id: in a container each node is
- * process 1.
+ * What one run of a node writes, {@code DATA/tmp/NAME}. Who else is alive is told by locks, which
+ * end with their process, and never by a process id: in a container each node is process 1.
  */
 final class RunDirectory implements AutoCloseable {
   /** The {@link UnpackedWar}s in the data directory, which outlive a run. */

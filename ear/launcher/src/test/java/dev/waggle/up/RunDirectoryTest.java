@@ -55,6 +55,17 @@ class RunDirectoryTest {
   }
 
   @Test
+  void a_garbage_collection_lets_no_second_node_in() throws IOException {
+    RunDirectory.take(data, own).holdUntilExit();
+    Path second = Files.createDirectories(data.resolve("tmp/second"));
+
+    System.gc();
+
+    assertThatThrownBy(() -> RunDirectory.take(data, second)).isInstanceOf(CannotStart.class);
+    assertThat(own).exists();
+  }
+
+  @Test
   void a_node_that_holds_only_its_own_lock_is_left_alone_as_well() throws IOException {
     Path server = Files.createDirectories(data.resolve("tmp/17/server"));
     try (FileChannel home =
