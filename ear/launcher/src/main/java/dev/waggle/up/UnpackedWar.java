@@ -73,7 +73,7 @@ final class UnpackedWar {
     }
   }
 
-  /** What it keeps is no longer expected. */
+  /** Takes what it keeps out of the expected files and directories. */
   private void keepWhatIsRight(Path path) throws IOException {
     ZipEntry entry = files.get(path);
     if (entry != null && matches(path, entry)) {
