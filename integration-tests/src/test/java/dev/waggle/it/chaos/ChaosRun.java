@@ -1,5 +1,6 @@
 package dev.waggle.it.chaos;
 
+import static dev.waggle.it.chaos.FaultSwarm.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.chaos.Nemesis.Kind;
@@ -28,6 +29,9 @@ import java.util.Random;
  * linearizable, it must prove something, and a stale read that is planted in it must be found.
  */
 final class ChaosRun {
+  private static final int WRITES_UNDER_A_FAULT = 10;
+  private static final Duration LONGEST_FAULT = Duration.ofSeconds(40);
+
   /**
    * What to run.
    *
@@ -94,7 +98,7 @@ final class ChaosRun {
       }
     }
     clients.readAll();
-    swarm.awaitWhole();
+    eventually("a whole swarm").untilAsserted(swarm::awaitWhole);
   }
 
   private void round() throws InterruptedException {
@@ -110,6 +114,9 @@ final class ChaosRun {
         }
         tell(fault.what());
         Thread.sleep(4_000 + random.nextInt(5_000));
+        if (inForce.size() == 1) {
+          awaitWrites(inForce.getFirst().since());
+        }
       }
     } finally {
       inForce.forEach(this::heal);
@@ -120,6 +127,15 @@ final class ChaosRun {
     newLeaders += leader == before ? 0 : 1;
     tell("healed, " + leader + " leads; " + evidence().summary());
     Thread.sleep(random.nextInt(2_000));
+  }
+
+  /** One fault leaves a quorum. A slow machine needs longer to elect a leader and to write. */
+  private void awaitWrites(long since) throws InterruptedException {
+    while (clients.now() < since + LONGEST_FAULT.toNanos()
+        && clients.calls().stream().filter(c -> c.began() > since && c.isAcknowledgedWrite()).count()
+            < WRITES_UNDER_A_FAULT) {
+      Thread.sleep(500);
+    }
   }
 
   private void heal(InForce one) {
@@ -157,6 +173,8 @@ final class ChaosRun {
     assertThat(anomalies.stream().limit(3))
         .as("%d groups are not linearizable: see %s", anomalies.size(), directory)
         .isEmpty();
+    // Only leaders respond, so no history shows a follower whose state is wrong.
+    swarm.awaitSameEverywhere("/configs");
     assertThat(evidence().gaps()).as("the run proves nothing").isEmpty();
     StaleRead planted = StaleRead.plant(history, random).orElseThrow();
     HistoryFiles.write(directory, "planted", planted.history(), faults);

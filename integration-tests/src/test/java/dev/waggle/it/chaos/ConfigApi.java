@@ -23,7 +23,8 @@ import java.util.List;
 record ConfigApi(UnixHttp socket, boolean stale) {
   private static final String SPEC =
       """
-      {"Name":"%s","Labels":{"group":"%s","value":"%d"},"Data":"eA=="}""";
+      {"Name":"%s","Labels":{"group":"%s","value":"%d"},"Data":"%s"}""";
+  private static final String DATA = "eA==";
 
   /**
    * @param group the label of the configs that a list shows
@@ -40,7 +41,7 @@ record ConfigApi(UnixHttp socket, boolean stale) {
 
   private Answer send(String group, Request request) throws IOException {
     String named = "/configs/" + request.name();
-    String spec = SPEC.formatted(request.name(), group, request.value());
+    String spec = SPEC.formatted(request.name(), group, request.value(), DATA);
     String filter = "{\"label\":[\"group=" + group + "\"]}";
     return switch (request.kind()) {
       case CREATE -> socket.post("/configs/create", spec);
@@ -94,6 +95,9 @@ record ConfigApi(UnixHttp socket, boolean stale) {
   }
 
   private static Shown shown(JsonNode config) {
+    if (!config.at("/Spec/Data").asText().equals(DATA)) {
+      throw new IllegalStateException("the data has changed: " + config);
+    }
     return new Shown(
         config.requiredAt("/Spec/Name").asText(),
         config.required("ID").asText(),

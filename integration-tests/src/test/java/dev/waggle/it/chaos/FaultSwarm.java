@@ -328,6 +328,18 @@ final class FaultSwarm implements AutoCloseable {
         : List.of(all.size() + " nodes");
   }
 
+  /** Each manager's own state shows there what the leader's does. Nobody may write meanwhile. */
+  void awaitSameEverywhere(String path) {
+    for (int host : managers()) {
+      eventually("machine " + host + " itself knows what the leader knows")
+          .until(
+              () -> {
+                Answer own = door(host).stale(path);
+                return own.status() == 200 && own.body().equals(door(1).get(path).body());
+              });
+    }
+  }
+
   /** The services' names by id, asked at a manager. */
   Map<String, String> services(int asked) {
     Map<String, String> services = new TreeMap<>();

@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** The faults under which a history is recorded. The seed decides all but who leads. */
 final class Nemesis {
+  private static final Duration BRIEF = Duration.ofSeconds(5);
+  private static final Duration LONG = Duration.ofSeconds(60);
   private static final List<Duration> JUMPS =
       List.of(
           Duration.ofSeconds(20), Duration.ofMinutes(10), Duration.ofHours(3), Duration.ofDays(2));
@@ -130,14 +132,14 @@ final class Nemesis {
 
   /** Beside another fault either step may be refused, or stay unknown; {@link #settle} ends it. */
   private Struck demote(int host, List<Integer> others) {
-    boolean done = others.stream().anyMatch(by -> setRole(host, "worker", by));
+    boolean done = others.stream().anyMatch(by -> setRole(host, "worker", by, BRIEF));
     return new Struck(
         "demote " + host + (done ? "" : " (not acknowledged)"),
-        () -> setRole(host, "manager", others.get(0)));
+        () -> setRole(host, "manager", others.get(0), BRIEF));
   }
 
-  private boolean setRole(int host, String role, int by) {
-    UnixHttp socket = new UnixHttp(swarm.nodes().socket(by), Duration.ofSeconds(5));
+  private boolean setRole(int host, String role, int by, Duration timeout) {
+    UnixHttp socket = new UnixHttp(swarm.nodes().socket(by), timeout);
     String path = "/nodes/" + Objects.requireNonNull(nodes.get(host)).path("ID").asText();
     String spec = "{\"Role\":\"" + role + "\",\"Availability\":\"active\"}";
     try {
@@ -156,7 +158,7 @@ final class Nemesis {
   void settle(List<Integer> demoted) {
     for (int host : demoted) {
       eventually("the promotion of machine " + host)
-          .until(() -> swarm.allBut(host).stream().anyMatch(by -> setRole(host, "manager", by)));
+          .until(() -> swarm.allBut(host).stream().anyMatch(by -> setRole(host, "manager", by, LONG)));
     }
     eventually("all are reachable managers")
         .until(() -> swarm.managers().stream().allMatch(this::seesAllAsManagers));

@@ -103,15 +103,6 @@ final class Writers implements AutoCloseable {
       doneAllTheSame.keySet().removeAll(excused);
       assertThat(doneAllTheSame).as("refused and there").isEmpty();
     }
-    for (int host : swarm.managers()) {
-      eventually("machine " + host + " itself knows what the leader knows")
-          .until(
-              () ->
-                  swarm
-                      .door(host)
-                      .stale("/services")
-                      .body()
-                      .equals(swarm.door(1).get("/services").body()));
-    }
+    swarm.awaitSameEverywhere("/services");
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.it.linear;
 
-import static dev.waggle.it.linear.Request.create;
 import static dev.waggle.it.linear.Request.list;
 import static dev.waggle.it.linear.Request.read;
 import static dev.waggle.it.linear.Request.remove;
@@ -30,7 +29,7 @@ class LinearizabilityTest {
 
   @BeforeEach
   void a_config_is_created_and_read() {
-    then(create("a", 1), created("A"));
+    then(Request.create("a", 1), created("A"));
     then(read("a"), shows(FIRST));
   }
 
@@ -91,8 +90,8 @@ class LinearizabilityTest {
     cannotFollow(update("a", 10, 2), CONFLICT);
     cannotFollow(update("a", 10, 2), MISSING);
     cannotFollow(remove("a", "A"), MISSING);
-    cannotFollow(create("b", 2), Response.of(Outcome.EXISTS));
-    cannotFollow(create("a", 2), created("B"));
+    cannotFollow(Request.create("b", 2), Response.of(Outcome.EXISTS));
+    cannotFollow(Request.create("a", 2), created("B"));
     cannotFollow(remove("a", "B"), OK);
   }
 
@@ -119,7 +118,7 @@ class LinearizabilityTest {
 
   @Test
   void a_write_of_unknown_outcome_takes_effect_once() {
-    then(create("b", 2), UNKNOWN);
+    then(Request.create("b", 2), UNKNOWN);
     then(read("b"), shows(new Shown("b", "B", 11, 2)));
     then(remove("b", "B"), OK);
     cannotFollow(read("b"), shows(new Shown("b", "C", 13, 2)));
@@ -129,7 +128,7 @@ class LinearizabilityTest {
   void writes_of_unknown_outcome_excuse_no_lost_write() {
     then(remove("a", "A"), UNKNOWN);
     then(update("a", 10, 2), UNKNOWN);
-    then(create("a", 3), created("B"));
+    then(Request.create("a", 3), created("B"));
     cannotFollow(read("a"), MISSING);
     cannotFollow(read("a"), shows(new Shown("a", "B", 12, 2)));
   }
@@ -137,7 +136,7 @@ class LinearizabilityTest {
   @Test
   void a_list_is_of_one_moment_and_complete() {
     then(update("a", 10, 2), OK);
-    then(create("b", 3), created("B"));
+    then(Request.create("b", 3), created("B"));
     Shown other = new Shown("b", "B", 12, 3);
     cannotFollow(list(), shows(SECOND));
     cannotFollow(list(), shows(SECOND, other, other));
@@ -151,7 +150,7 @@ class LinearizabilityTest {
     cannotFollow(read("a"), shows(new Shown("a", "A", 11, 1)));
     cannotFollow(read("a"), shows(new Shown("a", "B", 10, 1)));
     then(remove("a", "A"), OK);
-    then(create("a", 2), created("B"));
+    then(Request.create("a", 2), created("B"));
     cannotFollow(read("a"), shows(new Shown("a", "B", 10, 2)));
     cannotFollow(read("a"), shows(new Shown("a", "C", 12, 2)));
   }
