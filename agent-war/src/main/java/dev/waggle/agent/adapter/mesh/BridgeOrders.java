@@ -167,8 +167,7 @@ final class BridgeOrders {
               if (waiting.put(site.swarm(), site) == null) {
                 thread.execute(
                     () ->
-                        Optional.ofNullable(waiting.remove(site.swarm()))
-                            .ifPresent(newest -> bridges.together(() -> deliver(newest))));
+                        Optional.ofNullable(waiting.remove(site.swarm())).ifPresent(this::deliver));
               }
             });
   }

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.adapter.rest.list.CachedList;
-import dev.waggle.manager.adapter.rest.list.JsonCache;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.TaskAnswers;
@@ -25,7 +23,6 @@ import java.util.List;
 @Path("/tasks")
 public class TasksResource {
   private final Proposals proposals;
-  private final JsonCache listed = new JsonCache();
 
   @Inject
   public TasksResource(Proposals proposals) {
@@ -34,12 +31,7 @@ public class TasksResource {
 
   @GET
   public List<Task> list(@QueryParam("filters") @DefaultValue("") String filters) {
-    ClusterState state = proposals.read();
-    return new CachedList<>(
-        listed,
-        TaskList.of(state, FilterParameter.parse(filters)).orThrow(),
-        task -> TaskAnswers.template(state, task),
-        TaskAnswers::filled);
+    return TaskList.of(proposals.read(), FilterParameter.parse(filters)).orThrow();
   }
 
   @GET

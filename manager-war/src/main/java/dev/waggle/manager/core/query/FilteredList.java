@@ -44,10 +44,6 @@ final class FilteredList {
     return filters.getOrDefault(key, List.of());
   }
 
-  boolean isEmpty() {
-    return filters.isEmpty();
-  }
-
   boolean isSet(String key) {
     return !values(key).isEmpty();
   }
