@@ -15,8 +15,15 @@ import org.jgroups.protocols.PerDestinationBundler;
 final class RaftBundler extends PerDestinationBundler {
   private boolean stopped;
 
+  /** Appends and their answers need no sender of their own: each connection has one. */
   @Override
-  public synchronized void send(Message message) throws Exception {
+  public void send(Message message) throws Exception {
+    if (!RaftProtocol.carries(message) || !((RaftTransport) transport).sendAtOnce(message)) {
+      enqueue(message);
+    }
+  }
+
+  private synchronized void enqueue(Message message) throws Exception {
     if (!stopped) {
       super.send(message);
     }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.raft;
 
+import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.core.raft.RaftMessage;
 import dev.waggle.manager.core.raft.RaftStartException;
 import java.io.IOException;
@@ -59,8 +60,8 @@ final class RaftChannel implements AutoCloseable {
   }
 
   /** A member whose former self is still in the view is refused for a moment: try again. */
-  void connect(RaftLoop loop) {
-    long began = RaftLoop.now();
+  void connect(RunningRaft raft) {
+    long began = RunningRaft.now();
     long refusedAt = 0;
     boolean answered = false;
     for (int attempt = 0; ; attempt++) {
@@ -69,7 +70,7 @@ final class RaftChannel implements AutoCloseable {
       Duration joining = config.tuning().joinTimeout().multipliedBy(1L << doubled);
       try {
         RaftStack tried =
-            connectOnce(config.withTuning(config.tuning().withJoinTimeout(joining)), loop);
+            connectOnce(config.withTuning(config.tuning().withJoinTimeout(joining)), raft);
         if (!isAloneInVain(tried)) {
           return;
         }
@@ -77,17 +78,17 @@ final class RaftChannel implements AutoCloseable {
         refusedAt = 0;
         answered |= tried.isAnswered();
       } catch (SecurityException e) {
-        refusedAt = refusedAt == 0 ? RaftLoop.now() : refusedAt;
+        refusedAt = refusedAt == 0 ? RunningRaft.now() : refusedAt;
         answered = true;
-        if (RaftLoop.now() - refusedAt > FORMER_SELF_LIMIT.toMillis() || !pause()) {
+        if (RunningRaft.now() - refusedAt > FORMER_SELF_LIMIT.toMillis() || !pause()) {
           throw new RaftStartException(
               "a manager with raft id " + config.raftId() + " already runs: stop it first", e);
         }
       }
       // Nobody's answer may also be this machine's own slowness.
-      long alone = LIMIT.toMillis() * loop.status().silenceLimit().toMillis();
+      long alone = LIMIT.toMillis() * raft.status().silenceLimit().toMillis();
       long limit = answered ? BUSY_LIMIT.toMillis() : alone / config.tuning().silence().toMillis();
-      if (RaftLoop.now() - began > limit) {
+      if (RunningRaft.now() - began > limit) {
         throw new RaftStartException(
             "no manager answers on " + managers + ": check the addresses and the Raft port");
       }
@@ -108,10 +109,10 @@ final class RaftChannel implements AutoCloseable {
     return config.isLearner() && !tried.hasCompany();
   }
 
-  private RaftStack connectOnce(RaftConfig patient, RaftLoop loop) {
+  private RaftStack connectOnce(RaftConfig patient, RunningRaft raft) {
     RaftStack attempt;
     try {
-      attempt = RaftStack.create(patient, managers, loop);
+      attempt = RaftStack.create(patient, managers, raft);
     } catch (Exception e) {
       throw new RaftStartException("cannot set up the Raft connection (" + e + ")", e);
     }

@@ -4,17 +4,18 @@ import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.adapter.raft.disk.LogFiles;
+import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.core.raft.CommittedEntry;
 import dev.waggle.manager.core.raft.DamagedLogException;
 import dev.waggle.manager.core.raft.LostRecord;
 import dev.waggle.manager.core.raft.MembershipRefusedException;
 import dev.waggle.manager.core.raft.NotLeaderException;
 import dev.waggle.manager.core.raft.OutcomeUnknownException;
-import dev.waggle.manager.core.raft.RaftEnvironment;
 import dev.waggle.manager.core.raft.RaftMember;
 import dev.waggle.manager.core.raft.RaftNode;
 import dev.waggle.manager.core.raft.RaftStartException;
 import dev.waggle.manager.core.raft.RaftStatus;
+import dev.waggle.manager.core.raft.Replica;
 import dev.waggle.manager.core.raft.StateMachine;
 import dev.waggle.node.Threads;
 import java.io.Closeable;
@@ -46,10 +47,14 @@ public final class RaftGroup implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RaftGroup.class.getName());
   private static final Duration LEADING_LIMIT = Duration.ofSeconds(60);
 
+  static {
+    JGroupsLogs.configure();
+  }
+
   private final RaftConfig config;
   private final ChecksummedLog log;
   private final StateMachine machine;
-  private final RaftLoop loop;
+  private final RunningRaft raft;
   private final ExecutorService background;
   private final ExecutorService answering;
   private final RaftChannel connection;
@@ -62,17 +67,9 @@ public final class RaftGroup implements AutoCloseable {
     this.connection = new RaftChannel(config);
     this.background = thread("raft-snapshot-" + config.raftId());
     this.answering = thread("raft-answers-" + config.raftId());
-    RaftNode node =
-        new RaftNode(
-            new RaftMember(config.raftId(), config.voters(), config.tuning()),
-            log,
-            machine,
-            new RaftEnvironment(connection::send, this::inBackground));
-    node.start(RaftLoop.now());
-    if (forced) {
-      node.forceAlone();
-    }
-    this.loop = new RaftLoop(config.raftId(), node, this::failed);
+    RaftMember member = new RaftMember(config.raftId(), config.voters(), config.tuning());
+    Replica replica = new Replica(member, log, machine, this::inBackground);
+    this.raft = new RunningRaft(replica, connection::send, forced, this::failed);
   }
 
   private static ExecutorService thread(String name) {
@@ -140,13 +137,13 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   private void awaitLeading() throws Exception {
-    long deadline = RaftLoop.now() + LEADING_LIMIT.toMillis();
+    long deadline = RunningRaft.now() + LEADING_LIMIT.toMillis();
     while (true) {
       try {
         readIndex().get(LEADING_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         return;
       } catch (ExecutionException e) {
-        if (RaftLoop.now() > deadline) {
+        if (RunningRaft.now() > deadline) {
           throw e;
         }
         Thread.sleep(20);
@@ -172,9 +169,9 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   private void begin() {
-    loop.start();
+    raft.start();
     try {
-      connection.connect(loop);
+      connection.connect(raft);
     } catch (RuntimeException | Error e) {
       close();
       throw e;
@@ -186,9 +183,9 @@ public final class RaftGroup implements AutoCloseable {
         () -> {
           try {
             work.run();
-            loop.event((node, now) -> then.run());
+            raft.event((node, now) -> then.run());
           } catch (RuntimeException | Error e) {
-            loop.event(
+            raft.event(
                 (node, now) -> {
                   throw new IllegalStateException("cannot create a snapshot: " + e.getMessage(), e);
                 });
@@ -196,7 +193,7 @@ public final class RaftGroup implements AutoCloseable {
         });
   }
 
-  /** On the loop's thread. Closing the channel waits for others, so it has a thread of its own. */
+  /** On the Raft thread. Closing the channel waits for others, so it has a thread of its own. */
   private void failed(String why) {
     machine.stopped(why);
     Threads.daemon("raft-leaving-" + config.raftId(), connection::close).start();
@@ -225,12 +222,12 @@ public final class RaftGroup implements AutoCloseable {
    * this member does not lead or no majority confirms it.
    */
   public CompletableFuture<Long> readIndex() {
-    return ask((node, now, done) -> node.read(now, done));
+    return ask((node, now, done) -> node.read(done));
   }
 
   /** The same, which fails if this member does not lead in {@code term}, of all terms. */
   public CompletableFuture<Long> readIndex(long term) {
-    return ask((node, now, done) -> node.read(now, term, done));
+    return ask((node, now, done) -> node.read(term, done));
   }
 
   /**
@@ -274,12 +271,12 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   public RaftStatus status() {
-    return loop.status();
+    return raft.status();
   }
 
   /** How long ago the Raft thread last let time pass; it does so 25 times a second. */
   public Duration sinceLastStep() {
-    return loop.sinceLastStep();
+    return raft.sinceLastStep();
   }
 
   /** The last record of the log, if it is damaged and no leader has sent it again. */
@@ -289,7 +286,7 @@ public final class RaftGroup implements AutoCloseable {
 
   /** Whether this member had all that a leader had committed, at most that long ago. */
   public boolean wasInformedWithin(Duration time) {
-    return loop.wasInformedWithin(time);
+    return raft.wasInformedWithin(time);
   }
 
   /**
@@ -318,8 +315,8 @@ public final class RaftGroup implements AutoCloseable {
 
   private <T> CompletableFuture<T> ask(Request<T> request) {
     FutureCallback<T> done = new FutureCallback<>();
-    RaftLoop.Event event =
-        new RaftLoop.Event() {
+    RunningRaft.Event event =
+        new RunningRaft.Event() {
           @Override
           public void happen(RaftNode node, long now) {
             request.run(node, now, done);
@@ -331,7 +328,7 @@ public final class RaftGroup implements AutoCloseable {
             done.failed(new NotLeaderException(why, Optional.empty()));
           }
         };
-    if (!loop.offer(event)) {
+    if (!raft.tryEvent(event)) {
       event.dropped();
     }
     return done.thenApplyAsync(result -> result, answering());
@@ -357,9 +354,9 @@ public final class RaftGroup implements AutoCloseable {
       return;
     }
     closed = true;
-    loop.await((node, now) -> node.resign(now), Duration.ofSeconds(1));
+    raft.await((node, now) -> node.resign(now), Duration.ofSeconds(1));
     connection.close();
-    loop.stop();
+    raft.stop();
     end(background);
     end(answering);
     closeQuietly(log);

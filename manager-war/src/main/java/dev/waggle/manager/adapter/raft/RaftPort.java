@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -214,8 +215,13 @@ final class RaftPort extends TcpServer {
 
   /** Whether messages go there now, and do not only wait for the line. */
   boolean isConnectedTo(Address peer) {
-    Connection line = conns.get(peer);
-    return line != null && line.isConnected() && !line.isClosed();
+    return established(peer).isPresent();
+  }
+
+  /** Takes no lock and dials nobody. */
+  Optional<Connection> established(Address peer) {
+    return Optional.ofNullable(conns.get(peer))
+        .filter(line -> line.isConnected() && !line.isClosed());
   }
 
   @Override

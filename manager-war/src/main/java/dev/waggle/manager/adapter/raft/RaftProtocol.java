@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft;
 
+import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.core.raft.RaftMessage;
-import dev.waggle.manager.core.raft.RaftNode;
 import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.util.Iterator;
@@ -12,18 +12,17 @@ import org.jgroups.BytesMessage;
 import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
-import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.raft.util.Utils;
+import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what {@link RaftNode} says through a JGroups stack: addresses with raft ids, views,
- * messages. The library's own Raft has no log here and its thread is never started, so that it can
- * decide nothing.
+ * Carries a member's messages through one JGroups stack, and knows the address of each raft id.
+ * What arrives goes into the queue of the library's {@code RAFT}, which outlives the stack.
  */
-public final class RaftProtocol extends RAFT {
+public final class RaftProtocol extends Protocol {
   /** Part of each message, as released managers know it. */
   private static final short ID = 1521;
 
@@ -35,14 +34,18 @@ public final class RaftProtocol extends RAFT {
   private static final System.Logger LOG = System.getLogger(RaftProtocol.class.getName());
 
   private final Object snapshotTurn = new Object();
-  private final RaftLoop loop;
+  private final RunningRaft raft;
   private volatile Map<String, Address> addresses = Map.of();
   private volatile boolean warnedOfFormat;
   private @Nullable ElectionProtocol election;
 
-  RaftProtocol(RaftLoop loop, String raftId) {
-    this.loop = loop;
-    raftId(raftId);
+  RaftProtocol(RunningRaft raft) {
+    this.raft = raft;
+  }
+
+  /** Whether it is an append, a snapshot or an answer to one. */
+  static boolean carries(Message message) {
+    return message.getHeader(ID) != null;
   }
 
   void election(ElectionProtocol carrier) {
@@ -94,7 +97,7 @@ public final class RaftProtocol extends RAFT {
       RaftMessage decoded =
           RaftMessageCodec.decode(message.getArray(), message.getOffset(), message.getLength());
       String from = Utils.extractRaftId(message.src());
-      loop.event((node, now) -> node.receive(now, from, decoded));
+      raft.event((node, now) -> node.receive(now, from, decoded));
     } catch (IOException e) {
       LOG.log(System.Logger.Level.WARNING, "unreadable message from " + message.src(), e);
     }
@@ -112,9 +115,7 @@ public final class RaftProtocol extends RAFT {
     }
   }
 
-  @Override
-  public void handleView(View next) {
-    view = next;
+  void handleView(View next) {
     Map<String, Address> byId = new TreeMap<>();
     boolean duplicate = false;
     for (Address address : next.getMembersRaw()) {
@@ -127,14 +128,14 @@ public final class RaftProtocol extends RAFT {
           next);
     }
     boolean twice = duplicate;
-    byId.remove(raftId());
+    byId.remove(raft.raftId());
     addresses = withUnseenVoters(byId);
-    loop.event((node, now) -> node.view(now, byId.keySet(), twice));
+    raft.event((node, now) -> node.view(now, byId.keySet(), twice));
   }
 
   private Map<String, Address> withUnseenVoters(Map<String, Address> seen) {
     Map<String, Address> all = new TreeMap<>(addresses);
-    all.keySet().retainAll(loop.status().voters());
+    all.keySet().retainAll(raft.status().voters());
     all.putAll(seen);
     return all;
   }
@@ -162,19 +163,5 @@ public final class RaftProtocol extends RAFT {
     if (!batch.isEmpty()) {
       up_prot.up(batch);
     }
-  }
-
-  /** The library would open a log of its own and start its thread. */
-  @Override
-  public void start() {}
-
-  @Override
-  public void stop() {}
-
-  /** The stack calls this when it disconnects, and at no other time. */
-  @Override
-  public RAFT setLeaderAndTerm(@Nullable Address nobody, long term) {
-    loop.event((node, now) -> node.resign(now));
-    return this;
   }
 }

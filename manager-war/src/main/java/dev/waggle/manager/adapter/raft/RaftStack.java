@@ -1,16 +1,14 @@
 package dev.waggle.manager.adapter.raft;
 
+import dev.waggle.manager.adapter.raft.library.RaftAddresses;
+import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.core.raft.RaftMessage;
-import dev.waggle.node.Hosting;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jgroups.JChannel;
-import org.jgroups.logging.LogFactory;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UNICAST3;
@@ -26,24 +24,8 @@ import org.jgroups.protocols.raft.NO_DUPES;
  * ours.
  */
 final class RaftStack implements AutoCloseable {
-  /** Kept: a logger that nobody holds forgets its level. Each refused peer would print a trace. */
-  private static final List<Logger> CONNECTIONS =
-      List.of(
-          Logger.getLogger(RaftPort.class.getName()),
-          Logger.getLogger(RaftTransport.class.getName()));
-
-  private static final Logger LIBRARY = Logger.getLogger("org.jgroups");
-
   /** A learner waits long for an answer, and asks so often meanwhile: a request may be lost. */
   private static final int LEARNER_DISCOVERIES = 8;
-
-  static {
-    LogFactory.useJdkLogger(true); // before any other class of JGroups: slf4j may be around
-    CONNECTIONS.forEach(logger -> logger.setLevel(Level.SEVERE));
-    if (!Hosting.shared()) { // WildFly's own cluster logs under the same name
-      LIBRARY.setLevel(Level.WARNING);
-    }
-  }
 
   private final JChannel channel;
   private final RaftTransport tcp;
@@ -57,7 +39,7 @@ final class RaftStack implements AutoCloseable {
     this.raft = raft;
   }
 
-  static RaftStack create(RaftConfig config, List<InetSocketAddress> managers, RaftLoop loop)
+  static RaftStack create(RaftConfig config, List<InetSocketAddress> managers, RunningRaft running)
       throws Exception {
     RaftTransport tcp = transport(config);
     tcp.managers(managers);
@@ -66,8 +48,8 @@ final class RaftStack implements AutoCloseable {
     if (config.isLearner()) {
       discovery.setValue("num_discovery_runs", LEARNER_DISCOVERIES);
     }
-    RaftProtocol raft = new RaftProtocol(loop, config.raftId());
-    ElectionProtocol election = new ElectionProtocol(raft);
+    RaftProtocol raft = new RaftProtocol(running);
+    ElectionProtocol election = new ElectionProtocol(running, raft);
     raft.election(election);
     VERIFY_SUSPECT2 verification = new VERIFY_SUSPECT2();
     JChannel channel =
@@ -75,7 +57,7 @@ final class RaftStack implements AutoCloseable {
             tcp,
             discovery,
             new MERGE3().setMinInterval(500).setMaxInterval(1500),
-            new SilenceDetector(tcp, verification, () -> loop.status().silenceLimit())
+            new SilenceDetector(tcp, verification, () -> running.status().silenceLimit())
                 .setTimeout(config.tuning().silence().toMillis())
                 .setInterval(300),
             verification,
@@ -86,7 +68,9 @@ final class RaftStack implements AutoCloseable {
             new GMS().setJoinTimeout(joinTimeout(config).toMillis()).printLocalAddress(false),
             election,
             raft);
-    channel.name(config.raftId());
+    channel.name(config.raftId()).addAddressGenerator(() -> RaftAddresses.random(config.raftId()));
+    // It would answer anybody's multicast, without TLS. The channel's constructor creates it.
+    tcp.getDiagnosticsHandler().setEnabled(false);
     return new RaftStack(channel, tcp, discovery, raft);
   }
 

@@ -6,14 +6,17 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jgroups.Address;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.BasicTCP;
+import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +45,8 @@ public final class RaftTransport extends BasicTCP {
   RaftTransport() {
     // Voters that are out of the view are talked to (R17); the library forgets where they are.
     setLogicalAddrCacheExpiration(Duration.ofDays(3650).toMillis());
+    msg_processing_policy = new DirectDelivery();
+    message_processing_policy = null; // a name here would replace it
   }
 
   /**
@@ -138,6 +143,24 @@ public final class RaftTransport extends BasicTCP {
   @Override
   public void send(Address to, byte[] data, int offset, int length) throws Exception {
     opened().send(to, data, offset, length);
+  }
+
+  /**
+   * Queues a unicast at its connection, on the caller's thread, which never waits.
+   *
+   * @return false if no connection is established: dialling takes a lock
+   */
+  boolean sendAtOnce(Message message) throws Exception {
+    RaftPort open = port;
+    PhysicalAddress to = getPhysicalAddressFromCache(message.dest());
+    Optional<Connection> line =
+        open == null || to == null ? Optional.empty() : open.established(to);
+    if (line.isPresent()) {
+      ByteArrayDataOutputStream out = new ByteArrayDataOutputStream(message.size() + MSG_OVERHEAD);
+      Util.writeMessage(message, out, false);
+      line.get().send(out.buffer(), 0, out.position());
+    }
+    return line.isPresent();
   }
 
   @Override

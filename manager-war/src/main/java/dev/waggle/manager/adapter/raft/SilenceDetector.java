@@ -17,7 +17,7 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
  * the time that this member waits for others at the moment.
  */
 public final class SilenceDetector extends FD_ALL3 {
-  private static final short ID = 1523;
+  static final short ID = 1523;
 
   static {
     ClassConfigurator.addProtocol(ID, SilenceDetector.class);

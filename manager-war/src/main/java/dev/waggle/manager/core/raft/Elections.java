@@ -49,19 +49,12 @@ final class Elections {
   private OptionalLong challengedAt = OptionalLong.empty();
   private boolean duplicateInView;
 
-  Elections(
-      RaftMember member,
-      RaftLog log,
-      VoterHistory voters,
-      Outbox outbox,
-      RaftRules rules,
-      AdaptiveTimeout timeout,
-      Consequences consequences) {
-    this.me = member.raftId();
-    this.log = log;
-    this.voters = voters;
+  Elections(Replica replica, Outbox outbox, AdaptiveTimeout timeout, Consequences consequences) {
+    this.me = replica.member().raftId();
+    this.log = replica.log();
+    this.voters = replica.history();
     this.outbox = outbox;
-    this.rules = rules;
+    this.rules = replica.rules();
     this.timeout = timeout;
     this.timer = new ElectionTimer(me, timeout, rules);
     this.cutOffVoters = new CutOffVoters(timeout);
@@ -156,6 +149,11 @@ final class Elections {
     loss.leaderFound();
     ballot = Optional.empty();
     timer.heard(now);
+  }
+
+  /** This member's log matches its leader's up to that index. */
+  void matched(long index) {
+    loss.matched(index);
   }
 
   /** There is no leader and no round of votes. */

@@ -51,6 +51,16 @@ final class LossRecovery {
     ofOthers.clear();
   }
 
+  /** This member's log matches that of the present term's leader up to an index. */
+  void matched(long index) {
+    long termOfCommit = log.termAt(log.commitIndex());
+    if (log.lost()
+        .filter(lost -> rules.settlesLoss(lost, index, termOfCommit, log.currentTerm()))
+        .isPresent()) {
+      log.lossSettled();
+    }
+  }
+
   /** Where this member's log ends, if it is undamaged. */
   Optional<LogEnd> end() {
     long last = log.lastAppended();

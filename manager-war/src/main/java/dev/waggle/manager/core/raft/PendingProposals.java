@@ -35,7 +35,12 @@ final class PendingProposals {
     long index = first;
     for (Draft draft : drafts) {
       entries.add(draft.entry());
-      pending.put(index++, new Pending(draft.entry().term(), draft.deadline(), draft.done()));
+      Pending earlier =
+          pending.put(index, new Pending(draft.entry().term(), draft.deadline(), draft.done()));
+      if (earlier != null) {
+        unknown(index, earlier); // of an earlier term of this leader, and cut since
+      }
+      index++;
     }
     drafts.clear();
     return entries;
@@ -51,13 +56,19 @@ final class PendingProposals {
     failed.forEach(d -> d.done().failed(why.get()));
   }
 
-  void applied(long index, long term) {
-    unknownBelow(index);
-    Pending mine = pending.remove(index);
-    if (mine == null) {
-      return;
+  /** Answers those up to an index. */
+  void applied(long upTo, RaftRules.LogView log) {
+    while (!pending.isEmpty() && pending.firstKey() <= upTo) {
+      Map.Entry<Long, Pending> next = pending.pollFirstEntry();
+      answer(next.getKey(), next.getValue(), log);
     }
-    if (mine.term() == term) {
+  }
+
+  private static void answer(long index, Pending mine, RaftRules.LogView log) {
+    long term = log.termAt(index);
+    if (index <= log.base()) {
+      unknown(index, mine); // it came within a snapshot: nobody can tell what stood there
+    } else if (mine.term() == term) {
       mine.done().done(new CommittedEntry(index, term));
     } else {
       mine.done()
@@ -66,14 +77,6 @@ final class PendingProposals {
                   "entry %d of term %d was replaced by one of term %d"
                       .formatted(index, mine.term(), term),
                   Optional.empty()));
-    }
-  }
-
-  /** Their entries came within a snapshot: nobody can tell what stood there. */
-  void unknownBelow(long index) {
-    while (!pending.isEmpty() && pending.firstKey() < index) {
-      var entry = pending.pollFirstEntry();
-      unknown(entry.getKey(), entry.getValue());
     }
   }
 
@@ -90,7 +93,10 @@ final class PendingProposals {
   }
 
   void close() {
-    unknownBelow(Long.MAX_VALUE);
+    while (!pending.isEmpty()) {
+      Map.Entry<Long, Pending> next = pending.pollFirstEntry();
+      unknown(next.getKey(), next.getValue());
+    }
   }
 
   private static void unknown(long index, Pending entry) {

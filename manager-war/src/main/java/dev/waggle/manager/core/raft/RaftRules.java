@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,19 +31,19 @@ public class RaftRules {
   }
 
   /**
-   * What a follower does with an append (R1).
+   * What a follower makes of an append (R1).
    *
    * @param accepted whether the entry before the first one matched
    * @param index accepted: exactly prev + count, all that may be claimed; refused: the highest
    *     index that may still match
-   * @param cutFrom the index from which the own log is to be cut, 0 for no cut
-   * @param firstNew position of the first sent entry to append; the count if there is none
+   * @param firstNew position of the first sent entry that the log does not hold; the count if there
+   *     is none. What the log has from there on is cut
    * @param commit the commit index afterwards
    */
-  record AppendPlan(boolean accepted, long index, long cutFrom, int firstNew, long commit) {}
+  public record AppendPlan(boolean accepted, long index, int firstNew, long commit) {}
 
   /** R1: entry by entry; a conflict cuts, what is there stays, and no more is claimed than sent. */
-  AppendPlan append(
+  public AppendPlan append(
       LogView log, long prevIndex, long prevTerm, List<Long> terms, long leaderCommit) {
     if (prevIndex > log.lastAppended()) {
       return refused(log, log.lastAppended());
@@ -57,14 +56,12 @@ public class RaftRules {
     while (firstNew < terms.size() && holds(log, prevIndex + 1 + firstNew, terms.get(firstNew))) {
       firstNew++;
     }
-    long at = prevIndex + 1 + firstNew;
-    boolean conflict = firstNew < terms.size() && at <= log.lastAppended();
-    if (conflict) {
-      requireUncommitted(log, at);
+    if (firstNew < terms.size()) {
+      requireUncommitted(log, prevIndex + 1 + firstNew);
     }
     long claim = prevIndex + terms.size();
     long commit = Math.max(log.commitIndex(), Math.min(leaderCommit, claim));
-    return new AppendPlan(true, claim, conflict ? at : 0, firstNew, commit);
+    return new AppendPlan(true, claim, firstNew, commit);
   }
 
   /** What lies at or below the base is committed, so every leader has the same there. */
@@ -73,7 +70,7 @@ public class RaftRules {
   }
 
   private static AppendPlan refused(LogView log, long hint) {
-    return new AppendPlan(false, hint, 0, 0, log.commitIndex());
+    return new AppendPlan(false, hint, 0, log.commitIndex());
   }
 
   private static long beforeTermOf(LogView log, long index) {
@@ -94,24 +91,20 @@ public class RaftRules {
   }
 
   /**
-   * R2: the highest index that a majority of the newest configuration holds, if its entry is of the
-   * leader's own term (figure 8 of the paper), else the present commit index. A claim above the
-   * leader's last index counts as its last index.
+   * R2: whether a leader commits an entry that a majority holds: none before the newest list of
+   * voters. Each term begins with a list, so no entry of an older term is committed by counting
+   * (figure 8 of the paper), and none by the acknowledgements of former voters.
    */
-  long commit(LogView log, long term, Collection<String> voters, ToLongFunction<String> claims) {
-    if (log.lastAppended() == log.commitIndex()) {
-      return log.commitIndex();
-    }
-    long[] held =
-        voters.stream()
-            .mapToLong(v -> Math.min(claims.applyAsLong(v), log.lastAppended()))
-            .sorted()
-            .toArray();
-    if (held.length == 0) {
-      return log.commitIndex();
-    }
-    long index = held[held.length - majority(voters)];
-    return index > log.commitIndex() && log.termAt(index) == term ? index : log.commitIndex();
+  public boolean commits(long index, long newestList) {
+    return index >= newestList;
+  }
+
+  /**
+   * R9: how many must hold an entry, if the leader is always counted. One that has removed itself
+   * goes on until that is committed, and is no part of the majority.
+   */
+  public int acknowledgementsNeeded(String leader, Collection<String> voters) {
+    return majority(voters) + (voters.contains(leader) ? 0 : 1);
   }
 
   static int majority(Collection<String> voters) {
@@ -200,20 +193,12 @@ public class RaftRules {
     return true;
   }
 
-  enum Install {
-    /** At or below the commit index: nothing is touched, only the commit index acknowledged. */
-    ACKNOWLEDGE,
-    /** The own entry at that index has that term: what follows it stays. */
-    KEEP_TAIL,
-    REPLACE
-  }
-
-  /** R7: never backwards. */
-  Install install(LogView log, long index, long term) {
-    if (index <= log.commitIndex()) {
-      return Install.ACKNOWLEDGE;
-    }
-    return log.termAt(index) == term ? Install.KEEP_TAIL : Install.REPLACE;
+  /**
+   * R7: never backwards, and not if the log has the snapshot's last entry: what follows that may be
+   * acknowledged.
+   */
+  public boolean installs(LogView log, long index, long term) {
+    return index > log.commitIndex() && log.termAt(index) != term;
   }
 
   /** R8: entries are applied one by one; a gap is a broken invariant. */

@@ -1,61 +1,60 @@
 package dev.waggle.manager.core.raft;
 
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Supplier;
 
-/** When to make a snapshot, and what becomes of it. Confined to the node's thread. */
+/**
+ * The writing of a member's own snapshots, one at a time: they are staged in the same file.
+ * Confined to the node's thread.
+ */
 final class Snapshots {
-  private static final long MOST_BYTES = 16 << 20;
   private static final long MOST_TAIL_BYTES = 4 << 20;
 
   private final RaftLog log;
-  private final RaftEnvironment.Background background;
+  private final Background background;
   private final int keep;
-  private final long interval;
-  private long bytes;
-  private boolean making;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private boolean writing;
 
-  Snapshots(RaftLog log, RaftEnvironment.Background background, long interval, int keep) {
+  Snapshots(RaftLog log, Background background, RaftTuning tuning) {
     this.log = log;
     this.background = background;
-    this.interval = interval;
-    this.keep = keep;
+    this.keep = tuning.slowFollowerEntries();
   }
 
-  void applied(long payload) {
-    bytes += payload;
+  boolean isWriting() {
+    return writing;
   }
 
-  boolean due(long applied, Optional<Long> wantedInterval) {
-    long behind = applied - log.snapshot().map(StoredSnapshot::index).orElse(0L);
-    return !making
-        && behind > 0
-        && (behind >= wantedInterval.orElse(interval) || bytes >= MOST_BYTES);
+  /** Runs it as soon as no snapshot is being written. */
+  void whenIdle(Runnable next) {
+    if (writing) {
+      waiting.add(next);
+    } else {
+      next.run();
+    }
   }
 
   /**
    * Captures the state as of {@code index} now; it is encoded, encrypted and forced in the
    * background, so that the log goes on meanwhile.
    */
-  void start(long index, List<String> voters, Supplier<byte[]> state, Runnable written) {
-    long term = log.termAt(index);
-    making = true;
-    bytes = 0;
-    StoredSnapshot own = new StoredSnapshot(index, term, voters, state);
-    background.run(
-        () -> log.stage(own),
-        () -> {
-          making = false;
-          take(own);
-          written.run();
-        });
+  void begin(long index, List<String> voters, Supplier<byte[]> state) {
+    writing = true;
+    StoredSnapshot own = new StoredSnapshot(index, log.termAt(index), voters, state);
+    background.run(() -> log.stage(own), () -> staged(own));
   }
 
-  /** A leader's snapshot may have overtaken it. */
-  private void take(StoredSnapshot own) {
+  private void staged(StoredSnapshot own) {
+    writing = false;
+    // A leader's snapshot may have overtaken it.
     if (own.index() > log.snapshot().map(StoredSnapshot::index).orElse(0L)) {
       log.compact(own, tail(own.index()));
+    }
+    while (!writing && !waiting.isEmpty()) {
+      waiting.remove().run();
     }
   }
 

@@ -1,6 +1,7 @@
 /**
- * Consensus by the rules of Raft: what one member holds, decides and says, as pure code that the
- * group of {@code adapter.raft} and the simulations run alike.
+ * Consensus by the rules of Raft: what one member holds, who leads, and the rules that the
+ * replicating library is held to. Pure code that the group of {@code adapter.raft} and the
+ * simulations run alike.
  */
 @NullMarked
 package dev.waggle.manager.core.raft;

@@ -8,14 +8,14 @@ import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
 import dev.waggle.manager.core.raft.Leadership;
 import dev.waggle.manager.core.raft.LogEntry;
-import dev.waggle.manager.core.raft.RaftEnvironment;
+import dev.waggle.manager.core.raft.Nodes;
 import dev.waggle.manager.core.raft.RaftMember;
 import dev.waggle.manager.core.raft.RaftMessage;
 import dev.waggle.manager.core.raft.RaftMessage.Append;
 import dev.waggle.manager.core.raft.RaftMessage.InstallSnapshot;
 import dev.waggle.manager.core.raft.RaftNode;
-import dev.waggle.manager.core.raft.RaftRules;
 import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.raft.Replica;
 import dev.waggle.manager.core.raft.StateMachine;
 import dev.waggle.manager.core.raft.StoredSnapshot;
 import dev.waggle.manager.core.raft.VoterHistory;
@@ -37,17 +37,15 @@ class NewerFormatTest {
   private RaftNode learner = node();
 
   private RaftNode node() {
-    RaftNode node =
-        new RaftNode(
+    Replica replica =
+        new Replica(
             new RaftMember("a.1", VOTERS, RaftTuning.DEFAULT),
             ChecksummedLog.open(disk, SimulatedDisk.CIPHER),
             machine,
-            new RaftEnvironment(
-                (to, message) -> sent.add(message),
-                (work, then) -> {
-                  throw new AssertionError("unreachable: no snapshot is due");
-                }),
-            RaftRules.ALL);
+            (work, then) -> {
+              throw new AssertionError("unreachable: no snapshot is due");
+            });
+    RaftNode node = Nodes.of(replica, (to, message) -> sent.add(message));
     node.start(0);
     return node;
   }

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.jgroups.protocols.TP;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,14 @@ class OneMemberRaftIT {
       assertThatThrownBy(() -> group.propose(term, new byte[RaftGroup.MOST_PAYLOAD + 1]))
           .isInstanceOf(IllegalArgumentException.class);
       assertThat(group.status().majority()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void the_librarys_diagnostics_listener_is_off() {
+    try (RaftGroup group = RaftGroup.open(config(), CIPHER, new RecordingMachine())) {
+      TP transport = group.channel().orElseThrow().stack().getTransport();
+      assertThat(transport.getDiagnosticsHandler().isRunning()).isFalse();
     }
   }
 

@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
+import dev.waggle.manager.adapter.raft.library.RaftAddresses;
+import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.core.raft.AskedRules;
-import dev.waggle.manager.core.raft.RaftEnvironment;
 import dev.waggle.manager.core.raft.RaftMember;
 import dev.waggle.manager.core.raft.RaftMessage;
 import dev.waggle.manager.core.raft.RaftMessage.Append;
 import dev.waggle.manager.core.raft.RaftMessage.InstallSnapshot;
 import dev.waggle.manager.core.raft.RaftMessage.VoteRequest;
-import dev.waggle.manager.core.raft.RaftNode;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.raft.RaftTuning;
 import dev.waggle.manager.core.raft.RecordingMachine;
+import dev.waggle.manager.core.raft.Replica;
 import dev.waggle.manager.core.raft.StoredSnapshot;
 import dev.waggle.manager.core.raft.VoterHistory;
 import java.nio.charset.StandardCharsets;
@@ -28,20 +29,18 @@ import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.raft.AppendEntriesRequest;
-import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.protocols.raft.election.LeaderElected;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.ByteArrayDataOutputStream;
-import org.jgroups.util.ExtendedUUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * That the classes in the JGroups stack judge nothing themselves: what comes is judged by the rules
- * on the one thread of the node, and the library's own ways are closed.
+ * on the library's one thread, and the library's own messages are not read.
  */
 class RaftProtocolTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
@@ -49,38 +48,27 @@ class RaftProtocolTest {
   private final AskedRules rules = new AskedRules();
   private final RecordingMachine machine = new RecordingMachine();
   private final ChecksummedLog log = ChecksummedLog.open(new SimulatedDisk(), SimulatedDisk.CIPHER);
-  private final Address me = address("a.1");
-  private final Address other = address("b.1");
-  private RaftLoop loop;
+  private final Address me = RaftAddresses.random("a.1");
+  private final Address other = RaftAddresses.random("b.1");
+  private RunningRaft running;
   private RaftProtocol raft;
   private ElectionProtocol election;
 
   @BeforeEach
   void start() {
     log.append(1, List.of(VoterHistory.entry(1, THREE)));
-    RaftNode node =
-        new RaftNode(
-            new RaftMember("a.1", THREE, RaftTuning.DEFAULT),
-            log,
-            machine,
-            new RaftEnvironment((to, message) -> {}, (work, then) -> {}),
-            rules);
-    node.start(RaftLoop.now());
-    loop = new RaftLoop("a.1", node, why -> {});
-    raft = new RaftProtocol(loop, "a.1");
-    election = new ElectionProtocol(raft);
+    RaftMember member = new RaftMember("a.1", THREE, RaftTuning.DEFAULT);
+    Replica replica = new Replica(member, log, machine, (work, then) -> {}, rules);
+    running = new RunningRaft(replica, (to, message) -> {}, false, why -> {});
+    raft = new RaftProtocol(running);
+    election = new ElectionProtocol(running, raft);
     raft.election(election);
-    loop.start();
+    running.start();
   }
 
   @AfterEach
   void stop() {
-    loop.stop();
-  }
-
-  private static Address address(String raftId) {
-    return ExtendedUUID.randomUUID(raftId)
-        .put(RAFT.raft_id_key, raftId.getBytes(StandardCharsets.UTF_8));
+    running.stop();
   }
 
   private Message ours(Protocol carrier, RaftMessage message) {
@@ -102,7 +90,7 @@ class RaftProtocolTest {
             () ->
                 assertThat(rules.asked())
                     .containsExactly(
-                        "append on raft-a.1", "install on raft-a.1", "vote on raft-a.1"));
+                        "append on raft-a.1-1", "install on raft-a.1-1", "vote on raft-a.1-1"));
     assertThat(machine.installs()).isEqualTo(1);
   }
 
@@ -137,26 +125,25 @@ class RaftProtocolTest {
     raft.up(with(raft, new RaftMessageHeader(9), new byte[] {1, 2, 3}));
     settle();
     assertThat(log.currentTerm()).isEqualTo(1);
-    assertThat(loop.status().failure()).isEmpty();
+    assertThat(running.status().failure()).isEmpty();
   }
 
   /** R15. */
   @Test
   void a_raft_id_twice_in_the_view_is_told_to_the_node() {
-    raft.handleView(View.create(me, 1, me, other, address("b.1")));
+    election.handleView(View.create(me, 1, me, other, RaftAddresses.random("b.1")));
     settle();
     election.up(ours(election, new VoteRequest(2, 9, 9, true)));
     settle();
-    assertThat(loop.status().reachable()).containsExactlyInAnyOrder("a.1", "b.1");
-    assertThat(loop.status().role()).isNotEqualTo(RaftStatus.Role.LEADER);
+    assertThat(running.status().reachable()).containsExactlyInAnyOrder("a.1", "b.1");
+    assertThat(running.status().role()).isNotEqualTo(RaftStatus.Role.LEADER);
   }
 
   @Test
-  void views_and_votes_start_no_thread_of_the_library() {
+  void views_and_votes_start_no_voting_thread() {
     election.handleView(View.create(me, 1, me, other));
     election.startVotingThread();
     assertThat(election.isVotingThreadRunning()).isFalse();
-    assertThat(raft.log()).as("the library has no log to change").isNull();
   }
 
   /** They are part of each message. */
@@ -169,6 +156,6 @@ class RaftProtocolTest {
   }
 
   private void settle() {
-    assertThat(loop.await((node, now) -> {}, Duration.ofSeconds(30))).isTrue();
+    assertThat(running.await((node, now) -> {}, Duration.ofSeconds(30))).isTrue();
   }
 }

@@ -11,7 +11,7 @@ class RaftStackTest {
   /** A manager that was demoted is refused by the others dozens of times. */
   @Test
   void the_library_prints_no_trace_for_each_refused_connection() throws IllegalAccessException {
-    MethodHandles.lookup().ensureInitialized(RaftStack.class);
+    MethodHandles.lookup().ensureInitialized(RaftGroup.class);
 
     assertThat(LogFactory.getLog(RaftTransport.class).isWarnEnabled()).isFalse();
     assertThat(LogFactory.getLog(RaftTransport.class).isErrorEnabled()).isTrue();

@@ -13,7 +13,7 @@ public final class AskedRules extends RaftRules {
   }
 
   @Override
-  AppendPlan append(LogView log, long prev, long prevTerm, List<Long> terms, long commit) {
+  public AppendPlan append(LogView log, long prev, long prevTerm, List<Long> terms, long commit) {
     note("append");
     return super.append(log, prev, prevTerm, terms, commit);
   }
@@ -25,9 +25,9 @@ public final class AskedRules extends RaftRules {
   }
 
   @Override
-  Install install(LogView log, long index, long term) {
+  public boolean installs(LogView log, long index, long term) {
     note("install");
-    return super.install(log, index, term);
+    return super.installs(log, index, term);
   }
 
   public Set<String> asked() {

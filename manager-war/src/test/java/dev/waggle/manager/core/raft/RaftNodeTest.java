@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** One node, message by message: that it decides by the rules, and what it says. */
 class RaftNodeTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
+  private static final long WINDOW = 4 << 20;
   private final SimulatedDisk disk = new SimulatedDisk();
   private final List<RaftMessage> sent = new ArrayList<>();
   private final List<Runnable> later = new ArrayList<>();
@@ -34,15 +35,10 @@ class RaftNodeTest {
   private long now = 10_000;
 
   private RaftNode node(List<String> given, RaftTuning tuning) {
-    RaftNode node =
-        new RaftNode(
-            new RaftMember("a.1", given, tuning),
-            log,
-            machine,
-            new RaftEnvironment(
-                (to, message) -> sent.add(message),
-                (work, then) -> later.addAll(List.of(work, then))),
-            rules);
+    Background background = (work, then) -> later.addAll(List.of(work, then));
+    Replica replica =
+        new Replica(new RaftMember("a.1", given, tuning), log, machine, background, rules);
+    RaftNode node = Nodes.of(replica, (to, message) -> sent.add(message));
     node.start(now);
     return node;
   }
@@ -163,6 +159,8 @@ class RaftNodeTest {
         RaftNodeTest::what_was_proposed_in_a_run_in_which_leadership_ended_is_not_appended);
     needs(WithoutRule.R7, RaftNodeTest::an_old_snapshot_is_only_acknowledged);
     needs(WithoutRule.R9, RaftNodeTest::the_newest_configuration_counts_also_before_it_commits);
+    needs(WithoutRule.R9, RaftNodeTest::one_of_two_voters_removes_the_other_that_has_just_died);
+    needs(WithoutRule.R9_LEADER, RaftNodeTest::a_leader_that_removes_itself_does_not_count_itself);
     needs(WithoutRule.R10, RaftNodeTest::before_its_own_entry_a_leader_answers_nothing);
     needs(WithoutRule.R10, RaftNodeTest::one_change_of_the_voters_at_a_time);
     needs(
@@ -204,6 +202,52 @@ class RaftNodeTest {
     receive(node, "b.1", new AppendAnswer(node.term(), true, log.lastAppended(), 0));
     assertThat(first).isCompleted();
     assertThat(node.voters()).containsExactly("a.1", "b.1");
+  }
+
+  /** By the list that it has applied, the library would wait for the dead one for ever. */
+  @Test
+  void one_of_two_voters_removes_the_other_that_has_just_died() {
+    RaftNode node = leadingWith(List.of("a.1", "b.1"));
+    FutureCallback<CommittedEntry> removal = new FutureCallback<>();
+    node.changeVoter(now, "b.1", false, removal);
+    assertThat(removal).isCompleted();
+  }
+
+  /** The library counts the leader before it appends the new list. */
+  @Test
+  void the_only_voter_does_not_seat_a_second_one_alone() {
+    RaftNode node = leadingWith(List.of("a.1"));
+    FutureCallback<CommittedEntry> seat = new FutureCallback<>();
+    node.changeVoter(now, "b.1", true, seat);
+    assertThat(seat).isNotDone();
+    holdsAll(node, "b.1");
+    assertThat(seat).isCompleted();
+  }
+
+  @Test
+  void a_leader_that_removes_itself_does_not_count_itself() {
+    holds();
+    RaftNode node = leading();
+    FutureCallback<CommittedEntry> removal = new FutureCallback<>();
+    node.changeVoter(now, "a.1", false, removal);
+    holdsAll(node, "b.1");
+    assertThat(removal).as("b alone is no majority of b and c").isNotDone();
+    holdsAll(node, "c.1");
+    assertThat(removal).isCompleted();
+    assertThat(node.leads()).isFalse();
+  }
+
+  /** Entry 1 names these voters. */
+  private RaftNode leadingWith(List<String> voters) {
+    log.append(1, List.of(VoterHistory.entry(1, voters)));
+    RaftNode node = node();
+    node.view(now, Set.of("b.1"), false);
+    pass(node, Duration.ofMillis(100));
+    receive(node, "b.1", new VoteAnswer(1, 2, true, true));
+    receive(node, "b.1", new VoteAnswer(2, 2, true, false));
+    holdsAll(node, "b.1");
+    assertThat(machine.leadership()).isEqualTo(new Leadership.Leading(2));
+    return node;
   }
 
   /** Who looks at the managers before stopping one must not count on what the log may forget. */
@@ -266,7 +310,7 @@ class RaftNodeTest {
     log.vote(9, Optional.empty());
     RaftNode node = node();
     receive(node, "b.1", new Append(5, 0, 0, entries(5), 1, 7));
-    assertThat(lastSent(AppendAnswer.class)).isEqualTo(new AppendAnswer(9, false, 2, 7));
+    assertThat(lastSent(AppendAnswer.class)).isEqualTo(new AppendAnswer(9, false, 2, 0));
     assertThat(node.leader()).isEmpty();
     assertThat(log.lastAppended()).isEqualTo(2);
   }
@@ -291,7 +335,7 @@ class RaftNodeTest {
     FutureCallback<Long> read = new FutureCallback<>();
     FutureCallback<CommittedEntry> change = new FutureCallback<>();
     node.propose(now, node.term(), new byte[] {1}, write);
-    node.read(now, read);
+    node.read(read);
     node.changeVoter(now, "b.1", false, change);
     assertThat(write).isCompletedExceptionally();
     assertThat(read).isCompletedExceptionally();
@@ -491,11 +535,11 @@ class RaftNodeTest {
     holds();
     RaftNode node = leading();
     FutureCallback<Long> first = new FutureCallback<>();
-    node.read(now, first);
+    node.read(first);
     node.flush(now);
     long round = lastSent(Append.class).round();
     FutureCallback<Long> second = new FutureCallback<>();
-    node.read(now, second);
+    node.read(second);
     node.flush(now);
     receive(node, "c.1", new AppendAnswer(node.term(), true, 2, round - 1));
     assertThat(first).isNotDone();
@@ -506,12 +550,24 @@ class RaftNodeTest {
     assertThat(second).isCompleted();
   }
 
+  /** A released manager repeats the round of a late heartbeat of this leader's former term. */
+  @Test
+  void the_round_in_a_refusal_confirms_no_read() {
+    holds();
+    RaftNode node = leading();
+    receive(node, "c.1", new AppendAnswer(node.term(), false, 1, 500));
+    FutureCallback<Long> read = new FutureCallback<>();
+    node.read(read);
+    node.flush(now);
+    assertThat(read).isNotDone();
+  }
+
   @Test
   void a_read_of_an_earlier_term_of_the_same_leader_fails() {
     holds();
     RaftNode node = leading();
     FutureCallback<Long> read = new FutureCallback<>();
-    node.read(now, node.term() - 1, read);
+    node.read(node.term() - 1, read);
     assertThat(read).isCompletedExceptionally();
   }
 
@@ -521,7 +577,7 @@ class RaftNodeTest {
     RaftNode node = leading();
     FutureCallback<Long> read = new FutureCallback<>();
     FutureCallback<CommittedEntry> write = new FutureCallback<>();
-    node.read(now, read);
+    node.read(read);
     node.propose(now, node.term(), new byte[] {1}, write);
     pass(node, Duration.ofMillis(1400));
     assertThat(node.leads()).isTrue();
@@ -583,6 +639,27 @@ class RaftNodeTest {
   }
 
   @Test
+  void a_proposal_whose_index_the_same_leader_uses_again_is_answered() {
+    holds();
+    RaftNode node = leading();
+    FutureCallback<CommittedEntry> last = new FutureCallback<>();
+    node.propose(now, 2, new byte[] {1}, new FutureCallback<>());
+    node.propose(now, 2, new byte[] {2}, new FutureCallback<>());
+    node.propose(now, 2, new byte[] {3}, last);
+    node.flush(now);
+    receive(node, "c.1", new Append(3, 2, 2, entries(3), 2, 0));
+    receive(node, "c.1", new RaftMessage.Resigned(3));
+    pass(node, Duration.ofMillis(100));
+    receive(node, "b.1", new VoteAnswer(3, 4, true, true));
+    receive(node, "b.1", new VoteAnswer(4, 4, true, false));
+    holdsAll(node, "b.1");
+    node.propose(now, 4, new byte[] {4}, new FutureCallback<>());
+    node.flush(now);
+    assertThat(log.lastAppended()).isEqualTo(5);
+    assertThat(last).isCompletedExceptionally();
+  }
+
+  @Test
   void a_higher_term_ends_leadership_and_the_member_stands_again() {
     holds();
     RaftNode node = leading();
@@ -605,17 +682,14 @@ class RaftNodeTest {
     receive(node, "c.1", new AppendAnswer(node.term(), false, 1, 0));
     pass(node, Duration.ofMillis(1000));
     assertThat(sent.stream().filter(Append.class::isInstance).map(Append.class::cast))
-        .allMatch(
-            a -> a.entries().stream().mapToLong(LogEntry::length).sum() <= Replication.MOST_BYTES);
+        .allMatch(a -> a.entries().stream().mapToLong(LogEntry::length).sum() <= WINDOW);
     long bytes =
         sent.stream()
             .filter(Append.class::isInstance)
             .flatMap(m -> ((Append) m).entries().stream())
             .mapToLong(LogEntry::length)
             .sum();
-    assertThat(bytes)
-        .as("two members, two rounds of repeating")
-        .isLessThan(6 * Replication.MOST_BYTES);
+    assertThat(bytes).as("two members, two rounds of repeating").isLessThan(6 * WINDOW);
   }
 
   @Test
@@ -683,7 +757,7 @@ class RaftNodeTest {
     node.flush(now);
     sent.clear();
     for (int i = 0; i < 40; i++) {
-      node.read(now, new FutureCallback<>());
+      node.read(new FutureCallback<>());
       node.flush(now);
       long round = lastSent(Append.class).round();
       receive(node, "b.1", new AppendAnswer(node.term(), true, log.lastAppended(), round));

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.raft.RaftRules.AppendPlan;
 import dev.waggle.manager.core.raft.RaftRules.Candidacy;
-import dev.waggle.manager.core.raft.RaftRules.Install;
 import dev.waggle.manager.core.raft.RaftRules.LogView;
 import dev.waggle.manager.core.raft.RaftRules.VoteReply;
 import dev.waggle.manager.core.raft.RaftRules.Voter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -50,42 +48,42 @@ class RaftRulesTest {
       // the leader has 8 to 10 of term 1 and 11 of term 2; the follower 8 to 12 of term 1
       TestLog follower = TestLog.of(7, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
       AppendPlan plan = RULES.append(follower, 7, 1, List.of(1L, 1L, 1L, 2L), 7);
-      assertThat(plan).isEqualTo(new AppendPlan(true, 11, 11, 3, 7));
+      assertThat(plan).isEqualTo(new AppendPlan(true, 11, 3, 7));
     }
 
     @Test
     void an_append_within_what_is_there_cuts_nothing_and_claims_only_itself() {
       TestLog follower = TestLog.of(1, 1, 1, 1, 1, 1);
       AppendPlan plan = RULES.append(follower, 1, 1, List.of(1L, 1L), 5);
-      assertThat(plan).isEqualTo(new AppendPlan(true, 3, 0, 2, 3));
+      assertThat(plan).isEqualTo(new AppendPlan(true, 3, 2, 3));
     }
 
     @Test
     void an_empty_append_claims_and_commits_no_further_than_its_previous_index() {
       TestLog follower = TestLog.of(1, 1, 1, 1, 1);
       assertThat(RULES.append(follower, 2, 1, List.of(), 4))
-          .isEqualTo(new AppendPlan(true, 2, 0, 0, 2));
+          .isEqualTo(new AppendPlan(true, 2, 0, 2));
       assertThat(RULES.append(follower, 0, 0, List.of(), 4))
-          .isEqualTo(new AppendPlan(true, 0, 0, 0, 1));
+          .isEqualTo(new AppendPlan(true, 0, 0, 1));
     }
 
     @Test
     void a_gap_is_refused_with_the_last_index() {
       assertThat(RULES.append(TestLog.of(0, 1, 1), 5, 1, List.of(1L), 5))
-          .isEqualTo(new AppendPlan(false, 2, 0, 0, 0));
+          .isEqualTo(new AppendPlan(false, 2, 0, 0));
     }
 
     @Test
     void another_term_before_is_refused_with_the_index_before_that_term() {
       assertThat(RULES.append(TestLog.of(1, 1, 1, 2, 2, 2), 5, 3, List.of(3L), 5))
-          .isEqualTo(new AppendPlan(false, 2, 0, 0, 1));
+          .isEqualTo(new AppendPlan(false, 2, 0, 1));
     }
 
     @Test
     void what_lies_below_the_base_is_the_same_everywhere() {
       TestLog follower = new TestLog(10, 10, List.of(1L));
       assertThat(RULES.append(follower, 8, 1, List.of(1L, 1L, 1L, 2L), 12))
-          .isEqualTo(new AppendPlan(true, 12, 0, 3, 12));
+          .isEqualTo(new AppendPlan(true, 12, 3, 12));
     }
 
     @Test
@@ -94,34 +92,6 @@ class RaftRulesTest {
           .isInstanceOf(AssertionError.class);
       assertThatThrownBy(() -> RULES.append(TestLog.of(2, 1, 1), 2, 2, List.of(2L), 2))
           .isInstanceOf(AssertionError.class);
-    }
-  }
-
-  @Nested
-  class R2Commit {
-    private final Set<String> five = Set.of("a", "b", "c", "d", "e");
-
-    @Test
-    void figure_8_an_entry_of_an_old_term_is_not_committed_by_counting() {
-      TestLog leader = TestLog.of(1, 1, 2, 4); // index 2 of term 2 is on a majority, leads in 4
-      Map<String, Long> held = Map.of("a", 3L, "b", 2L, "c", 2L, "d", 1L, "e", 1L);
-      assertThat(RULES.commit(leader, 4, five, held::get)).isEqualTo(1);
-      Map<String, Long> later = Map.of("a", 3L, "b", 3L, "c", 3L, "d", 1L, "e", 1L);
-      assertThat(RULES.commit(leader, 4, five, later::get)).isEqualTo(3);
-    }
-
-    @Test
-    void a_claim_beyond_the_log_is_capped_and_the_commit_index_never_goes_back() {
-      TestLog leader = TestLog.of(3, 1, 1, 1);
-      assertThat(RULES.commit(leader, 1, Set.of("a"), v -> 9L)).isEqualTo(3);
-      assertThat(RULES.commit(leader, 1, Set.of("a"), v -> 1L)).isEqualTo(3);
-    }
-
-    @Test
-    void half_of_the_voters_is_no_majority() {
-      TestLog leader = TestLog.of(0, 1, 1);
-      Map<String, Long> held = Map.of("a", 2L, "b", 2L, "c", 1L, "d", 0L);
-      assertThat(RULES.commit(leader, 1, held.keySet(), held::get)).isEqualTo(1);
     }
   }
 
@@ -178,11 +148,11 @@ class RaftRulesTest {
     @Test
     void never_backwards_and_what_follows_the_same_entry_stays() {
       TestLog log = TestLog.of(3, 1, 1, 1, 2, 2);
-      assertThat(RULES.install(log, 3, 1)).isEqualTo(Install.ACKNOWLEDGE);
-      assertThat(RULES.install(log, 2, 1)).isEqualTo(Install.ACKNOWLEDGE);
-      assertThat(RULES.install(log, 4, 2)).isEqualTo(Install.KEEP_TAIL);
-      assertThat(RULES.install(log, 4, 3)).isEqualTo(Install.REPLACE);
-      assertThat(RULES.install(log, 9, 2)).isEqualTo(Install.REPLACE);
+      assertThat(RULES.installs(log, 3, 1)).isFalse();
+      assertThat(RULES.installs(log, 2, 1)).isFalse();
+      assertThat(RULES.installs(log, 4, 2)).isFalse();
+      assertThat(RULES.installs(log, 4, 3)).isTrue();
+      assertThat(RULES.installs(log, 9, 2)).isTrue();
     }
   }
 

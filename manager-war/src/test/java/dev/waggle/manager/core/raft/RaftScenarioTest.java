@@ -79,6 +79,7 @@ class RaftScenarioTest {
     group.checkAgreement();
   }
 
+  /** Heartbeats arrive, and entries do not. */
   @Test
   void r1_a_divergent_tail_is_never_counted_as_an_acknowledgement() {
     needs(
@@ -87,8 +88,14 @@ class RaftScenarioTest {
           SimulatedGroup group = prepared(rules, seed, THREE);
           group.preload("a.1", 1, 1, 1, 1, 1, 1, 1, 1, 1, 2);
           group.preload("b.1", 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
+          group.onTheWire(
+              (from, to, message) ->
+                  message instanceof Append append && !append.entries().isEmpty()
+                      ? Optional.empty()
+                      : Optional.of(message));
           start(group, "a.1", "b.1");
           run(group, 3_000);
+          group.onTheWire((from, to, message) -> Optional.of(message));
           healAndAgree(group);
         });
   }
@@ -107,7 +114,7 @@ class RaftScenarioTest {
           group.onTheWire(
               (from, to, message) ->
                   from.equals("a.1") && message instanceof Append append
-                      ? withoutItsOwn(append)
+                      ? Optional.of(withoutItsOwn(append))
                       : Optional.of(message));
           start(group, "a.1", "c.1", "d.1");
           run(group, 1_200);
@@ -124,20 +131,11 @@ class RaftScenarioTest {
   }
 
   /** The leader's entries of its own term are lost on the way, older ones are not. */
-  private static Optional<RaftMessage> withoutItsOwn(Append append) {
+  private static RaftMessage withoutItsOwn(Append append) {
     List<LogEntry> old =
         append.entries().stream().filter(entry -> entry.term() < append.term()).toList();
-    boolean lost = old.isEmpty() && !append.entries().isEmpty();
-    return lost
-        ? Optional.empty()
-        : Optional.of(
-            new Append(
-                append.term(),
-                append.prevIndex(),
-                append.prevTerm(),
-                old,
-                append.commit(),
-                append.round()));
+    return new Append(
+        append.term(), append.prevIndex(), append.prevTerm(), old, append.commit(), append.round());
   }
 
   @Test

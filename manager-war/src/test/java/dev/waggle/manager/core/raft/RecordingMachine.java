@@ -13,6 +13,7 @@ public final class RecordingMachine implements StateMachine {
   private int installs;
   private Leadership leadership = new Leadership.NoLeader();
   private Optional<String> stopped = Optional.empty();
+  private Optional<Long> snapshotInterval = Optional.empty();
 
   @Override
   public synchronized void apply(long at, long term, byte[] payload) {
@@ -37,6 +38,15 @@ public final class RecordingMachine implements StateMachine {
   public synchronized byte[] snapshot() {
     return (index + "\n" + applied.stream().map(s -> s + "\n").collect(Collectors.joining()))
         .getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public synchronized Optional<Long> snapshotInterval() {
+    return snapshotInterval;
+  }
+
+  synchronized void snapshotInterval(Optional<Long> entries) {
+    snapshotInterval = entries;
   }
 
   @Override

@@ -249,18 +249,16 @@ final class SimulatedGroup {
     } else if (before.filter(b -> !Arrays.equals(b, member.disk.get("entries"))).isPresent()) {
       count("half-written");
     }
+    Background background =
+        (work, then) -> {
+          work.run();
+          at(random.nextLong(200), () -> event(member, start, then));
+        };
+    RaftMember identity = new RaftMember(member.raftId, List.of(), tuning);
     member.node =
-        new RaftNode(
-            new RaftMember(member.raftId, List.of(), tuning),
-            log,
-            member,
-            new RaftEnvironment(
-                (to, message) -> send(member, to, message),
-                (work, then) -> {
-                  work.run();
-                  at(random.nextLong(200), () -> event(member, start, then));
-                }),
-            rules);
+        Nodes.of(
+            new Replica(identity, log, member, background, rules),
+            (to, message) -> send(member, to, message));
     member.log = log;
     properties.restarted(member.id);
     member.node.start(now);
@@ -564,7 +562,7 @@ final class SimulatedGroup {
                 assertThat(member.index).isGreaterThanOrEqualTo(index);
               });
         });
-    event(member, member.starts, () -> member.node.read(now, done));
+    event(member, member.starts, () -> member.node.read(done));
   }
 
   void change(Member leader, String raftId, boolean add) {

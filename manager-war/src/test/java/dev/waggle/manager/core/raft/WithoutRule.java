@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,37 +11,21 @@ import org.jspecify.annotations.Nullable;
  * Nothing outside of tests can leave a rule out.
  */
 enum WithoutRule {
-  /** Only the first entry is compared, and all that is there is claimed. */
+  /** The library gets each append as it comes, and a heartbeat claims the whole log. */
   R1(
       new RaftRules() {
         @Override
-        AppendPlan append(
+        public AppendPlan append(
             LogView log, long prevIndex, long prevTerm, List<Long> terms, long leaderCommit) {
-          AppendPlan strict = super.append(log, prevIndex, prevTerm, terms, leaderCommit);
-          long last = log.lastAppended();
-          boolean looksTheSame =
-              terms.isEmpty() || prevIndex >= last || log.termAt(prevIndex + 1) == terms.get(0);
-          if (!strict.accepted() || !looksTheSame) {
-            return strict;
-          }
-          long claim = Math.max(last, prevIndex + terms.size());
-          int firstNew = (int) Math.min(terms.size(), last - prevIndex);
-          long commit = Math.max(log.commitIndex(), Math.min(leaderCommit, claim));
-          return new AppendPlan(true, claim, 0, firstNew, commit);
+          return new AppendPlan(true, log.lastAppended(), 0, leaderCommit);
         }
       }),
-  /** Entries of older terms are committed by counting who holds them. */
+  /** The library commits whatever a majority holds, also entries of older terms. */
   R2(
       new RaftRules() {
         @Override
-        long commit(
-            LogView log, long term, Collection<String> voters, ToLongFunction<String> claims) {
-          long[] held =
-              voters.stream()
-                  .mapToLong(v -> Math.min(claims.applyAsLong(v), log.lastAppended()))
-                  .sorted()
-                  .toArray();
-          return Math.max(log.commitIndex(), held[held.length - majority(voters)]);
+        public boolean commits(long index, long newestList) {
+          return true;
         }
       }),
   /** A vote does not look at the logs. */
@@ -76,8 +59,8 @@ enum WithoutRule {
   R7(
       new RaftRules() {
         @Override
-        Install install(LogView log, long index, long term) {
-          return Install.REPLACE;
+        public boolean installs(LogView log, long index, long term) {
+          return true;
         }
       }),
   /** Only what is committed counts as configuration. */
@@ -86,6 +69,14 @@ enum WithoutRule {
         @Override
         List<String> configuration(VoterHistory history, long commit) {
           return history.at(commit);
+        }
+      }),
+  /** A leader that has removed itself counts towards the majority of the others. */
+  R9_LEADER(
+      new RaftRules() {
+        @Override
+        public int acknowledgementsNeeded(String leader, Collection<String> voters) {
+          return majority(voters);
         }
       }),
   /** Membership is changed whenever asked. */

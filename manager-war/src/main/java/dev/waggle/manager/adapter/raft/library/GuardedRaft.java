@@ -1,0 +1,209 @@
+package dev.waggle.manager.adapter.raft.library;
+
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.Outbox;
+import dev.waggle.manager.core.raft.RaftLog;
+import dev.waggle.manager.core.raft.RaftMessage;
+import dev.waggle.manager.core.raft.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jgroups.Address;
+import org.jgroups.protocols.raft.RAFT;
+import org.jgroups.raft.util.CommitTable;
+import org.jgroups.raft.util.Utils;
+
+/**
+ * The library's {@code RAFT} on Waggle's log and state machine, with the guards that replace one of
+ * its methods. {@link LibraryReplicator} has those that check its input. It is in no channel,
+ * because it outlives them. Confined to the node's thread.
+ */
+public class GuardedRaft extends RAFT {
+  /** A snapshot is due after so much payload. */
+  private static final long MOST_LOG_BYTES = 16 << 20;
+
+  final Replica replica;
+  final FailStop failStop = new FailStop();
+  final MachineBridge machine;
+  final Outgoing outgoing;
+  private final RaftLog disk;
+  private final LogBridge bridge;
+
+  // Outgoing only keeps the reference.
+  @SuppressWarnings("this-escape")
+  public GuardedRaft(Replica replica, Outbox outbox) {
+    this.replica = replica;
+    this.disk = replica.log();
+    this.machine = new MachineBridge(replica, failStop);
+    this.bridge = new LogBridge(replica, machine, failStop);
+    this.outgoing = new Outgoing(this, outbox);
+    id = RAFT_ID;
+    raft_id = replica.member().raftId();
+    local_addr = RaftAddresses.fixed(raft_id);
+    down_prot = outgoing;
+    log_impl = bridge;
+    state_machine = machine;
+    max_log_size = MOST_LOG_BYTES;
+    _max_log_cache_size = 0; // the log is in memory
+  }
+
+  /** The library's own replay would apply entries again that stay in the log behind a snapshot. */
+  void load() {
+    raft_state.reload();
+    last_appended = disk.lastAppended();
+    commit_index = replica.applied();
+    curr_log_size = bridge.sizeInBytes();
+    state_machine_loaded = true;
+    applyUpTo(disk.commitIndex());
+  }
+
+  /**
+   * G4: own entries are a batch of their own. The library reads term and index once for a batch,
+   * and a message in the same batch can change both.
+   */
+  void appendOwn(List<LogEntry> entries) {
+    List<Request> batch = new ArrayList<>(entries.size());
+    for (LogEntry entry : entries) {
+      // The future is not used: it also fails for an entry that is committed later.
+      batch.add(
+          new DownRequest(
+              new CompletableFuture<>(),
+              entry.payload(),
+              0,
+              entry.length(),
+              entry.internal(),
+              null,
+              false));
+    }
+    long expected = last_appended + entries.size();
+    super.process(batch);
+    failStop.check();
+    require(last_appended == expected, "appended");
+  }
+
+  /** G8: the library also swallows an error of its own, such as a full heap. */
+  private void require(boolean done, String what) {
+    if (!done) {
+      throw new AssertionError("the library has not " + what + " every entry of " + disk);
+    }
+  }
+
+  /**
+   * G2: the library commits only the entry that an acknowledgement names. With five voters the
+   * acknowledgement that completes an entry's majority may name a later one.
+   */
+  void commitCounted() {
+    long index = last_appended;
+    while (index > commit_index && !request_table.isCommitted(index)) {
+      index--;
+    }
+    commitLogTo(index, false);
+  }
+
+  /** G2: the library never withdraws an acknowledgement, though a member can lose entries (R14). */
+  void countAgain() {
+    createRequestTable();
+    for (String voter : members()) {
+      request_table.add(outgoing.held(voter), voter, this::majority);
+    }
+  }
+
+  /** G6: the newest list counts, where the library's is the one that it has applied. */
+  @Override
+  public List<String> members() {
+    return replica.voters();
+  }
+
+  /** G6. */
+  @Override
+  public int majority() {
+    return replica.rules().acknowledgementsNeeded(raft_id, members());
+  }
+
+  /** G2. Whatever is held back here is committed with the list of voters. */
+  @Override
+  protected RAFT commitLogTo(long index, boolean wantsAnswers) {
+    long to = Math.min(index, last_appended);
+    if (isLeader() && !replica.rules().commits(to, replica.votersIndex())) {
+      return this;
+    }
+    // Before the entries are applied: one that stops this member also stops its next start.
+    bridge.commitIndex(to);
+    applyUpTo(to);
+    if (replica.hasEntriesForSnapshot()) {
+      takeSnapshot();
+    } else {
+      snapshotIfNeeded(0);
+    }
+    return this;
+  }
+
+  private void applyUpTo(long index) {
+    super.commitLogTo(index, false);
+    failStop.check();
+    require(commit_index >= index, "applied");
+  }
+
+  @Override
+  protected void applyCommit(long index, boolean wantsAnswer) throws Exception {
+    machine.next(index);
+    if (disk.entry(index).internal()) {
+      applyVoters(index);
+    } else {
+      super.applyCommit(index, wantsAnswer);
+    }
+    failStop.check(); // G8
+  }
+
+  /** The library would read a list of voters as a command of its own. */
+  private void applyVoters(long index) {
+    if (request_table != null) {
+      request_table.remove(index);
+    }
+    machine.apply(new byte[0], 0, 0, false);
+  }
+
+  /** G9: encoded and fsynced on another thread, and some entries stay behind it. */
+  @Override
+  protected void takeSnapshot() {
+    failStop.run(
+        () -> {
+          if (replica.beginSnapshot()) {
+            // Not all that waits for a quorum: each commit would begin the next snapshot.
+            curr_log_size = Math.min(bridge.bytesBehind(replica.applied()), SendWindow.MOST_BYTES);
+          }
+        });
+  }
+
+  /** G9: the stored one, where the library would take a new one for each message. */
+  @Override
+  protected void sendSnapshotTo(Address member) {
+    failStop.run(
+        () ->
+            outgoing.sendSnapshot(
+                Utils.extractRaftId(member),
+                new RaftMessage.InstallSnapshot(currentTerm(), disk.snapshot().orElseThrow())));
+  }
+
+  /** L1: only to a member that lacks entries and awaits none. Heartbeats carry the commit index. */
+  @Override
+  protected void sendAppendEntriesMessage(Address member, CommitTable.Entry progress) {
+    if (progress.matchIndex() < last_appended
+        && outgoing.peer(Utils.extractRaftId(member)).window().isEmpty()) {
+      // At least the last entry; the library would also send one that is compacted.
+      progress.nextIndex(Math.min(progress.nextIndex(), last_appended));
+      super.sendAppendEntriesMessage(member, progress);
+    }
+  }
+
+  /** L1: no more than a window holds. */
+  @Override
+  protected void resend(Address member, long from, long to) {
+    long last = from;
+    long bytes = disk.entry(from).length();
+    while (last < to && bytes + disk.entry(last + 1).length() <= SendWindow.MOST_BYTES) {
+      bytes += disk.entry(++last).length();
+    }
+    super.resend(member, from, last);
+  }
+}

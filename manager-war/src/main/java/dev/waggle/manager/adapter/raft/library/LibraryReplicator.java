@@ -1,0 +1,180 @@
+package dev.waggle.manager.adapter.raft.library;
+
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.RaftLog;
+import dev.waggle.manager.core.raft.RaftMessage.Append;
+import dev.waggle.manager.core.raft.RaftMessage.AppendAnswer;
+import dev.waggle.manager.core.raft.RaftRules;
+import dev.waggle.manager.core.raft.Replicator;
+import dev.waggle.manager.core.raft.StoredSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jgroups.Address;
+import org.jgroups.View;
+
+/**
+ * Gives the library its role, its view and its messages, and of those only what it handles rightly
+ * (G1, G5). Each call ends with the failure that the library has swallowed, if any (G8). Confined
+ * to the node's thread.
+ */
+public final class LibraryReplicator implements Replicator {
+  /** In heartbeats: so long an append may take before it counts as lost. */
+  private static final int LOST_AFTER = 4;
+
+  private final GuardedRaft raft;
+  private final Outgoing outgoing;
+  private final RaftLog log;
+  private final RaftRules rules;
+  private final long lostAfter;
+
+  public LibraryReplicator(GuardedRaft raft) {
+    this.raft = raft;
+    this.outgoing = raft.outgoing;
+    this.log = raft.replica.log();
+    this.rules = raft.replica.rules();
+    this.lostAfter = LOST_AFTER * raft.replica.member().tuning().resendInterval().toMillis();
+  }
+
+  @Override
+  public void load() {
+    raft.load();
+  }
+
+  @Override
+  public void lead() {
+    raft.setLeaderAndTerm(raft.getAddress(), log.currentTerm());
+  }
+
+  @Override
+  public void stepDown() {
+    raft.leader(null);
+    view(Set.of());
+  }
+
+  @Override
+  public void sight(long now, Set<String> others) {
+    view(others);
+    raft.countAgain();
+    feedAll(now);
+  }
+
+  /** The library never sees a view of JGroups, only one of the members in sight (R17). */
+  private void view(Set<String> others) {
+    outgoing.sight(others);
+    List<Address> members = new ArrayList<>(List.of(raft.getAddress()));
+    outgoing.peers().forEach(peer -> members.add(peer.address()));
+    raft.handleView(new View(raft.getAddress(), 0, members));
+  }
+
+  /** In batches that fit a window: the library sends each as one message. */
+  @Override
+  public void append(long now, List<LogEntry> own) {
+    outgoing.at(now);
+    int first = 0;
+    long bytes = 0;
+    for (int i = 0; i < own.size(); i++) {
+      bytes += own.get(i).length();
+      if (i + 1 == own.size() || bytes + own.get(i + 1).length() > SendWindow.MOST_BYTES) {
+        raft.appendOwn(own.subList(first, i + 1));
+        first = i + 1;
+        bytes = 0;
+      }
+    }
+    feedAll(now);
+  }
+
+  @Override
+  public void answered(long now, String from, AppendAnswer answer) {
+    Outgoing.Peer peer = outgoing.peer(from);
+    peer.window().heard();
+    long held = held(from);
+    long index = Math.min(answer.index(), log.lastAppended());
+    if (!answer.accepted()) {
+      peer.window().clear();
+      deliver(Translation.toLibrary(peer.address(), answer(false, index, 0)));
+      // The library takes the hint for a match. A member may also have lost what it held (R14).
+      raft.commitTable().get(peer.address()).matchIndex(Math.min(held, index));
+      if (index < held) {
+        raft.countAgain();
+      }
+    } else if (index > held) { // not a heartbeat's: the library would send all again from there
+      peer.window().acknowledged(now, index);
+      deliver(Translation.toLibrary(peer.address(), answer(true, index, 0)));
+      raft.commitCounted();
+    }
+    feedAll(now);
+  }
+
+  @Override
+  public void resend(long now) {
+    outgoing.peers().forEach(peer -> peer.window().expire(now, lostAfter));
+    feedAll(now);
+  }
+
+  /** By itself the library feeds a member that is behind only while the leader is idle (L1). */
+  private void feedAll(long now) {
+    outgoing.at(now);
+    raft.flushCommitTable();
+    raft.failStop.check();
+  }
+
+  @Override
+  public long held(String raftId) {
+    return outgoing.held(raftId);
+  }
+
+  /** G1: the library gets the entries from the first one on that the log does not hold. */
+  @Override
+  public boolean follow(String leader, Append append) {
+    List<LogEntry> sent = append.entries();
+    List<Long> terms = sent.stream().map(LogEntry::term).toList();
+    RaftRules.AppendPlan plan =
+        rules.append(log, append.prevIndex(), append.prevTerm(), terms, append.commit());
+    int held = plan.firstNew();
+    if (plan.accepted() && held < sent.size()) {
+      outgoing.answering(append.round());
+      Append rest =
+          new Append(
+              append.term(),
+              append.prevIndex() + held,
+              held == 0 ? append.prevTerm() : terms.get(held - 1),
+              sent.subList(held, sent.size()),
+              log.commitIndex(),
+              append.round());
+      deliver(Translation.toLibrary(RaftAddresses.fixed(leader), rest));
+    } else {
+      outgoing.send(leader, answer(plan.accepted(), plan.index(), append.round()));
+    }
+    commit(plan.commit()); // after the answer: the leader does not wait for this machine
+    return plan.accepted();
+  }
+
+  /** G5: the library would go back to an old snapshot, and delete what follows any. */
+  @Override
+  public void install(String leader, StoredSnapshot snapshot) {
+    if (rules.installs(log, snapshot.index(), snapshot.term())) {
+      outgoing.answering(0);
+      Address from = RaftAddresses.fixed(leader);
+      raft.machine.whileArriving(
+          snapshot, () -> deliver(Translation.toLibrary(from, log.currentTerm(), snapshot)));
+    } else {
+      commit(snapshot.index());
+      outgoing.send(leader, answer(true, log.commitIndex(), 0));
+    }
+  }
+
+  private void commit(long index) {
+    raft.commitLogTo(index, false);
+    raft.failStop.check();
+  }
+
+  private void deliver(Translation.Incoming incoming) {
+    raft.handleUpRequest(incoming.message(), incoming.header());
+    raft.failStop.check();
+  }
+
+  private AppendAnswer answer(boolean accepted, long index, long round) {
+    return new AppendAnswer(log.currentTerm(), accepted, index, round);
+  }
+}

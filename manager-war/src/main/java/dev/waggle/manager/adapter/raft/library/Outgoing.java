@@ -1,0 +1,113 @@
+package dev.waggle.manager.adapter.raft.library;
+
+import dev.waggle.manager.core.raft.Outbox;
+import dev.waggle.manager.core.raft.RaftMessage;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jgroups.Address;
+import org.jgroups.Message;
+import org.jgroups.protocols.raft.AppendEntriesRequest;
+import org.jgroups.protocols.raft.AppendEntriesResponse;
+import org.jgroups.protocols.raft.RAFT;
+import org.jgroups.protocols.raft.RaftHeader;
+import org.jgroups.raft.util.Utils;
+import org.jgroups.stack.Protocol;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The protocol below the library's {@code RAFT}: what that sends leaves from here, translated, and
+ * a multicast as one message for each member that has room. Confined to the node's thread.
+ */
+final class Outgoing extends Protocol {
+  /** A member in sight of a leader. */
+  record Peer(Address address, SendWindow window) {}
+
+  private final RAFT raft;
+  private final Outbox outbox;
+
+  /** Sorted, so that a seed fixes the order of messages. */
+  private final Map<String, Peer> peers = new TreeMap<>();
+
+  private long now;
+  private long round;
+
+  Outgoing(RAFT raft, Outbox outbox) {
+    this.raft = raft;
+    this.outbox = outbox;
+  }
+
+  /** The time of the event that the library is given next. */
+  void at(long time) {
+    now = time;
+  }
+
+  /** The read round of the append that the library is given next; its answer repeats it. */
+  void answering(long ofRound) {
+    round = ofRound;
+  }
+
+  void sight(Set<String> others) {
+    peers.keySet().retainAll(others);
+    for (String other : others) {
+      peers.computeIfAbsent(other, key -> new Peer(RaftAddresses.fixed(key), new SendWindow()));
+    }
+  }
+
+  Collection<Peer> peers() {
+    return peers.values();
+  }
+
+  Peer peer(String raftId) {
+    return Objects.requireNonNull(peers.get(raftId), raftId);
+  }
+
+  /** By the library's commit table; 0 for a member that is not in sight of a leader. */
+  long held(String raftId) {
+    Peer peer = peers.get(raftId);
+    return peer == null ? 0 : raft.commitTable().get(peer.address()).matchIndex();
+  }
+
+  @Override
+  public @Nullable Object down(Message message) {
+    RaftHeader header = message.getHeader(raft.getId());
+    if (header instanceof AppendEntriesResponse response) {
+      send(Utils.extractRaftId(message.dest()), Translation.fromLibrary(response, round));
+      return null;
+    }
+    RaftMessage.Append append =
+        Translation.fromLibrary((AppendEntriesRequest) header, message.getObject());
+    if (message.dest() == null) {
+      multicast(append);
+    } else {
+      sendEntries(Utils.extractRaftId(message.dest()), append);
+    }
+    return null;
+  }
+
+  private void multicast(RaftMessage.Append batch) {
+    peers.forEach(
+        (to, peer) -> {
+          if (peer.window().takes(batch, held(to))) {
+            sendEntries(to, batch);
+          }
+        });
+  }
+
+  private void sendEntries(String to, RaftMessage.Append append) {
+    peer(to).window().sent(now, append);
+    send(to, append);
+  }
+
+  void sendSnapshot(String to, RaftMessage.InstallSnapshot snapshot) {
+    if (peer(to).window().takesSnapshot(now)) {
+      send(to, snapshot);
+    }
+  }
+
+  void send(String to, RaftMessage message) {
+    outbox.send(to, message);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.waggle.manager.adapter.raft.library;
+
+import dev.waggle.manager.core.raft.LogEntry;
+import dev.waggle.manager.core.raft.RaftMessage;
+import java.util.ArrayDeque;
+
+/**
+ * What is on its way to one member (L1). The library has no flow control: it sends each batch to
+ * everybody, and all that a member lacks as often as it is idle. Times are the node's milliseconds.
+ */
+final class SendWindow {
+  /** Most payload on its way to one member: more at once ended in an OutOfMemoryError. */
+  static final long MOST_BYTES = 4 << 20;
+
+  private static final int MOST_MESSAGES = 64;
+  private static final long SNAPSHOT_PAUSE = 5_000;
+
+  private record Sent(long last, long bytes) {}
+
+  private final ArrayDeque<Sent> unacknowledged = new ArrayDeque<>();
+  private long bytes;
+
+  /** Until an append is accepted, one at a time is on its way. */
+  private boolean probing = true;
+
+  /** Whether the member said anything since something was last repeated. */
+  private boolean answers = true;
+
+  /** When the oldest append on its way was sent, or the one before it acknowledged. */
+  private long progressAt;
+
+  private long snapshotAt = Long.MIN_VALUE / 2;
+
+  boolean isEmpty() {
+    return unacknowledged.isEmpty();
+  }
+
+  /**
+   * Whether a new batch goes out behind what is on its way. If not, the member gets it when the
+   * window is empty again.
+   *
+   * @param held the last index that the member has acknowledged
+   */
+  boolean takes(RaftMessage.Append batch, long held) {
+    long end = isEmpty() ? held : unacknowledged.getLast().last();
+    return !probing
+        && batch.prevIndex() == end
+        && unacknowledged.size() < MOST_MESSAGES
+        && bytes < MOST_BYTES;
+  }
+
+  void sent(long now, RaftMessage.Append append) {
+    if (isEmpty()) {
+      progressAt = now;
+    }
+    long payload = append.entries().stream().mapToLong(LogEntry::length).sum();
+    unacknowledged.add(new Sent(append.prevIndex() + append.entries().size(), payload));
+    bytes += payload;
+  }
+
+  void heard() {
+    answers = true;
+  }
+
+  /** For more than the member had acknowledged before. */
+  void acknowledged(long now, long index) {
+    probing = false;
+    progressAt = now;
+    while (!isEmpty() && unacknowledged.getFirst().last() <= index) {
+      bytes -= unacknowledged.removeFirst().bytes();
+    }
+  }
+
+  /** What is on its way is lost or will be refused. */
+  void clear() {
+    probing = true;
+    unacknowledged.clear();
+    bytes = 0;
+  }
+
+  /**
+   * Gives up what was not acknowledged in time, so that it is sent again. A silent member gets
+   * heartbeats only: anything else would pile up on a link that is cut.
+   */
+  void expire(long now, long limit) {
+    if (answers && !isEmpty() && now - progressAt > limit) {
+      answers = false;
+      clear();
+    }
+  }
+
+  /** A snapshot is not sent to the same member again within five seconds, or while it is silent. */
+  boolean takesSnapshot(long now) {
+    if (!answers || now - snapshotAt < SNAPSHOT_PAUSE) {
+      return false;
+    }
+    snapshotAt = now;
+    answers = false;
+    return true;
+  }
+}

@@ -1,0 +1,271 @@
+package dev.waggle.manager.core.raft;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Who leads, and whether it still does: the elections, and a leader's heartbeats with the reads
+ * that they confirm. Tells the {@link Replicator} its role, and passes it the messages of the
+ * present term. Confined to the node's thread.
+ *
+ * <pre>
+ * follower  --no leader, may stand, time is up-->  pre-vote  --majority-->  candidate (term + 1)
+ * candidate --majority-->  leader  --its first entry applied-->  answers proposals and reads
+ * any       --higher term-->  follower        leader --majority silent, not in sight-->  follower
+ * </pre>
+ */
+final class Mandate {
+  private final String me;
+  private final Replica replica;
+  private final RaftLog log;
+  private final RaftRules rules;
+  private final Replicator replicator;
+  private final Outbox outbox;
+  private final AdaptiveTimeout timeout;
+  private final Elections elections;
+  private final ReadRounds reads = new ReadRounds();
+  private final Informed informed = new Informed();
+
+  /** While this member leads. */
+  private Optional<Heartbeats> heartbeats = Optional.empty();
+
+  private long firstOfTerm;
+  private long now;
+  private long tickedAt;
+
+  Mandate(Replica replica, Replicator replicator, Outbox outbox) {
+    this.me = replica.member().raftId();
+    this.replica = replica;
+    this.log = replica.log();
+    this.rules = replica.rules();
+    this.replicator = replicator;
+    this.outbox = outbox;
+    this.timeout = new AdaptiveTimeout(replica.member().tuning().silence().toMillis());
+    this.elections =
+        new Elections(
+            replica, outbox, timeout, new Elections.Consequences(this::lead, this::enterTerm));
+  }
+
+  void start(long time) {
+    now = time;
+    tickedAt = time;
+    elections.vacant(now);
+  }
+
+  void view(long time, Set<String> reachable, boolean duplicate) {
+    now = time;
+    elections.view(now, reachable, duplicate);
+    sightChanged();
+  }
+
+  private void sightChanged() {
+    if (leads() && !elections.sightBearsLeader()) {
+      loseQuorum();
+    }
+    heartbeats.ifPresent(this::tellSight);
+    elections.loseUnseenLeader(now);
+  }
+
+  private void tellSight(Heartbeats mine) {
+    mine.sight(now, elections.others());
+    replicator.sight(now, elections.others());
+  }
+
+  void receive(long time, String from, RaftMessage message) {
+    now = time;
+    if (elections.heard(now, from)) {
+      sightChanged();
+    }
+    if (message instanceof RaftMessage.VoteRequest m) {
+      elections.requested(now, from, m);
+    } else if (message instanceof RaftMessage.VoteAnswer m) {
+      elections.answered(now, from, m);
+    } else if (message.term() >= log.currentTerm()) {
+      enterTerm(message.term());
+      receiveInTerm(from, message);
+    } else if (message instanceof RaftMessage.Append
+        || message instanceof RaftMessage.InstallSnapshot) {
+      // The library would not tell a leader of an older term.
+      outbox.send(
+          from, new RaftMessage.AppendAnswer(log.currentTerm(), false, log.lastAppended(), 0));
+    }
+  }
+
+  private void receiveInTerm(String from, RaftMessage message) {
+    if (message instanceof RaftMessage.Append m) {
+      follow(from, m);
+    } else if (message instanceof RaftMessage.InstallSnapshot m) {
+      elections.follow(now, from);
+      replicator.install(from, m.snapshot());
+    } else if (message instanceof RaftMessage.AppendAnswer m) {
+      heartbeats.filter(mine -> mine.isInSight(from)).ifPresent(mine -> answered(mine, from, m));
+    } else if (message instanceof RaftMessage.Unreached m) {
+      heartbeats.ifPresent(mine -> mine.reported(new Heartbeats.CutOff(m.voter(), from, now)));
+    } else if (message instanceof RaftMessage.Resigned
+        && elections.leader().equals(Optional.of(from))) {
+      elections.loseLeader(now);
+    }
+  }
+
+  private void follow(String leader, RaftMessage.Append m) {
+    elections.follow(now, leader);
+    if (replicator.follow(leader, m)) {
+      elections.matched(m.prevIndex() + m.entries().size());
+    }
+    if (replica.applied() >= m.commit()) {
+      informed.note(now, now - tickedAt);
+    }
+  }
+
+  private void answered(Heartbeats mine, String from, RaftMessage.AppendAnswer m) {
+    long before = mine.majorityAnsweredAt();
+    // A released manager that refuses a heartbeat of an older term repeats the round of that term.
+    mine.answered(now, from, m.accepted() ? m.round() : 0);
+    if (mine.majorityAnsweredAt() > before) {
+      timeout.waited(now, now - before); // what one slow member does is no measure of the others
+    }
+    replicator.answered(now, from, m);
+  }
+
+  void tick(long time) {
+    now = time;
+    timeout.stood(now, now - tickedAt);
+    informed.stood(now, now - tickedAt);
+    tickedAt = now;
+    if (elections.look(now)) {
+      sightChanged();
+    }
+    heartbeats.ifPresentOrElse(this::tickAsLeader, () -> elections.tick(now));
+  }
+
+  private void tickAsLeader(Heartbeats mine) {
+    replicator.resend(now);
+    mine.tick(now);
+    if (answers()) {
+      informed.note(Math.min(now, mine.majorityAnsweredAt()), 0);
+    }
+    if (rules.lostMajority(me, replica.voters(), mine.answeredAt(), now, timeout.limit())) {
+      loseQuorum();
+    } else if (mine.takeCutOff(now).filter(voter -> cedes(mine, voter)).isPresent()) {
+      resign(now);
+    }
+  }
+
+  /** R18. */
+  private boolean cedes(Heartbeats mine, Heartbeats.CutOff voter) {
+    return replica.voters().containsAll(List.of(voter.reportedBy(), voter.raftId()))
+        && replicator.held(voter.reportedBy()) >= log.commitIndex()
+        && answers()
+        && rules.cedes(now, mine.answeredAt().get(voter.raftId()), timeout.limit());
+  }
+
+  /** Only while it {@link #answers}. */
+  void read(Callback<Long> done) {
+    reads.add(done);
+  }
+
+  /** Answers the reads that a quorum has confirmed, and starts one round for all that wait. */
+  void confirmReads(long time) {
+    now = time;
+    heartbeats.ifPresent(
+        mine -> {
+          endRoundIfConfirmed(mine);
+          reads.start(log.commitIndex(), () -> mine.startRound(now));
+          endRoundIfConfirmed(mine); // the only voter waits for nobody
+        });
+  }
+
+  private void endRoundIfConfirmed(Heartbeats mine) {
+    if (reads.onItsWay() && rules.confirmsRead(replica.voters(), mine.confirming(reads.round()))) {
+      reads.confirmed();
+    }
+  }
+
+  void resign(long time) {
+    now = time;
+    if (leads()) {
+      RaftMessage resigned = new RaftMessage.Resigned(log.currentTerm());
+      elections.others().forEach(id -> outbox.send(id, resigned));
+      standDown();
+      boolean alone = replica.voters().size() == 1;
+      elections.standNoEarlierThan(now + (alone ? 0 : timeout.limit()));
+    }
+  }
+
+  private void lead() {
+    elections.won();
+    Heartbeats mine = new Heartbeats(now, replica, outbox, replicator::held);
+    heartbeats = Optional.of(mine);
+    firstOfTerm = log.lastAppended() + 1;
+    replicator.lead();
+    append(now, List.of(VoterHistory.entry(log.currentTerm(), replica.voters())));
+    tellSight(mine);
+  }
+
+  /** The library counts the leader before it appends, so a new list must count already (R9). */
+  void append(long time, List<LogEntry> own) {
+    replica.history().appended(log.lastAppended() + 1, own);
+    replicator.append(time, own);
+  }
+
+  private void loseQuorum() {
+    standDown();
+    elections.quorumLost();
+  }
+
+  private void standDown() {
+    stopLeading();
+    elections.vacant(now);
+  }
+
+  void stopLeading() {
+    heartbeats = Optional.empty();
+    replicator.stepDown();
+    elections.forget();
+    reads.fail(this::notLeading);
+  }
+
+  private void enterTerm(long term) {
+    if (term <= log.currentTerm()) {
+      return;
+    }
+    boolean led = leads();
+    stopLeading();
+    log.vote(term, Optional.empty());
+    if (led) {
+      elections.standNoEarlierThan(now); // the member that raised the term may be unable to win
+    }
+  }
+
+  boolean leads() {
+    return heartbeats.isPresent();
+  }
+
+  /** Whether it leads and has applied the first entry of its term. */
+  boolean answers() {
+    return leads() && replica.applied() >= firstOfTerm;
+  }
+
+  long firstOfTerm() {
+    return firstOfTerm;
+  }
+
+  Elections elections() {
+    return elections;
+  }
+
+  AdaptiveTimeout timeout() {
+    return timeout;
+  }
+
+  Informed informed() {
+    return informed;
+  }
+
+  NotLeaderException notLeading() {
+    Optional<String> leader = elections.leader();
+    String who = leader.map(l -> l + " is the leader").orElse("there is no leader at the moment");
+    return new NotLeaderException(me + " is not the leader in this term: " + who, leader);
+  }
+}
