@@ -49,8 +49,8 @@ final class FaultSwarm implements AutoCloseable {
   }
 
   /** On machines without engines, where tasks are processes. */
-  static FaultSwarm ofProcesses(int managers, int workers) {
-    return begun(new FaultSwarm(Swarms.bareHosts("fltp", "10.57.0"), managers, workers));
+  static FaultSwarm ofProcesses(String prefix, String network, int managers, int workers) {
+    return begun(new FaultSwarm(Swarms.bareHosts(prefix, network), managers, workers));
   }
 
   /**

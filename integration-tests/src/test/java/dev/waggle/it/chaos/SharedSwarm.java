@@ -24,7 +24,9 @@ final class SharedSwarm implements ParameterResolver {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      return new Started(FaultSwarm.ofProcesses(MANAGERS, WORKERS));
+      // Test JVMs run at once, and each has a swarm.
+      int jvm = Integer.getInteger("waggle.test.jvm", 0) % 8;
+      return new Started(FaultSwarm.ofProcesses("flt" + jvm + "p", "10.57." + jvm, MANAGERS, WORKERS));
     }
 
     @Override

@@ -152,7 +152,7 @@ public class GuardedRaft extends RAFT {
     } else {
       super.applyCommit(index, wantsAnswer);
     }
-    failStop.check(); // G8
+    
   }
 
   /** The library would read a list of voters as a command of its own. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jgroups.raft.util.CommitTable;
+import org.jgroups.raft.util.RequestTable;
 import org.junit.jupiter.api.Test;
 
 /** Defects in how entries are appended, counted and resent. */
@@ -116,6 +117,18 @@ class ReplicationDefectsTest extends Scene {
 
     assertThat(a.leads()).isFalse();
     assertThat(a.termsInLog()).containsExactly(1L, 2L, 1L);
+  }
+
+  @Test
+  void a_majority_for_an_earlier_entry_is_not_reported() {
+    RequestTable<String> requests = new RequestTable<>();
+    requests.create(1, "A", null, () -> 3);
+    requests.create(2, "A", null, () -> 3);
+
+    assertThat(requests.add(1, "B", () -> 3)).isFalse();
+    assertThat(requests.add(2, "C", () -> 3)).isFalse();
+
+    assertThat(requests.isCommitted(1)).isTrue();
   }
 
   @Test
