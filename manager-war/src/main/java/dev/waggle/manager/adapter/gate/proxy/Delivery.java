@@ -15,6 +15,7 @@ import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.model.api.ApiVersion;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
@@ -205,6 +206,11 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
       failed(remote.failure(502, "answered with the unexpected status " + head.status().code()));
       return null;
     }
+    if (back != null && back.target() instanceof Target.Server && isServersOwnRefusal(part)) {
+      drop();
+      noLeader(503, "this node is stopping: try again at another manager, or in a moment");
+      return null;
+    }
     if (search != null
         && GateHeaders.isUndecided(part)
         && askNextLeader(search, GateHeaders.missedBody(part))) {
@@ -231,6 +237,13 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     return filtered != null && part instanceof HttpContent content
         ? filtered.part(content)
         : answer.part(part);
+  }
+
+  /** The page with which a server refuses requests while it stops an application. */
+  private static boolean isServersOwnRefusal(HttpObject part) {
+    return part instanceof HttpResponse head
+        && head.status().code() == 503
+        && head.headers().get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/html");
   }
 
   /** Asks the next leader, or answers with what is known if the time is over. */

@@ -364,6 +364,27 @@ class ForwardingTest {
     }
   }
 
+  /** At SIGTERM the server refuses requests a moment before the gate closes. */
+  @Test
+  void a_leader_whose_server_is_stopping_decides_nothing() throws Exception {
+    leader.server.on(
+        "/services/create",
+        exchange -> {
+          follower.leaders.thisNode();
+          exchange.getResponseHeaders().set("Content-Type", "text/html");
+          exchange.sendResponseHeaders(503, -1);
+          exchange.close();
+        });
+    try (Wire wire = follower.connect()) {
+      assertThat(wire.post("/services/create", "{}").text()).startsWith("server one");
+    }
+    leader.openLocal();
+    try (Wire wire = leader.connect()) {
+      assertThat(wire.post("/services/create", "{}").text())
+          .startsWith("{\"message\":\"this node is stopping");
+    }
+  }
+
   @Test
   void a_leader_that_missed_the_body_refuses_nothing() throws Exception {
     leader.server.on("/services/create", exchange -> FakeServer.answer(exchange, 408, "no body"));
