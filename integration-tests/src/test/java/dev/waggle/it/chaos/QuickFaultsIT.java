@@ -1,7 +1,10 @@
 package dev.waggle.it.chaos;
 
+import dev.waggle.it.chaos.ChaosRun.Plan;
+import dev.waggle.it.chaos.Nemesis.Kind;
 import dev.waggle.it.compat.Hosts;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,18 @@ class QuickFaultsIT {
   @EnumSource(Fault.class)
   void nothing_is_lost_with_the_leader_and_nothing_healthy_is_touched(Fault fault) {
     ManagerFaultsIT.nothingIsLost(Map.of(swarm.leader(), fault), swarm);
+  }
+
+  /**
+   * Kills take too long, and these nodes have no clocks of their own: {@code make chaos} has both.
+   * The seed sends each of these faults to the leader, one at a time.
+   */
+  @Test
+  @Timeout(1800)
+  void calls_to_all_managers_are_linearizable_under_faults() throws Exception {
+    List<Kind> kinds =
+        List.of(Kind.PARTITION, Kind.ONE_WAY, Kind.BAD_CABLE, Kind.PAUSE, Kind.DEMOTION);
+    ChaosRun.check(swarm, new Plan(88, Duration.ofSeconds(50), kinds, false));
   }
 
   @Test
