@@ -132,7 +132,9 @@ final class ChaosRun {
   /** One fault leaves a quorum. A slow machine needs longer to elect a leader and to write. */
   private void awaitWrites(long since) throws InterruptedException {
     while (clients.now() < since + LONGEST_FAULT.toNanos()
-        && clients.calls().stream().filter(c -> c.began() > since && c.isAcknowledgedWrite()).count()
+        && clients.calls().stream()
+                .filter(c -> c.began() > since && c.isAcknowledgedWrite())
+                .count()
             < WRITES_UNDER_A_FAULT) {
       Thread.sleep(500);
     }

@@ -158,7 +158,8 @@ final class Nemesis {
   void settle(List<Integer> demoted) {
     for (int host : demoted) {
       eventually("the promotion of machine " + host)
-          .until(() -> swarm.allBut(host).stream().anyMatch(by -> setRole(host, "manager", by, LONG)));
+          .until(
+              () -> swarm.allBut(host).stream().anyMatch(by -> setRole(host, "manager", by, LONG)));
     }
     eventually("all are reachable managers")
         .until(() -> swarm.managers().stream().allMatch(this::seesAllAsManagers));

@@ -152,7 +152,6 @@ public class GuardedRaft extends RAFT {
     } else {
       super.applyCommit(index, wantsAnswer);
     }
-    
   }
 
   /** The library would read a list of voters as a command of its own. */
