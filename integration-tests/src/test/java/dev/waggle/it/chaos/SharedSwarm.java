@@ -27,7 +27,7 @@ final class SharedSwarm implements ParameterResolver {
       // Test JVMs run at once, and each has a swarm.
       int jvm = Integer.getInteger("waggle.test.jvm", 0) % 8;
       return new Started(
-          FaultSwarm.ofProcesses("flt" + jvm + "p", "10.57." + jvm, MANAGERS, WORKERS));
+          FaultSwarm.ofProcesses("flt" + jvm + "p", "10.57.1" + jvm, MANAGERS, WORKERS));
     }
 
     @Override

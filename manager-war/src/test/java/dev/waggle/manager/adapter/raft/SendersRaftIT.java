@@ -7,12 +7,18 @@ import dev.waggle.manager.core.raft.RaftTuning;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
+import org.jgroups.Message;
+import org.jgroups.protocols.TP;
+import org.jgroups.stack.Protocol;
+import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.UUID;
 import org.jgroups.util.Util;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +93,33 @@ class SendersRaftIT {
           });
 
       await().atMost(PATIENCE).untilTrue(taken);
+    }
+  }
+
+  @Test
+  void answers_to_appends_do_not_pass_the_thread_pool() throws Exception {
+    try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1", "b.1")) {
+      Set<String> readers = ConcurrentHashMap.newKeySet();
+      Protocol spy =
+          new Protocol() {
+            @Override
+            public Object up(Message message) {
+              if (RaftProtocol.carries(message)) {
+                readers.add(Thread.currentThread().getName());
+              }
+              return super.up(message);
+            }
+          };
+      RealGroup.Member leader = group.awaitLeader();
+      ProtocolStack stack = leader.group().channel().orElseThrow().stack();
+      stack.insertProtocol(spy, ProtocolStack.Position.ABOVE, TP.class);
+      group.write(3);
+      assertThat(readers).anyMatch(name -> name.startsWith("Connection.Receiver"));
+
+      Message toNobody = new EmptyMessage(UUID.randomUUID());
+      assertThat(((RaftTransport) stack.getTransport()).sendAtOnce(toNobody))
+          .as("without a connection it is left to a sender, which may dial")
+          .isFalse();
     }
   }
 
