@@ -27,6 +27,7 @@ final class Elections {
   record Consequences(Runnable elected, LongConsumer higherTerm) {}
 
   private final String me;
+  private final Replica replica;
   private final RaftLog log;
   private final VoterHistory voters;
   private final Outbox outbox;
@@ -51,6 +52,7 @@ final class Elections {
 
   Elections(Replica replica, Outbox outbox, AdaptiveTimeout timeout, Consequences consequences) {
     this.me = replica.member().raftId();
+    this.replica = replica;
     this.log = replica.log();
     this.voters = replica.history();
     this.outbox = outbox;
@@ -108,7 +110,7 @@ final class Elections {
   boolean look(long now) {
     SortedSet<String> sight = new TreeSet<>(inView);
     heardAt.values().removeIf(at -> !rules.inSight(now, at, timeout.limit()));
-    configuration().stream()
+    replica.voters().stream()
         .filter(v -> !v.equals(me) && heardAt.containsKey(v))
         .forEach(sight::add);
     if (sight.equals(others)) {
@@ -131,7 +133,7 @@ final class Elections {
 
   /** Whether the members in sight are enough for a leader. */
   boolean sightBearsLeader() {
-    return !duplicateInView && rules.isQuorum(configuration(), present());
+    return !duplicateInView && rules.isQuorum(replica.voters(), present());
   }
 
   void won() {
@@ -231,10 +233,6 @@ final class Elections {
     return voters.since(log.commitIndex());
   }
 
-  private List<String> configuration() {
-    return rules.configuration(voters, log.commitIndex());
-  }
-
   /**
    * When it asks as well as when it is answered. Also the only voter waits for a view: a copy of
    * its disk may run beside it (R15).
@@ -246,14 +244,14 @@ final class Elections {
   private boolean mayAsk() {
     return hasView
         && listIsMine()
-        && rules.mayStand(me, configuration(), voters.inLogAt(log.commitIndex()), duplicateInView);
+        && rules.mayStand(me, replica.voters(), voters.inLogAt(log.commitIndex()), duplicateInView);
   }
 
   /**
    * A list that stands only in the identity file makes nobody a voter, unless it names me alone.
    */
   private boolean listIsMine() {
-    return voters.newestIndex() > 0 || configuration().equals(List.of(me));
+    return voters.newestIndex() > 0 || replica.voters().equals(List.of(me));
   }
 
   private void ask(long now, Ballot next) {
@@ -261,7 +259,7 @@ final class Elections {
     RaftMessage.VoteRequest request =
         new RaftMessage.VoteRequest(
             next.term(), log.termAt(log.lastAppended()), log.lastAppended(), next.preVote());
-    send(request, configuration());
+    send(request, replica.voters());
     count(now, next);
   }
 
@@ -273,7 +271,7 @@ final class Elections {
   }
 
   private void count(long now, Ballot round) {
-    if (!mayStand() || !rules.isQuorum(configuration(), round.granted())) {
+    if (!mayStand() || !rules.isQuorum(replica.voters(), round.granted())) {
       return; // a view may have barred this member since it asked
     }
     if (round.preVote()) {
@@ -328,7 +326,7 @@ final class Elections {
   }
 
   private void tellLeaderOf(String voter) {
-    if (present().containsAll(configuration())) {
+    if (present().containsAll(replica.voters())) {
       leader.ifPresent(l -> outbox.send(l, new RaftMessage.Unreached(log.currentTerm(), voter)));
     }
   }
@@ -365,6 +363,6 @@ final class Elections {
   /** This member's place among the voters in sight: the first one stands first. */
   private int place(Set<String> among) {
     return (int)
-        configuration().stream().filter(among::contains).filter(v -> v.compareTo(me) < 0).count();
+        replica.voters().stream().filter(among::contains).filter(v -> v.compareTo(me) < 0).count();
   }
 }

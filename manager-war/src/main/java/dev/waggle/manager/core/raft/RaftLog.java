@@ -35,6 +35,11 @@ public interface RaftLog extends RaftRules.LogView {
 
   Optional<StoredSnapshot> snapshot();
 
+  /** The last index that the snapshot contains; 0 without one. */
+  default long snapshotIndex() {
+    return snapshot().map(StoredSnapshot::index).orElse(0L);
+  }
+
   /** Writes a snapshot beforehand, on any thread, for {@link #compact}. */
   void stage(StoredSnapshot own);
 

@@ -155,6 +155,6 @@ public final class Replica {
   }
 
   private long behind() {
-    return applied - log.snapshot().map(StoredSnapshot::index).orElse(0L);
+    return applied - log.snapshotIndex();
   }
 }

@@ -50,7 +50,7 @@ final class Snapshots {
   private void staged(StoredSnapshot own) {
     writing = false;
     // A leader's snapshot may have overtaken it.
-    if (own.index() > log.snapshot().map(StoredSnapshot::index).orElse(0L)) {
+    if (own.index() > log.snapshotIndex()) {
       log.compact(own, tail(own.index()));
     }
     while (!writing && !waiting.isEmpty()) {

@@ -86,7 +86,7 @@ final class LogBridge implements Log {
   /** Of the payloads that no snapshot contains. */
   @Override
   public long sizeInBytes() {
-    return bytesBehind(log.snapshot().map(snapshot -> snapshot.index()).orElse(0L));
+    return bytesBehind(log.snapshotIndex());
   }
 
   long bytesBehind(long index) {
