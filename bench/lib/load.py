@@ -4,7 +4,9 @@ Each client keeps one connection to a manager's socket and has one request under
 counts when it is whole and says that the service was created. Afterwards they remove what they made,
 which is not measured: a swarm holds only so much.
 
-  load.py CLIENTS SECONDS WARMUP SOCKET...      prints one line of JSON
+  load.py CLIENTS SECONDS WARMUP PID,... SOCKET...      prints one line of JSON
+
+The CPU time of a write is that of the processes PID, ... together.
 """
 
 import json
@@ -13,6 +15,8 @@ import selectors
 import socket
 import sys
 import time
+
+from machines import processor_seconds
 
 # The clients take their share of the processors that are measured: as little as may be.
 HEAD = (b"POST /services/create HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
@@ -81,7 +85,7 @@ def remove(selector):
                 selector.unregister(client.sock)
 
 
-def main(clients, seconds, warmup, paths):
+def main(clients: int, seconds: float, warmup: float, pids: list[int], paths: list[str]) -> None:
     selector = selectors.DefaultSelector()
     for number in range(clients):
         client = Client(number, paths[number % len(paths)])
@@ -91,26 +95,32 @@ def main(clients, seconds, warmup, paths):
     start = time.monotonic() + warmup
     end = start + seconds
     latencies, refused, text = [], 0, ""
+    before, answered = None, 0
     now = time.monotonic()
     while now < end:
+        if before is None and now >= start:
+            before, answered = sum(map(processor_seconds, pids)), 0
         for key, _ in selector.select(end - now):
             client = key.data
             status = client.take()
             if status is None:
                 continue
             now = time.monotonic()
+            answered += status == 201
             if status != 201:
                 refused, text = refused + 1, client.buffer[-200:].decode(errors="replace")
             elif client.began >= start:
                 latencies.append(now - client.began)
             client.ask()
         now = time.monotonic()
+    used = sum(map(processor_seconds, pids)) - before if before is not None and answered else None
     remove(selector)
     latencies.sort()
     at = lambda share: latencies[int(share * (len(latencies) - 1))] * 1000 if latencies else None
     print(json.dumps({"rate": len(latencies) / seconds, "median": at(0.5), "p99": at(0.99),
-                      "refused": refused, "text": text}))
+                      "cpu": used and 1000 * used / answered, "refused": refused, "text": text}))
 
 
 if __name__ == "__main__":
-    main(int(sys.argv[1]), float(sys.argv[2]), float(sys.argv[3]), sys.argv[4:])
+    main(int(sys.argv[1]), float(sys.argv[2]), float(sys.argv[3]),
+         [int(pid) for pid in sys.argv[4].split(",")], sys.argv[5:])

@@ -1,82 +1,126 @@
-"""One node alone: its start, and the memory that it holds with tasks."""
+"""What a node costs without requests: its start, its memory, and its CPU time when idle."""
 
+import glob
 import time
+from concurrent.futures import ThreadPoolExecutor
 
+from api import Refused, service
 from machines import CannotRun, eventually, processor_seconds, resident_megabytes, say
 from report import Results
 from scale import until_running
-from swarms import DockerSwarm, WaggleSwarm
+from swarms import DockerSwarm, Swarm, WaggleSwarm
 
 TASKS = 60
-REST = 20.0
-IDLE = 30.0
+SERVICES = 2000
+CLIENTS = 16
+REST = 10.0
+IDLE = 10.0
+# More often would take CPU time from the start that is measured.
+POLL = 0.05
 
 
-def _first(api, target, began):
-    eventually("an answer to " + target, lambda: api.answers(target), every=0.01)
-    return time.monotonic() - began
+class WaggleTimed(WaggleSwarm):
+    """One node, whose first start is measured."""
 
-
-def _waggle(results):
-    with WaggleSwarm(1) as swarm:
-        swarm.kill_manager(1)
-        time.sleep(1)
-        began = time.monotonic()
-        swarm.launch(1)
-        results.add("start → first answer of a member to `docker node ls`", "Waggle",
-                    _first(swarm.api(1), "/nodes", began), "s", "< 8 s")
-        memory(swarm, results, lambda: [swarm.manager_pid(1)])
-    with WaggleFresh() as swarm:
-        results.add("first start, in no swarm → first answer", "Waggle",
-                    _first(swarm.api(1), "/_ping", swarm.began), "s", "< 8 s")
-
-
-class WaggleFresh(WaggleSwarm):
-    """A node that has never run before, in no swarm; `began` is the instant of its start."""
-
-    def __init__(self):
+    def __init__(self, results: Results):
         super().__init__(1)
+        self.results = results
 
-    def boot(self, host):
-        self.began = time.monotonic()
-        self.launch(host)
-
-    def _form(self):
-        pass
-
-
-def _docker(results):
-    with DockerSwarm(1) as swarm:
-        swarm.hosts.poweroff(1)
-        time.sleep(1)
+    def boot(self, host: int) -> None:
         began = time.monotonic()
-        swarm.hosts.poweron(1)
-        results.add("start → first answer of a member to `docker node ls`", "Docker",
-                    _first(swarm.api(1), "/nodes", began), "s", "< 8 s")
-        memory(swarm, results, lambda: [swarm.hosts.engine_pid(1)])
+        super().boot(host)
+        _started(self.results, self, host, "first start, in no swarm → first answer", began)
 
 
-def memory(swarm, results, processes):
-    def megabytes():
-        return sum(resident_megabytes(pid) for pid in processes())
-    swarm.until_whole()
-    results.add("resident memory without tasks", swarm.label, megabytes(), "MB")
+def _started(results: Results, swarm: Swarm, host: int, event: str, began: float) -> None:
+    results.add(event, swarm.label, time.monotonic() - began, "s", "< 8 s")
+    results.add(event + ": CPU time", swarm.label, processor_seconds(swarm.manager_pid(host), children=True))
+
+
+def _restart(results: Results, swarm: Swarm, host: int, event: str, target: str, count: int) -> None:
+    """Kills a manager, and measures its next start until it lists so many objects."""
+    def lists_all() -> bool:
+        try:
+            return len(swarm.api(host).get(target)) == count
+        except Refused:
+            return False
+
+    if isinstance(swarm, WaggleSwarm):
+        swarm.kill_manager(host)
+        start = swarm.launch
+    else:
+        swarm.hosts.poweroff(host)
+        start = swarm.hosts.poweron
+    time.sleep(1)
     began = time.monotonic()
-    service_id = swarm.create(1, "helloworld", TASKS)
-    if until_running(swarm, 1, service_id, TASKS, began) is None:
-        raise CannotRun("cannot run %d tasks on one node" % TASKS)
+    start(host)
+    eventually("an answer to " + target, lists_all, every=POLL)
+    _started(results, swarm, host, event, began)
+
+
+def _threads(pid: int) -> dict[str, tuple[int, int]]:
+    """For each thread, its nanoseconds on a CPU and how often it got one."""
+    found = {}
+    for path in glob.glob("/proc/%d/task/*/schedstat" % pid):
+        try:
+            with open(path) as file:
+                nanos, _, turns = map(int, file.read().split())
+            found[path] = (nanos, turns)
+        except OSError:
+            pass  # it has ended
+    return found
+
+
+def _idle(results: Results, swarm: Swarm, hosts: dict[str, int], goal: str = "") -> None:
+    """The goal is the first host's. A process's own CPU time counts in steps of 10 ms: too coarse."""
     time.sleep(REST)
-    results.add("resident memory with %d tasks" % TASKS, swarm.label, megabytes(), "MB", "< 400 MB")
-    before = sum(processor_seconds(pid) for pid in processes())
+    before = {name: _threads(swarm.manager_pid(host)) for name, host in hosts.items()}
     time.sleep(IDLE)
-    used = sum(processor_seconds(pid) for pid in processes()) - before
-    results.add("… when idle: share of one CPU", swarm.label, 100 * used / IDLE, "%")
+    for name, host in hosts.items():
+        after = _threads(swarm.manager_pid(host))
+        nanos, turns = (
+            sum(now[part] - before[name].get(thread, (0, 0))[part] for thread, now in after.items())
+            for part in (0, 1))
+        results.add(name + ": CPU time per second", swarm.label, nanos / 1e6 / IDLE, "ms", goal)
+        results.add(name + ": wake-ups per second", swarm.label, turns / IDLE, "")
+        goal = ""
 
 
-def run(rounds, sides):
-    results = Results("one node")
+def one_node(results: Results, swarm: Swarm) -> None:
+    _restart(results, swarm, 1, "start of a member → first answer to `docker node ls`", "/nodes", 1)
+    swarm.until_whole()
+    pid = swarm.manager_pid(1)
+    results.add("resident memory without tasks", swarm.label, resident_megabytes(pid), "MB")
+    service_id = swarm.create(1, "helloworld", TASKS)
+    if until_running(swarm, 1, service_id, TASKS, time.monotonic()) is None:
+        raise CannotRun("cannot run %d tasks on one node" % TASKS)
+    _idle(results, swarm, {"idle with %d tasks" % TASKS: 1})
+    results.add("resident memory with %d tasks" % TASKS, swarm.label, resident_megabytes(pid), "MB", "< 400 MB")
+
+
+def three_managers(results: Results, swarm: Swarm) -> None:
+    def create(number: int) -> None:
+        spec = service("s%d" % number, 1)
+        spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.labels.nowhere==true"]}
+        api.post("/services/create", spec)
+
+    api = swarm.api(swarm.leader(), 120)
+    with ThreadPoolExecutor(CLIENTS) as pool:
+        list(pool.map(create, range(SERVICES)))
+    eventually("all tasks are there", lambda: len(api.get("/tasks")) == SERVICES, every=1)
+    leader = swarm.leader()
+    follower = swarm.others(leader)[0]
+    _idle(results, swarm, {"idle leader of three": leader, "idle follower": follower}, "≤ 20 ms")
+    _restart(results, swarm, follower, "start of a follower → it lists 2,000 services", "/services", SERVICES)
+
+
+def run(rounds: int, sides: list[str]) -> Results:
+    results = Results("a node")
     for number in range(rounds):
         for side in sides:
             say("node, round %d of %d: %s" % (number + 1, rounds, side))
-            _waggle(results) if side == "waggle" else _docker(results)
+            with WaggleTimed(results) if side == "waggle" else DockerSwarm(1) as swarm:
+                one_node(results, swarm)
+            with WaggleSwarm(3) if side == "waggle" else DockerSwarm(3) as swarm:
+                three_managers(results, swarm)
     return results

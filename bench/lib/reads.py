@@ -1,21 +1,23 @@
-"""What readers cost: followers of logs, large lists, the docker command on a follower.
+"""What readers cost: followers of logs, one object, large lists, the docker command on a follower.
 
 One swarm of each side serves all rounds, since filling it takes longer than measuring.
 """
 
+import itertools
 import json
+import statistics
 import subprocess
 import threading
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
-from api import service
+from api import Api, service
 from machines import CannotRun, eventually, processor_seconds, resident_megabytes, say
 from report import Results
-from swarms import PEERS
+from swarms import PEERS, Swarm
 
 SERVICES = 2000
-REPLICAS = 5
 READERS = 16
 TALKERS = 50
 FOLLOWERS = 100
@@ -71,9 +73,9 @@ def _talk(swarm, results, rounds):
 
 
 def _fill(swarm, api):
-    """The tasks fit no node: 10,000 containers would measure the machine."""
+    """The tasks fit no node: 2,000 containers would measure the machine."""
     def create(number):
-        spec = service("s%d" % number, REPLICAS)
+        spec = service("s%d" % number, 1)
         spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.labels.nowhere==true"]}
         api.post("/services/create", spec)
 
@@ -84,24 +86,20 @@ def _fill(swarm, api):
 
     with ThreadPoolExecutor(READERS) as pool:
         list(pool.map(create, range(SERVICES)))
-    eventually("all tasks are there", lambda: at_rest() and len(api.get("/tasks")) == SERVICES * REPLICAS, 600)
+    eventually("all tasks are there", lambda: at_rest() and len(api.get("/tasks")) == SERVICES, 600)
 
 
-def _list(api, target):
-    """Milliseconds to the body's first byte and to its last, and the body."""
-    began = time.monotonic()
+def _read(api: Api, target: str) -> bytes:
+    """On a connection of its own, and not parsed: that would measure Python."""
     with api.stream(target) as answer:
-        body = answer.read(1)
-        first = time.monotonic()
-        body += answer.read()
-    return 1000 * (first - began), 1000 * (time.monotonic() - began), body
+        return answer.read()
 
 
 def _growth(api, pid):
     """Megabytes that a process takes more while many read all tasks."""
     before = most = resident_megabytes(pid)
     with ThreadPoolExecutor(READERS) as pool:
-        readers = [pool.submit(_list, api, "/tasks") for _ in range(READERS)]
+        readers = [pool.submit(_read, api, "/tasks") for _ in range(READERS)]
         while not all(reader.done() for reader in readers):
             time.sleep(0.2)
             most = max(most, resident_megabytes(pid))
@@ -110,31 +108,48 @@ def _growth(api, pid):
     return most - before
 
 
-def _command(socket, kind):
-    began = time.monotonic()
+def _command(socket: str, kind: str) -> None:
     done = subprocess.run(["docker", "-H", "unix://" + socket, kind, "ls"], text=True, capture_output=True)
     if done.returncode != 0:
         raise CannotRun("docker %s ls: %s" % (kind, done.stderr.strip()))
-    return 1000 * (time.monotonic() - began)
+
+
+def _row(swarm: Swarm, results: Results, title: str, goal: str, times: int, request: Callable[[], object]) -> None:
+    """The median of so many requests in a row, and the managers' CPU time for one."""
+    took = []
+    before = _of_managers(swarm, processor_seconds)
+    for _ in range(times):
+        began = time.monotonic()
+        request()
+        took.append(1000 * (time.monotonic() - began))
+    used = _of_managers(swarm, processor_seconds) - before
+    results.add(title, swarm.label, statistics.median(took), "ms", goal)
+    results.add(title + ": CPU time", swarm.label, 1000 * used / times, "ms")
+
+
+def measure(swarm: Swarm, results: Results) -> None:
+    leader = swarm.leader()
+    api = swarm.api(leader, 120)
+    follower = swarm.socket(swarm.others(leader)[0])
+    services = itertools.cycle(api.get("/services"))
+    _row(swarm, results, f"one service of {SERVICES:,}", "≤ 2 ms", 1000,
+         lambda: _read(api, "/services/" + next(services)["ID"]))
+    for target, goal in (("/tasks", "less than Docker"), ("/services", "")):
+        if len(json.loads(_read(api, target))) != SERVICES:
+            raise CannotRun("%s does not list %d objects" % (target, SERVICES))
+        _row(swarm, results, f"`GET {target}`, {SERVICES:,}", goal, 20, lambda: _read(api, target))
+    for kind, goal in (("service", "less than Docker"), ("node", "")):
+        _row(swarm, results, "`docker %s ls` on a follower" % kind, goal, 10, lambda: _command(follower, kind))
 
 
 def _lists(swarm, results, rounds):
     _fill(swarm, swarm.api(swarm.leader(), 120))
-    leader = swarm.leader()
-    api = swarm.api(leader, 120)
     for _ in range(rounds):
-        for target, count in (("/services", SERVICES), ("/tasks", SERVICES * REPLICAS)):
-            first, last, body = _list(api, target)
-            if len(json.loads(body)) != count:
-                raise CannotRun("%s does not list %d objects" % (target, count))
-            results.add(f"`GET {target}`, {count:,}: first byte", swarm.label, first, "ms")
-            results.add(f"`GET {target}`, {count:,}: last byte", swarm.label, last, "ms")
-        for kind in ("service", "node"):
-            results.add("`docker %s ls` on a follower" % kind, swarm.label,
-                        _command(swarm.socket(swarm.others(leader)[0]), kind), "ms")
+        measure(swarm, results)
     # Once: a second round would find the memory of the first.
+    leader = swarm.leader()
     results.add("%d read all tasks at once: the leader grows by" % READERS, swarm.label,
-                _growth(api, swarm.manager_pid(leader)), "MB")
+                _growth(swarm.api(leader, 120), swarm.manager_pid(leader)), "MB")
 
 
 def run(rounds, sides):

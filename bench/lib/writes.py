@@ -8,7 +8,7 @@ import time
 
 from machines import CannotRun, say
 from report import Results
-from swarms import PEERS
+from swarms import PEERS, Swarm
 
 LOAD = os.path.join(os.path.dirname(os.path.abspath(__file__)), "load.py")
 CLIENTS = 64
@@ -16,9 +16,10 @@ SECONDS = 10
 WARMUP = 5
 
 
-def load(clients, seconds, warmup, sockets):
+def load(swarm: Swarm, clients: int, seconds: float, warmup: float, sockets: list[str]) -> dict:
+    pids = ",".join(str(swarm.manager_pid(host)) for host in swarm.managers)
     done = subprocess.run(
-        [sys.executable, "-B", LOAD, str(clients), str(seconds), str(warmup), *sockets],
+        [sys.executable, "-B", LOAD, str(clients), str(seconds), str(warmup), pids, *sockets],
         text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE, timeout=seconds + warmup + 180)
     if done.returncode != 0:
         raise CannotRun("the clients exited: " + (done.stderr.strip().splitlines() or ["?"])[-1])
@@ -28,24 +29,29 @@ def load(clients, seconds, warmup, sockets):
     return answer
 
 
+def measure(swarm: Swarm, results: Results) -> None:
+    """The many come first: they warm up both sides for the one."""
+    leader = swarm.leader()
+    sockets = [swarm.socket(h) for h in [leader] + swarm.others(leader)]
+
+    def row(title: str, clients: int, warmup: float, at: list[str], goal: str = "") -> None:
+        done = load(swarm, clients, SECONDS, warmup, at)
+        results.add(title + ": writes a second", swarm.label, done["rate"], "", goal)
+        results.add(title + ": a write, median", swarm.label, done["median"], "ms")
+        results.add(title + ": a write, 99th percentile", swarm.label, done["p99"], "ms")
+        results.add(title + ": CPU time of a write", swarm.label, done["cpu"], "ms")
+        time.sleep(1)
+
+    row("%d clients at the leader" % CLIENTS, CLIENTS, WARMUP, sockets[:1], "five times Docker's")
+    row("one client at the leader", 1, 2, sockets[:1], "more than Docker's")
+    row("%d clients over all three managers" % CLIENTS, CLIENTS, 2, sockets)
+
+
 def run(rounds, sides):
     results = Results("three managers")
     for number in range(rounds):
         for side in sides:
             say("writes, round %d of %d: %s" % (number + 1, rounds, side))
             with PEERS[side]() as swarm:
-                leader = swarm.leader()
-                sockets = [swarm.socket(h) for h in [leader] + swarm.others(leader)]
-                one = load(1, 5, WARMUP, sockets[:1])
-                results.add("one client at the leader: a write, median", swarm.label, one["median"], "ms")
-                results.add("one client at the leader: a write, 99th percentile", swarm.label, one["p99"], "ms")
-                time.sleep(1)
-                many = load(CLIENTS, SECONDS, WARMUP, sockets[:1])
-                results.add("%d clients at the leader" % CLIENTS, swarm.label, many["rate"],
-                            "writes/s", "> 1,750 a second")
-                results.add("… a write, 99th percentile", swarm.label, many["p99"], "ms")
-                time.sleep(1)
-                spread = load(CLIENTS, SECONDS, 2, sockets)
-                results.add("%d clients over all three managers" % CLIENTS, swarm.label,
-                            spread["rate"], "writes/s")
+                measure(swarm, results)
     return results

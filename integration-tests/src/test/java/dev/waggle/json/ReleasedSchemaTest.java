@@ -35,6 +35,7 @@ class ReleasedSchemaTest {
           "agent.adapter.store.LocalTaskStore$KeptTask",
           "agent.adapter.store.LocalTaskStore$KeptRuntime",
           "agent.adapter.store.NetworkFile$KeptSite",
+          "agent.adapter.store.NetworkFile$KeptChanges",
           "node.AgentDirectory$KeptFence",
           "node.AgentDirectory$KeptManagers",
           "node.AgentDirectory$KeptRemoval",

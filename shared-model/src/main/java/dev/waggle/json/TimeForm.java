@@ -7,6 +7,7 @@ import dev.waggle.model.meta.Times;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,18 +23,49 @@ record TimeForm(boolean log) implements Form {
           .appendLiteral('Z')
           .toFormatter()
           .withZone(ZoneOffset.UTC);
+  private static final long YEAR_0 = Instant.parse("0000-01-01T00:00:00Z").getEpochSecond();
+  private static final long YEAR_10000 = Instant.parse("9999-12-31T23:59:59Z").getEpochSecond() + 1;
 
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {
     Instant time = (Instant) value;
     if (!log) {
-      out.writeString(RFC3339_NANO.format(time));
+      out.writeString(text(time));
       return;
     }
     out.writeStartArray(time, 2);
     out.writeNumber(time.getEpochSecond());
     out.writeNumber(time.getNano());
     out.writeEndArray();
+  }
+
+  /** By hand for years of four digits: the formatter is a sixth of the work for a task. */
+  static String text(Instant time) {
+    long seconds = time.getEpochSecond();
+    if (seconds < YEAR_0 || seconds >= YEAR_10000) {
+      return RFC3339_NANO.format(time);
+    }
+    LocalDateTime at = LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC);
+    char[] text = "0000-00-00T00:00:00.000000000Z".toCharArray();
+    digits(at.getYear(), text, 3);
+    digits(at.getMonthValue(), text, 6);
+    digits(at.getDayOfMonth(), text, 9);
+    digits(at.getHour(), text, 12);
+    digits(at.getMinute(), text, 15);
+    digits(at.getSecond(), text, 18);
+    digits(time.getNano(), text, 28);
+    int end = time.getNano() == 0 ? 19 : 29;
+    while (end > 19 && text[end - 1] == '0') {
+      end--;
+    }
+    text[end] = 'Z';
+    return new String(text, 0, end + 1);
+  }
+
+  private static void digits(int number, char[] text, int last) {
+    for (int left = number, at = last; left > 0; left /= 10, at--) {
+      text[at] = (char) ('0' + left % 10);
+    }
   }
 
   @Override

@@ -8,7 +8,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.TimeUnit;
 
 /** Tells whether a file was replaced, without opening it. */
-final class FileStamp {
+public final class FileStamp {
   private FileStamp() {}
 
   /**
@@ -16,7 +16,7 @@ final class FileStamp {
    *
    * @throws NoSuchFileException if there is none
    */
-  static String of(Path file) throws IOException {
+  public static String of(Path file) throws IOException {
     BasicFileAttributes seen = Files.readAttributes(file, BasicFileAttributes.class);
     // Numbers: the text of a time costs more than the question.
     long modified = seen.lastModifiedTime().to(TimeUnit.NANOSECONDS);

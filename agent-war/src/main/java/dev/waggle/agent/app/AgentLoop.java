@@ -49,6 +49,9 @@ final class AgentLoop
   private static final Logger LOG = System.getLogger(AgentLoop.class.getName());
   private static final long MEMBERSHIP_MILLIS = 250;
 
+  /** While nothing is told and nothing is due, the tasks and the node are shown only so often. */
+  private static final long IDLE_MILLIS = 1_000;
+
   /** More than the farewell to the managers may take. */
   private static final Duration END = Duration.ofSeconds(12);
 
@@ -74,6 +77,7 @@ final class AgentLoop
   private final List<Effect> wanted = new ArrayList<>();
   private boolean knowsMembership;
   private long lookAtMembershipMillis = Long.MIN_VALUE;
+  private long turnAtMillis = nowMillis();
   private volatile boolean closed;
 
   /**
@@ -165,30 +169,38 @@ final class AgentLoop
       told.forEach(Runnable::run);
       flush();
     }
-    lookAtMembership();
+    if (lookAtMembership() || first != null || nowMillis() >= turnAtMillis) {
+      step();
+    } else {
+      engine.tick(nowMillis(), tasks);
+    }
+  }
+
+  private void step() {
     perform(tasks.tick(now()));
     flush();
     engine.tick(nowMillis(), tasks);
     swarm.report(tasks);
-    show();
+    boolean well = show();
     requireEngineOfStranger();
+    turnAtMillis =
+        LongStream.concat(tasks.nextWakeUp().stream(), swarm.nextReportMillis(tasks).stream())
+            .reduce(nowMillis() + (well ? IDLE_MILLIS : MEMBERSHIP_MILLIS), Math::min);
   }
 
   private long waitMillis() {
-    long now = nowMillis();
-    long next =
-        LongStream.concat(tasks.nextWakeUp().stream(), swarm.nextReportMillis(tasks).stream())
-            .min()
-            .orElse(now + MEMBERSHIP_MILLIS);
-    return Math.max(1, Math.min(MEMBERSHIP_MILLIS, next - now));
+    return Math.max(1, Math.min(lookAtMembershipMillis, turnAtMillis) - nowMillis());
   }
 
-  private void lookAtMembership() {
+  /** Returns whether something was found. */
+  private boolean lookAtMembership() {
     if (nowMillis() < lookAtMembershipMillis) {
-      return;
+      return false;
     }
     lookAtMembershipMillis = nowMillis() + MEMBERSHIP_MILLIS;
-    membership.look().ifPresent(found -> follow(found.member()));
+    Optional<Membership.Found> found = membership.look();
+    found.ifPresent(news -> follow(news.member()));
+    return found.isPresent();
   }
 
   private void follow(Optional<Member> now) {
@@ -261,7 +273,8 @@ final class AgentLoop
     wanted.clear();
   }
 
-  private void show() {
+  /** Returns whether the node has a session and no trouble: then no time limit is running. */
+  private boolean show() {
     swarm.holds(tasks.work().highest());
     Optional<String> notReady = effects.trouble().or(engine::trouble).or(runner::trouble);
     NodeFaults faults = engine.absence().faults(ports.networks().broken(), nowMillis());
@@ -294,6 +307,7 @@ final class AgentLoop
                 swarm.hasSession(),
                 tasks.tasks().size(),
                 ports.networks().report().map(NetworkReport::troubles).orElse(List.of())));
+    return swarm.hasSession() && notReady.isEmpty() && !faults.engineAway();
   }
 
   /** A swarm that was made anew on this node is followed at once. */

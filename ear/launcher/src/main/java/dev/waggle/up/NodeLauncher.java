@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,8 @@ public final class NodeLauncher {
   /** What the server changes, or finds beside its libraries, in a directory of its own. */
   private static final List<String> OWN = List.of("config", "lib");
 
+  private static final Pattern WAR = Pattern.compile("(.*/([a-z]+)\\.war)(:.*)");
+
   /** After so long a leader has heard the announcement. If none has, the next one grants grace. */
   private static final int ANNOUNCED_SECONDS = 10;
 
@@ -46,7 +50,7 @@ public final class NodeLauncher {
     Path data = Path.of(settings.getOrDefault("data", "."));
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try {
-      RunDirectory.take(data, temporary);
+      RunDirectory.take(data, temporary).holdUntilExit();
       Preflight preflight = new Preflight(settings);
       preflight.check();
       preflight.warning().ifPresent(Console::say);
@@ -61,20 +65,21 @@ public final class NodeLauncher {
       }
       Path server = Path.of(settings.getOrDefault("server", "."));
       Path root = rootDirectory(server, temporary.resolve("server"));
+      String[] ofServer = unpacked(Arrays.copyOfRange(arguments, mark + 1, arguments.length), data);
       StartGuard.watch(data);
       ReadyNotice.sendWhenReady(
           data, settings.getOrDefault("root", ""), settings.getOrDefault("engine", ""));
       System.setProperty(LIBRARIES, server.toString());
       System.setProperty(BOOT_JAR, server.resolve("launch-micro.jar").toFile().toURI().toString());
       int port = ServerPorts.first(data, ThreadLocalRandom.current().nextInt());
-      start(root, port, Arrays.copyOfRange(arguments, mark + 1, arguments.length));
+      start(root, port, ofServer);
       TimeUnit.SECONDS.sleep(ANNOUNCED_SECONDS);
       announcer.close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (CannotStart e) {
       Console.say(e.line());
-      // Empty, unless the server was started; what it left is swept by the next start.
+      // A start that was refused the data directory has no hook to remove it.
       temporary.toFile().delete();
       System.exit(1);
     }
@@ -94,6 +99,23 @@ public final class NodeLauncher {
     } catch (IOException e) {
       throw new CannotStart("cannot write to " + root + ": " + e);
     }
+  }
+
+  /**
+   * The server's arguments, with each {@code --deploy NAME.war:CONTEXT} unpacked. The new paths are
+   * relative to the data directory, in which the node runs: its own path may have a colon.
+   */
+  static String[] unpacked(String[] arguments, Path data) {
+    String[] changed = arguments.clone();
+    for (int at = 1; at < arguments.length; at++) {
+      Matcher war = WAR.matcher(arguments[at]);
+      if (arguments[at - 1].equals("--deploy") && war.matches()) {
+        Path directory = RunDirectory.APPLICATIONS.resolve(war.group(2));
+        UnpackedWar.reconcile(Path.of(war.group(1)), data.resolve(directory));
+        changed[at] = directory + war.group(3);
+      }
+    }
+    return changed;
   }
 
   private static void copy(Path from, Path to) throws IOException {

@@ -3,11 +3,13 @@ package dev.waggle.up;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,27 +19,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run of a node unpacks and changes, {@code DATA/tmp/NAME}. Who else is alive is told by
- * locks, which end with their process, and never by a process id: in a container each node is
- * process 1.
+ * What one run of a node writes, {@code DATA/tmp/NAME}. Who else is alive is told by locks, which
+ * end with their process, and never by a process id: in a container each node is process 1.
  */
 final class RunDirectory implements AutoCloseable {
+  /** The {@link UnpackedWar}s in the data directory, which outlive a run. */
+  static final Path APPLICATIONS = Path.of("tmp", "applications");
+
   private static final String LOCK = "lock";
   private static final int LONGEST_PID = 20;
 
   private final FileChannel held;
+  private final Path own;
 
-  private RunDirectory(FileChannel held) {
+  private RunDirectory(FileChannel held, Path own) {
     this.held = held;
+    this.own = own;
   }
 
   /**
-   * Takes the place of the runs before this one: what they left is removed, 105 MB of a node that
-   * was killed.
+   * Takes the place of the runs before this one: what a killed node left is removed.
    *
    * @param data the node's data directory
    * @param own this run's, in {@code tmp} there
-   * @return held as long as this process lives, unless it is closed
+   * @return held until it is closed or unreachable
    * @throws CannotStart if another node runs in the data directory
    */
   static RunDirectory take(Path data, Path own) {
@@ -47,8 +52,8 @@ final class RunDirectory implements AutoCloseable {
       try {
         requireNoOther(data);
         requireThere(own);
-        sweep(all, own);
-        return new RunDirectory(held);
+        sweep(all, List.of(own, all.resolve(LOCK), data.resolve(APPLICATIONS)));
+        return new RunDirectory(held, own);
       } catch (IOException | RuntimeException e) {
         held.close();
         throw e;
@@ -112,24 +117,41 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  private static void sweep(Path all, Path own) throws IOException {
+  private static void sweep(Path all, List<Path> kept) throws IOException {
     List<Path> left;
     try (Stream<Path> entries = Files.list(all)) {
-      left =
-          entries.filter(entry -> !entry.equals(own) && !entry.equals(all.resolve(LOCK))).toList();
+      left = entries.filter(entry -> !kept.contains(entry)).toList();
     }
     for (Path old : left) {
       delete(old);
     }
   }
 
-  private static void delete(Path tree) throws IOException {
+  /** Follows no link. */
+  static void delete(Path tree) throws IOException {
+    if (Files.notExists(tree, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
     List<Path> paths;
     try (Stream<Path> walked = Files.walk(tree)) {
       paths = walked.sorted(Comparator.reverseOrder()).toList();
     }
     for (Path path : paths) {
       Files.deleteIfExists(path);
+    }
+  }
+
+  /** Holds this until the JVM exits, and removes the directory then. */
+  void holdUntilExit() {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::markForDeletion, "run-directory"));
+  }
+
+  /** The server is still stopping. The JVM deletes after all hooks, the last marked file first. */
+  private void markForDeletion() {
+    try (Stream<Path> walked = Files.walk(own)) {
+      walked.forEach(path -> path.toFile().deleteOnExit());
+    } catch (IOException | UncheckedIOException e) {
+      // The next start removes the rest.
     }
   }
 

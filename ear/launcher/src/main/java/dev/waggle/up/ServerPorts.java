@@ -35,7 +35,9 @@ final class ServerPorts {
    * @param random where the search begins; nodes that start together get different blocks
    */
   static int first(Path data, int random) {
-    BitSet published = published(data.resolve(AgentDirectory.NAME).resolve("network.json"));
+    Path agent = data.resolve(AgentDirectory.NAME);
+    BitSet published = published(agent.resolve(AgentDirectory.NETWORKS));
+    published.or(published(agent.resolve(AgentDirectory.NETWORK_CHANGES)));
     int[] firsts =
         IntStream.range(0, BLOCKS)
             .map(step -> FIRST + (Math.floorMod(random, BLOCKS) + step) % BLOCKS * BLOCK)

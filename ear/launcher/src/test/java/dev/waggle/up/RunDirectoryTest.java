@@ -29,10 +29,12 @@ class RunDirectoryTest {
     Path server = Files.createDirectories(data.resolve("tmp/1/server"));
     Files.writeString(server.resolve("domain.xml"), "<domain/>");
     Path same = Files.createDirectories(data.resolve("tmp/" + ProcessHandle.current().pid()));
+    Path unpacked = Files.createDirectories(data.resolve("tmp/applications/manager"));
 
     RunDirectory.take(data, own).close();
 
     assertThat(hosts).exists();
+    assertThat(unpacked).exists();
     assertThat(server.getParent()).doesNotExist();
     assertThat(same).doesNotExist();
   }
@@ -50,6 +52,17 @@ class RunDirectoryTest {
     }
     RunDirectory.take(data, second).close();
     assertThat(own).doesNotExist();
+  }
+
+  @Test
+  void a_garbage_collection_lets_no_second_node_in() throws IOException {
+    RunDirectory.take(data, own).holdUntilExit();
+    Path second = Files.createDirectories(data.resolve("tmp/second"));
+
+    System.gc();
+
+    assertThatThrownBy(() -> RunDirectory.take(data, second)).isInstanceOf(CannotStart.class);
+    assertThat(own).exists();
   }
 
   @Test

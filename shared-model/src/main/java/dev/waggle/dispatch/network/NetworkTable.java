@@ -3,9 +3,11 @@ package dev.waggle.dispatch.network;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Network;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -65,10 +67,48 @@ public record NetworkTable(
     if (put.isEmpty() && removed.isEmpty()) {
       return held;
     }
-    Map<String, T> rows = new TreeMap<>();
-    held.forEach(row -> rows.put(id.apply(row), row));
-    removed.forEach(rows::remove);
-    put.forEach(row -> rows.put(id.apply(row), row));
-    return List.copyOf(rows.values());
+    Map<String, Optional<T>> edits = new TreeMap<>();
+    removed.forEach(one -> edits.put(one, Optional.empty()));
+    put.forEach(row -> edits.put(id.apply(row), Optional.of(row)));
+    List<T> sorted = sorted(held, id);
+    List<T> rows = new ArrayList<>(sorted.size() + put.size());
+    int next = 0;
+    for (Map.Entry<String, Optional<T>> edit : edits.entrySet()) {
+      int at = firstFrom(sorted, next, edit.getKey(), id);
+      rows.addAll(sorted.subList(next, at));
+      edit.getValue().ifPresent(rows::add);
+      next = at < sorted.size() && id.apply(sorted.get(at)).equals(edit.getKey()) ? at + 1 : at;
+    }
+    rows.addAll(sorted.subList(next, sorted.size()));
+    return rows;
+  }
+
+  private static <T> List<T> sorted(List<T> rows, Function<T, String> id) {
+    String last = "";
+    for (T row : rows) {
+      String key = id.apply(row);
+      if (key.compareTo(last) <= 0) {
+        Map<String, T> byId = new TreeMap<>();
+        rows.forEach(one -> byId.put(id.apply(one), one));
+        return List.copyOf(byId.values());
+      }
+      last = key;
+    }
+    return rows;
+  }
+
+  /** The first position from {@code low} on whose id is not below the key. */
+  private static <T> int firstFrom(List<T> sorted, int low, String key, Function<T, String> id) {
+    int from = low;
+    int to = sorted.size();
+    while (from < to) {
+      int middle = (from + to) >>> 1;
+      if (id.apply(sorted.get(middle)).compareTo(key) < 0) {
+        from = middle + 1;
+      } else {
+        to = middle;
+      }
+    }
+    return from;
   }
 }

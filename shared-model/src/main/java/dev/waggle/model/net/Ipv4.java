@@ -3,29 +3,34 @@ package dev.waggle.model.net;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /** IPv4 addresses, from their dotted text to an unsigned number and back; never looks a name up. */
 public final class Ipv4 {
-  private static final Pattern DOTTED =
-      Pattern.compile("((0|[1-9][0-9]{0,2})\\.){3}(0|[1-9][0-9]{0,2})");
+  private static final HexFormat MAC = HexFormat.ofDelimiter(":");
 
   private Ipv4() {}
 
   /** Empty for any other text than four numbers of 0 to 255. */
   public static OptionalLong parse(String text) {
-    if (!DOTTED.matcher(text).matches()) {
-      return OptionalLong.empty();
-    }
     long number = 0;
-    for (String part : text.split("\\.")) {
-      int octet = Integer.parseInt(part);
+    int dots = 0;
+    int octet = -1;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == '.' && octet >= 0) {
+        number = number << 8 | octet;
+        dots++;
+        octet = -1;
+      } else if (c >= '0' && c <= '9' && octet != 0) {
+        octet = Math.max(octet, 0) * 10 + c - '0';
+      } else {
+        return OptionalLong.empty();
+      }
       if (octet > 255) {
         return OptionalLong.empty();
       }
-      number = number << 8 | octet;
     }
-    return OptionalLong.of(number);
+    return dots == 3 && octet >= 0 ? OptionalLong.of(number << 8 | octet) : OptionalLong.empty();
   }
 
   /**
@@ -54,8 +59,6 @@ public final class Ipv4 {
 
   /** The MAC address that goes with an address on an overlay, so that no node has to learn it. */
   public static String mac(String address) {
-    return "02:42:"
-        + HexFormat.ofDelimiter(":")
-            .formatHex(ByteBuffer.allocate(4).putInt((int) number(address)).array());
+    return "02:42:" + MAC.formatHex(ByteBuffer.allocate(4).putInt((int) number(address)).array());
   }
 }

@@ -79,6 +79,11 @@ public final class OlderApi {
             stored.extra());
   }
 
+  /** The oldest version for which {@link #answer} gives the same as for this one. */
+  public static int answerVersion(int minor) {
+    return Math.min(minor, ONLY_TOP_LEVEL_NETWORKS + 1);
+  }
+
   private <T> Optional<T> since(int version, Optional<T> field) {
     return minor < version ? Optional.empty() : field;
   }

@@ -167,7 +167,8 @@ final class BridgeOrders {
               if (waiting.put(site.swarm(), site) == null) {
                 thread.execute(
                     () ->
-                        Optional.ofNullable(waiting.remove(site.swarm())).ifPresent(this::deliver));
+                        Optional.ofNullable(waiting.remove(site.swarm()))
+                            .ifPresent(newest -> bridges.together(() -> deliver(newest))));
               }
             });
   }

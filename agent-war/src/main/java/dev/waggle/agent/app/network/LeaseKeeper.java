@@ -112,7 +112,9 @@ public final class LeaseKeeper implements AutoCloseable {
           listedMillis = millis();
         }
         publish();
-        wish = desk.next(Optional.of(wish), hurries ? HURRY : Duration.ofSeconds(1));
+        // Without an attachable network only another table can give it something to do.
+        Duration pause = rows.isEmpty() && wish.told().isPresent() ? POLL : Duration.ofSeconds(1);
+        wish = desk.next(Optional.of(wish), hurries ? HURRY : pause);
       }
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the thread of leases stops");

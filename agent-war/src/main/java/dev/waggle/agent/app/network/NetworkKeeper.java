@@ -116,6 +116,7 @@ public final class NetworkKeeper implements AutoCloseable {
         wish = desk.next(Optional.of(wish), pause());
       }
       write();
+      written.ifPresent(file::compact);
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the network thread stops");
     } finally {

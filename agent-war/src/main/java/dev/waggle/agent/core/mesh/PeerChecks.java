@@ -7,6 +7,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,6 +43,7 @@ public final class PeerChecks {
   private final Map<Check, Integer> misses = new LinkedHashMap<>();
   private Set<String> reachable = Set.of();
   private boolean led;
+  private Optional<Site> planned = Optional.empty();
 
   /**
    * A question to a machine.
@@ -73,15 +75,18 @@ public final class PeerChecks {
    * @param led whether a leader says which machines live
    */
   public List<Check> due(Site site, boolean led) {
+    if (this.led != led || !planned.equals(Optional.of(site))) {
+      Set<Check> all = all(site, led);
+      misses.keySet().retainAll(all);
+      all.forEach(check -> misses.putIfAbsent(check, 0));
+      reachable =
+          site.table().nodes().stream()
+              .filter(NodeRow::reachable)
+              .map(NodeRow::address)
+              .collect(Collectors.toSet());
+    }
     this.led = led;
-    reachable =
-        site.table().nodes().stream()
-            .filter(NodeRow::reachable)
-            .map(NodeRow::address)
-            .collect(Collectors.toSet());
-    Set<Check> all = all(site, led);
-    misses.keySet().retainAll(all);
-    all.forEach(check -> misses.putIfAbsent(check, 0));
+    planned = Optional.of(site);
     List<Check> due = new ArrayList<>();
     misses.forEach(
         (check, count) -> {
@@ -140,19 +145,21 @@ public final class PeerChecks {
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
     // Only a machine with a member is sure to have its networks in effect.
-    Map<NodeRow, Boolean> tunnelled = new LinkedHashMap<>();
+    Map<NodeId, Boolean> nodes = new LinkedHashMap<>();
     for (MemberRow member : table.members()) {
-      machines
-          .of(member.node())
-          .filter(machine -> !machines.isHere(machine.id()))
-          .ifPresent(
-              machine ->
-                  tunnelled.merge(
-                      machine,
-                      member.addresses().stream()
-                          .anyMatch(one -> encrypted.contains(one.network())),
-                      Boolean::logicalOr));
+      nodes.merge(
+          member.node(),
+          !encrypted.isEmpty()
+              && member.addresses().stream().anyMatch(one -> encrypted.contains(one.network())),
+          Boolean::logicalOr);
     }
+    Map<NodeRow, Boolean> tunnelled = new LinkedHashMap<>();
+    nodes.forEach(
+        (node, hasTunnel) ->
+            machines
+                .of(node)
+                .filter(machine -> !machines.isHere(machine.id()))
+                .ifPresent(machine -> tunnelled.merge(machine, hasTunnel, Boolean::logicalOr)));
     Optional<String> own = machines.here().ingressAddress();
     Optional<NetworkRow> ingress =
         table.networks().stream()

@@ -48,6 +48,11 @@ public interface Bridges {
    */
   Kept keep(Site site);
 
+  /** Runs calls of this interface that may share one list of networks and one of containers. */
+  default void together(Runnable calls) {
+    calls.run();
+  }
+
   /** The running containers on the site's networks that are no tasks, as serving members. */
   List<MemberRow> guests(Site site);
 

@@ -5,6 +5,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,17 +30,15 @@ public final class IdleNetworks {
         .anyMatch(node -> node.reachable() && !node.id().equals(site.self()))) {
       return site;
     }
-    List<NodeId> here = Machine.nodes(site);
-    Set<NetworkId> used = new HashSet<>(awaited);
-    table.members().stream()
-        .filter(member -> here.contains(member.node()))
-        .flatMap(member -> member.addresses().stream())
-        .map(MemberRow.Address::network)
-        .forEach(used::add);
-    List<NetworkRow> idle =
-        table.networks().stream()
-            .filter(row -> row.attachable() && !row.ingress() && !used.contains(row.id()))
-            .toList();
+    List<NetworkRow> idle = new ArrayList<>(table.networks());
+    idle.removeIf(row -> !row.attachable() || row.ingress() || awaited.contains(row.id()));
+    Set<NodeId> here = new HashSet<>(Machine.nodes(site));
+    for (int i = 0; i < table.members().size() && !idle.isEmpty(); i++) {
+      MemberRow member = table.members().get(i);
+      if (here.contains(member.node())) {
+        idle.removeIf(row -> member.addressOn(row.id()).isPresent());
+      }
+    }
     List<NetworkId> ids = idle.stream().map(NetworkRow::id).toList();
     NetworkTable busy = TableCorrections.without(table, Set.copyOf(ids));
     boolean unused = TableCorrections.needed(busy).networks().isEmpty();

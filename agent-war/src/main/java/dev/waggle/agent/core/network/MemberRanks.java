@@ -6,10 +6,15 @@ import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** How far this node can rely on the members of each service, on each of its networks. */
 final class MemberRanks {
@@ -18,6 +23,7 @@ final class MemberRanks {
   private final Map<Group, Rank> best = new HashMap<>();
   private final NodeId self;
   private final Predicate<NodeRow> isHere;
+  private final boolean hasIngress;
   private final boolean blind;
   private final Reach reach;
 
@@ -38,12 +44,71 @@ final class MemberRanks {
     site.table().networks().forEach(network -> networks.put(network.id(), network));
     this.self = site.self();
     this.isHere = Machine.has(site);
+    this.hasIngress = site.table().networks().stream().anyMatch(NetworkRow::ingress);
     this.blind = blind;
     this.reach = reach;
   }
 
-  /** One that could serve. */
-  void add(MemberRow member) {
+  /**
+   * The positions of the serving members that have ended or may be beaten. It ranks them, and of
+   * the others only as many as it takes to beat them.
+   */
+  List<Integer> suspects(List<MemberRow> members, Set<String> ended) {
+    Set<NodeId> shaky =
+        nodes.values().stream().filter(this::isShaky).map(NodeRow::id).collect(Collectors.toSet());
+    List<Integer> suspects = new ArrayList<>();
+    if (shaky.isEmpty() && ended.isEmpty()) {
+      return suspects;
+    }
+    for (int i = 0; i < members.size(); i++) {
+      MemberRow member = members.get(i);
+      if (member.duty() != MemberRow.Duty.SERVING) {
+        continue;
+      }
+      if (!ended.isEmpty() && ended.contains(member.id())) {
+        suspects.add(i);
+      } else if (!shaky.isEmpty() && shaky.contains(member.node())) {
+        suspects.add(i);
+        add(member);
+      }
+    }
+    beat(members, ended);
+    return suspects;
+  }
+
+  private void beat(List<MemberRow> members, Set<String> ended) {
+    Map<Optional<ServiceId>, Set<Group>> open = new HashMap<>();
+    best.forEach(
+        (group, rank) -> {
+          if (rank != Rank.VOUCHED_FOR) {
+            open.computeIfAbsent(group.service(), none -> new HashSet<>()).add(group);
+          }
+        });
+    for (int i = 0; i < members.size() && !open.isEmpty(); i++) {
+      MemberRow member = members.get(i);
+      Set<Group> groups = open.get(member.service());
+      if (groups != null
+          && member.duty() == MemberRow.Duty.SERVING
+          && !ended.contains(member.id())) {
+        add(member);
+        groups.removeIf(group -> best.get(group) == Rank.VOUCHED_FOR);
+        if (groups.isEmpty()) {
+          open.remove(member.service());
+        }
+      }
+    }
+  }
+
+  /** False only if {@link #rank} vouches for its members on every network. */
+  private boolean isShaky(NodeRow node) {
+    return node.doubted()
+        || !node.broken().isEmpty()
+        || (hasIngress && node.ingressAddress().isEmpty())
+        || (blind && isHere.test(node))
+        || !reach.leadsEverywhereTo(node);
+  }
+
+  private void add(MemberRow member) {
     for (MemberRow.Address at : member.addresses()) {
       best.merge(
           group(member, at.network()),

@@ -39,19 +39,24 @@ public final class TableCorrections {
   public static NetworkTable living(Site site, Set<String> ended, boolean blind, Reach reach) {
     NetworkTable table = site.table();
     MemberRanks ranks = new MemberRanks(site, blind, reach);
-    table.members().stream()
-        .filter(member -> member.duty() == Duty.SERVING && !ended.contains(member.id()))
-        .forEach(ranks::add);
-    List<MemberRow> members = new ArrayList<>();
-    for (MemberRow member : table.members()) {
-      if (member.duty() != Duty.SERVING) {
-        members.add(member);
-      } else if (ended.contains(member.id())) {
+    List<MemberRow> told = table.members();
+    List<Integer> suspects = ranks.suspects(told, ended);
+    if (suspects.isEmpty()) {
+      return table;
+    }
+    List<MemberRow> members = new ArrayList<>(told.size());
+    int next = 0;
+    for (int at : suspects) {
+      members.addAll(told.subList(next, at));
+      next = at + 1;
+      MemberRow member = told.get(at);
+      if (ended.contains(member.id())) {
         members.add(member.withDuty(Duty.LEAVING));
       } else {
         split(member, ranks, members);
       }
     }
+    members.addAll(told.subList(next, told.size()));
     return table.withMembers(members);
   }
 

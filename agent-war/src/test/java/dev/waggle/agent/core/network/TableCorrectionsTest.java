@@ -85,6 +85,20 @@ class TableCorrectionsTest {
         .doesNotContain("10.200.0.12");
   }
 
+  /** A member of a sound node is ranked only if it may beat one of a doubted node. */
+  @Test
+  void a_doubted_task_leaves_wherever_its_better_stands_in_the_table() {
+    assertThat(leaving(Shop.with(Shop.machine(1).withDoubted(true)), Set.of(), Map.of())).isEmpty();
+    for (String doubted : List.of("web1", "web2")) {
+      NetworkTable told =
+          Shop.with(
+              Shop.with(Shop.machine(3).withDoubted(true)),
+              doubted,
+              row -> row.withNode(Shop.node(3)));
+      assertThat(leaving(told, Set.of(), Map.of())).containsOnly(doubted);
+    }
+  }
+
   @Test
   void the_tunnel_decides_for_encrypted_networks_and_for_no_others() {
     NetworkTable told =

@@ -73,7 +73,8 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
 
   /** The path below the application's base, which may end with a slash. */
   static String below(URI base, String path) {
-    return base.getRawPath().replaceFirst("/$", "") + path;
+    String root = base.getRawPath();
+    return (root.endsWith("/") ? root.substring(0, root.length() - 1) : root) + path;
   }
 
   /** What the client asked for; the highest that is served when it named none. */

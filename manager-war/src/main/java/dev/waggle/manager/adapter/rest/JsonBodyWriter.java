@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.rest.list.CachedList;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyWriter;
@@ -34,7 +35,11 @@ public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
       OutputStream out)
       throws IOException {
     try (AnswerStream answer = new AnswerStream(headers, out, limiter)) {
-      EngineJson.api().writeJson(body.value(), answer);
+      if (body.value() instanceof CachedList<?, ?> list) {
+        list.writeJson(answer);
+      } else {
+        EngineJson.api().writeJson(body.value(), answer);
+      }
       answer.write('\n');
       answer.end();
     }

@@ -1,18 +1,17 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.list.ServiceForms;
 import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.manager.adapter.rest.write.ServiceWrite;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.query.LazyList;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.ServiceList;
-import dev.waggle.manager.core.query.ServiceStatusCounts;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.validation.OlderApi;
 import dev.waggle.model.validation.SpecDefaults;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -39,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public class ServicesResource {
   private final Proposals proposals;
   private final HostEngine engine;
+  private final ServiceForms forms = new ServiceForms();
 
   @Inject
   public ServicesResource(Proposals proposals, HostEngine engine) {
@@ -51,15 +51,11 @@ public class ServicesResource {
       @Context HttpServletRequest request,
       @QueryParam("filters") @DefaultValue("") String filters,
       @QueryParam("status") @DefaultValue("") String status) {
-    boolean counted =
-        !ApiVersionFilter.of(request).isBelow("1.41") && QueryFlag.strict("status", status);
+    ApiVersion version = ApiVersionFilter.of(request);
+    boolean counted = !version.isBelow("1.41") && QueryFlag.strict("status", status);
     ClusterState state = proposals.read();
-    return LazyList.of(
-        ServiceList.of(state, FilterParameter.parse(filters)).orThrow(),
-        service ->
-            counted
-                ? shown(request, service).withServiceStatus(ServiceStatusCounts.of(state, service))
-                : shown(request, service));
+    List<Service> stored = ServiceList.of(state, FilterParameter.parse(filters)).orThrow();
+    return forms.list(state, stored, version, counted);
   }
 
   @GET
@@ -69,12 +65,9 @@ public class ServicesResource {
       @PathParam("id") String id,
       @QueryParam("insertDefaults") @DefaultValue("") String insertDefaults) {
     boolean filled = QueryFlag.strict("insertDefaults", insertDefaults);
-    Service service = shown(request, References.service(proposals.read(), id).orThrow());
+    Service stored = References.service(proposals.read(), id).orThrow();
+    Service service = ServiceForms.shown(stored, ApiVersionFilter.of(request));
     return filled ? service.withSpec(SpecDefaults.service(service.spec())) : service;
-  }
-
-  private static Service shown(HttpServletRequest request, Service service) {
-    return service.withSpec(OlderApi.answer(service.spec(), ApiVersionFilter.of(request).minor()));
   }
 
   @GET

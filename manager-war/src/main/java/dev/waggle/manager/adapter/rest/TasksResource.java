@@ -1,5 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.list.CachedList;
+import dev.waggle.manager.adapter.rest.list.JsonCache;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.TaskAnswers;
@@ -23,6 +25,7 @@ import java.util.List;
 @Path("/tasks")
 public class TasksResource {
   private final Proposals proposals;
+  private final JsonCache listed = new JsonCache();
 
   @Inject
   public TasksResource(Proposals proposals) {
@@ -31,7 +34,12 @@ public class TasksResource {
 
   @GET
   public List<Task> list(@QueryParam("filters") @DefaultValue("") String filters) {
-    return TaskList.of(proposals.read(), FilterParameter.parse(filters)).orThrow();
+    ClusterState state = proposals.read();
+    return new CachedList<>(
+        listed,
+        TaskList.of(state, FilterParameter.parse(filters)).orThrow(),
+        task -> TaskAnswers.template(state, task),
+        TaskAnswers::filled);
   }
 
   @GET

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 final class Renewal implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Renewal.class.getName());
   private static final long LOOK_MILLIS = 250;
+  private static final long IDLE_MANAGER_MILLIS = 1_000;
   private static final Duration END = Duration.ofSeconds(3);
 
   /** Rounds in vain, half a minute: a swarm that starts after a long time needs some. */
@@ -76,6 +77,7 @@ final class Renewal implements AutoCloseable {
   private Optional<NodeCertificate> present = Optional.empty();
   private double chance;
   private int vain;
+  private boolean manages;
   private Optional<ToldRole.Read> told = Optional.empty();
   private Optional<String> settledSign = Optional.empty();
   private Optional<String> heardOfRotation = Optional.empty();
@@ -117,11 +119,16 @@ final class Renewal implements AutoCloseable {
           LOG.log(Level.WARNING, "cannot renew the certificate yet: " + why);
           timing.failed(nanoTime.getAsLong());
         }
-        Thread.sleep(LOOK_MILLIS);
+        Thread.sleep(pauseMillis());
       }
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "certificate renewal stopped");
     }
+  }
+
+  /** Somebody waits for a worker's promotion. A demotion takes effect at the leader first. */
+  long pauseMillis() {
+    return manages && timing.isFarOff(nanoTime.getAsLong()) ? IDLE_MANAGER_MILLIS : LOOK_MILLIS;
   }
 
   /** One that makes the swarm anew would be told what the swarm of before meant it to be. */
@@ -132,6 +139,7 @@ final class Renewal implements AutoCloseable {
   /** Renews what is due; for the thread of this, and tests in its place. */
   void look() throws InterruptedException {
     Optional<NodeIdentity> self = runtime.home().identity().filter(Renewal::mayAsk);
+    manages = self.flatMap(NodeIdentity::seat).isPresent();
     if (self.isEmpty() || runtime.home().isLocked()) {
       timing.none();
       present = Optional.empty();

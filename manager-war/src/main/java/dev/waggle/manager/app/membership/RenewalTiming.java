@@ -110,6 +110,11 @@ final class RenewalTiming {
     failures++;
   }
 
+  /** Whether nothing is due within a minute, as far as is known. */
+  boolean isFarOff(long now) {
+    return known && dueNanos - now > CHANGE;
+  }
+
   boolean isDue(long now) {
     return known && dueNanos - now <= 0;
   }

@@ -66,9 +66,23 @@ public final class TaskErrors {
       String status = message.substring(0, message.indexOf(TEMPLATE));
       return status.substring(0, status.indexOf(':') + 1) + " " + BAD_TEMPLATE;
     }
+    if (isPlain(message)) {
+      return message;
+    }
     String text = STAT.matcher(withoutCredentials(message)).replaceFirst("$1" + MORE + "$2");
     text = QUOTED.matcher(text).replaceAll('"' + MORE + '"');
     return ANY_VALUE.matcher(text).replaceAll("=" + MORE);
+  }
+
+  /**
+   * Whether the text lacks what each pattern needs. Most messages do, and the patterns would take a
+   * fifth of the time to replay a log.
+   */
+  private static boolean isPlain(String text) {
+    return !text.contains("\"")
+        && !text.contains("=")
+        && !text.contains("@")
+        && !text.contains(", data: ");
   }
 
   private static String withoutCredentials(String error) {
@@ -85,6 +99,9 @@ public final class TaskErrors {
     String text = error;
     for (String value : values(spec)) {
       text = without(text, value);
+    }
+    if (isPlain(text)) {
+      return text;
     }
     text = PASSWORD.matcher(withoutCredentials(text)).replaceAll("$1=" + MORE);
     // Nor would a search find a value that has been escaped.

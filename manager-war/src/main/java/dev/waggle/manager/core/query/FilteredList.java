@@ -44,6 +44,10 @@ final class FilteredList {
     return filters.getOrDefault(key, List.of());
   }
 
+  boolean isEmpty() {
+    return filters.isEmpty();
+  }
+
   boolean isSet(String key) {
     return !values(key).isEmpty();
   }

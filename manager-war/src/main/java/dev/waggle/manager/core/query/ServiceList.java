@@ -30,6 +30,9 @@ public final class ServiceList {
   private static boolean isMeant(FilteredList list, Service service) {
     ServiceSpec spec = service.spec();
     String runtime = spec.taskTemplateOrEmpty().runtime().orElse(CONTAINER);
+    if (list.isEmpty()) {
+      return runtime.equals(CONTAINER);
+    }
     return list.prefix("name", service.name())
         && list.prefix("id", service.id().value())
         && list.labels("label", spec.labelsOrEmpty())

@@ -10,6 +10,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ServiceMode;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The numbers of {@code docker service ls}. */
@@ -21,10 +22,16 @@ public final class ServiceStatusCounts {
    * jobs count one iteration.
    */
   public static ServiceStatus of(ClusterState state, Service service) {
-    List<Task> tasks =
-        state.tasksOf(service.id()).stream().filter(task -> counts(service, task)).toList();
-    long running = tasks.stream().filter(task -> runs(state, task)).count();
-    long completed = tasks.stream().filter(task -> task.state() == TaskState.COMPLETE).count();
+    List<Task> tasks = new ArrayList<>();
+    long running = 0;
+    long completed = 0;
+    for (Task task : state.tasksOf(service.id())) {
+      if (counts(service, task)) {
+        tasks.add(task);
+        running += runs(state, task) ? 1 : 0;
+        completed += task.state() == TaskState.COMPLETE ? 1 : 0;
+      }
+    }
     return new ServiceStatus(
         running, desired(service.spec(), tasks), service.spec().isJob() ? completed : 0);
   }

@@ -13,13 +13,17 @@ public final class TaskAnswers {
 
   /** The task with the spec that it was made from, without the runtime, as Docker shows it. */
   public static Task filled(ClusterState state, Task task) {
-    TaskSpec spec =
-        state
-            .specOf(task)
-            .map(RetainedSpec::taskTemplate)
-            .map(TaskSpec::withoutRuntime)
-            .orElse(TaskSpec.EMPTY);
-    return task.withSpec(spec)
+    return filled(task, template(state, task));
+  }
+
+  /** All that {@link #filled} takes from the state. */
+  public static Optional<TaskSpec> template(ClusterState state, Task task) {
+    return state.specOf(task).map(RetainedSpec::taskTemplate);
+  }
+
+  /** The same as {@link #filled(ClusterState, Task)}, given the {@link #template}. */
+  public static Task filled(Task task, Optional<TaskSpec> template) {
+    return task.withSpec(template.map(TaskSpec::withoutRuntime).orElse(TaskSpec.EMPTY))
         .withNetworksAttachments(
             task.networksAttachments().map(all -> all.stream().map(TaskAnswers::shown).toList()));
   }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * {@code GET /tasks}: filters name, id, label (of the service), service, node, desired-state,
- * runtime, _up-to-date; in the order of ids, with their specs filled in.
+ * runtime, _up-to-date; in the order of ids, as they are stored.
  */
 public final class TaskList {
   private static final Set<String> KEYS =
@@ -67,9 +67,7 @@ public final class TaskList {
 
   private static List<Task> tasks(
       ClusterState state, FilteredList list, Set<ServiceId> services, Set<NodeId> nodes) {
-    return LazyList.of(
-        candidates(state, services, nodes).filter(task -> isMeant(state, list, task)).toList(),
-        task -> TaskAnswers.filled(state, task));
+    return candidates(state, services, nodes).filter(task -> isMeant(state, list, task)).toList();
   }
 
   private static Stream<Task> candidates(
@@ -92,6 +90,9 @@ public final class TaskList {
     Optional<RetainedSpec> spec = state.specOf(task);
     String runtime =
         spec.flatMap(retained -> retained.taskTemplate().runtime()).orElse(ServiceList.CONTAINER);
+    if (list.isEmpty()) {
+      return runtime.equals(ServiceList.CONTAINER);
+    }
     return list.prefix("id", task.id().value())
         && (!list.isSet("name") || list.prefix("name", TaskNames.of(state, task)))
         && list.labels("label", spec.map(RetainedSpec::serviceLabels).orElse(Map.of()))

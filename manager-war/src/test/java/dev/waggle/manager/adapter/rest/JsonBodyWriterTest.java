@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.query.LazyList;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -14,6 +13,7 @@ import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +41,17 @@ class JsonBodyWriterTest {
   void a_large_answer_is_made_while_it_is_read() throws IOException {
     AtomicInteger made = new AtomicInteger();
     List<Map<String, String>> answer =
-        LazyList.of(
-            Collections.nCopies(100_000, LONG), text -> Map.of("T", text + made.incrementAndGet()));
+        new AbstractList<>() {
+          @Override
+          public Map<String, String> get(int index) {
+            return Map.of("T", LONG + made.incrementAndGet());
+          }
+
+          @Override
+          public int size() {
+            return 100_000;
+          }
+        };
     long[] sent = new long[1];
     OutputStream client =
         new OutputStream() {

@@ -98,6 +98,24 @@ class RenewalTest {
   }
 
   @Test
+  void only_a_manager_with_nothing_to_renew_polls_once_a_second() throws Exception {
+    asked.set(1);
+    NodeIdentity seated = identity().withSeat(new RaftSeat(SELF + ".1", List.of()));
+    self.home().save(identity().withRole(Role.WORKER, Optional.empty()));
+    renewal.look();
+    assertThat(renewal.pauseMillis()).as("a worker").isEqualTo(250);
+
+    self.home().save(seated);
+    Swarm.tell(self.home().directory(), Role.MANAGER);
+    renewal.look();
+    assertThat(renewal.pauseMillis()).isEqualTo(1_000);
+
+    Swarm.tell(self.home().directory(), Role.WORKER);
+    renewal.look();
+    assertThat(renewal.pauseMillis()).as("while it is demoted").isEqualTo(250);
+  }
+
+  @Test
   void in_a_root_rotation_a_worker_asks_the_managers_that_its_agent_knows() throws Exception {
     self.home().save(identity().withRole(Role.WORKER, Optional.empty()));
     Path told = ToldRole.file(self.home().directory());

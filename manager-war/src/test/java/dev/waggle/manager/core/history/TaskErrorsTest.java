@@ -76,6 +76,7 @@ class TaskErrorsTest {
       delimiter = '|',
       value = {
         "starting: mount a:/v, data: u=a,p=hu: sh,x=1: no such device: exit code 128|starting: mount a:/v, data: …: no such device: exit code 128",
+        "starting: mount a:/v, data: hush|starting: mount a:/v, data: …",
         "starting: mount a:/v, data: u=a,p=hush…|starting: mount a:/v, data: …",
         "starting: exec: \"app -p hush\": executable file not found|starting: exec: \"…\": executable file not found",
         "preparing: invalid variable: A=hu:sh: exit code 1|preparing: invalid variable: A=…: exit code 1",

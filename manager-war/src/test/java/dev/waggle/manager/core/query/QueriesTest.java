@@ -152,7 +152,9 @@ class QueriesTest {
 
   @Test
   void tasks_come_with_the_spec_they_were_made_from_without_its_runtime() {
-    Task task = TaskList.of(state, Map.of("id", List.of("webx1"))).orThrow().get(0);
+    Task task =
+        TaskAnswers.filled(
+            state, TaskList.of(state, Map.of("id", List.of("webx1"))).orThrow().get(0));
 
     assertThat(task.spec().orElseThrow().containerOrEmpty().image()).contains("alpine");
     assertThat(task.spec().orElseThrow().runtime()).isEmpty();

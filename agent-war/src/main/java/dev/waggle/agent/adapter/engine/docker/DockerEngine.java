@@ -136,13 +136,14 @@ public final class DockerEngine
         networks.orElseThrow(() -> new IllegalStateException("the engine is not networked"));
     NetworkWatch watch = new NetworkWatch(patient, owners);
     ofTasks.whenAmiss(watch::hint);
+    EngineQuestions own = new EngineQuestions(quick);
     return new EngineBridges(
         ofTasks,
-        questions,
+        own,
         new NetworkRequests(quick, clients.mapper()),
         watch,
-        new EngineAudit(questions, owners),
-        new EngineDnsClients(questions, owners));
+        new EngineAudit(own, owners),
+        new EngineDnsClients(own, owners));
   }
 
   /** Its standalone containers on the swarm's networks. */

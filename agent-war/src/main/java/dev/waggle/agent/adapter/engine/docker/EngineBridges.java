@@ -59,6 +59,11 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
+  public void together(Runnable calls) {
+    questions.together(calls);
+  }
+
+  @Override
   public Kept keep(Site site) {
     List<NetworkRow> rows = site.table().networks();
     try {
@@ -74,6 +79,7 @@ final class EngineBridges implements Bridges {
       for (BridgeSpec spec : wanted) {
         if (!spec.isIdle() && EngineNetwork.find(spec.row().id(), all).isEmpty()) {
           make(spec, all).ifPresent(why -> refusals.put(spec.row().id(), why));
+          questions.forgetNetworks();
           all = questions.networks(); // also after a refusal: another node may have been first
         }
       }
@@ -147,6 +153,8 @@ final class EngineBridges implements Bridges {
                               || staysForGuests(spec, network));
       if (!unwanted || isSpared(network) || !requests.remove(network)) {
         left.add(network);
+      } else {
+        questions.forgetNetworks();
       }
     }
     looked = true;

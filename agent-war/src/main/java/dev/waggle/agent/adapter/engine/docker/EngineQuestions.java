@@ -16,9 +16,11 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Read-only queries to an engine. The answers are read as JSON: docker-java's classes refuse a
@@ -27,12 +29,38 @@ import java.util.Optional;
  */
 final class EngineQuestions {
   private static final int NOT_FOUND = 404;
+  private static final String NETWORKS = "/networks";
+  private static final Set<String> STOPPED = Set.of("created", "exited", "dead", "removing");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final DockerHttpClient http;
 
+  /** The lists of the present {@link #together}, by path; none outside of it. */
+  private final Map<String, List<JsonNode>> shared = new HashMap<>();
+
+  private boolean shares;
+
   EngineQuestions(DockerHttpClient http) {
     this.http = http;
+  }
+
+  /**
+   * Runs work in which networks and containers are listed only once. An instance on which this is
+   * called is confined to one thread.
+   */
+  void together(Runnable work) {
+    shares = true;
+    try {
+      work.run();
+    } finally {
+      shares = false;
+      shared.clear();
+    }
+  }
+
+  /** The networks have been changed, so they are listed again. */
+  void forgetNetworks() {
+    shared.remove(NETWORKS);
   }
 
   /** What the engine is and has; of a machine without processors the managers would move tasks. */
@@ -95,15 +123,25 @@ final class EngineQuestions {
   }
 
   List<JsonNode> allContainers() {
-    return list("containers", "/containers/json", "all=true");
+    return sharedList("containers", "/containers/json", "all=true");
   }
 
   List<JsonNode> runningContainers() {
-    return list("containers", "/containers/json", "");
+    return shares
+        ? allContainers().stream()
+            .filter(one -> !STOPPED.contains(one.path("State").asText("")))
+            .toList()
+        : list("containers", "/containers/json", "");
   }
 
   List<EngineNetwork> networks() {
-    return list("networks", "/networks", "").stream().map(EngineNetwork::new).toList();
+    return sharedList("networks", NETWORKS, "").stream().map(EngineNetwork::new).toList();
+  }
+
+  private List<JsonNode> sharedList(String what, String path, String query) {
+    return shares
+        ? shared.computeIfAbsent(path, none -> list(what, path, query))
+        : list(what, path, query);
   }
 
   private List<JsonNode> list(String what, String path, String query) {

@@ -107,6 +107,24 @@ class EngineAuditTest {
   }
 
   @Test
+  void one_pass_lists_networks_and_containers_once_and_the_next_lists_them_again() {
+    Site site = withTask(Duty.SERVING);
+    runsWith("10.9.1.5", RANDOM_MAC);
+    keep(site);
+    for (int pass = 0; pass < 2; pass++) {
+      answering.asked.clear();
+      bridges.together(
+          () -> {
+            Bridges.Kept kept = keep(site);
+            bridges.dnsClients(kept);
+            bridges.guests(site);
+            assertThat(bridges.audit(site, kept).strangeMacs()).containsValue(RANDOM_MAC);
+          });
+      assertThat(answering.asked).containsOnlyOnce("GET /networks", "GET /containers/json");
+    }
+  }
+
+  @Test
   void a_wrong_mac_address_is_noted_and_the_task_runs_on() {
     Site site = withTask(Duty.SERVING);
     runsWith("10.9.1.5", "02:42:0a:09:01:05");

@@ -1,0 +1,85 @@
+package dev.waggle.agent.adapter.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.agent.core.network.Shop;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.node.FileStamp;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A large table, and the file with its changes. */
+class NetworkFileTest {
+  private static final NetworkTable LARGE = Shop.withServices(260);
+  private static final Site FIRST = Shop.site(1, LARGE);
+  private static final Site SECOND =
+      FIRST.with(Shop.with(LARGE, "web1", row -> row.withDuty(MemberRow.Duty.LEAVING)));
+  private static final Site THIRD =
+      FIRST.with(SECOND.table().changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+
+  private final Path data;
+  private final Path table;
+  private final Path changes;
+  private final NetworkFile file;
+
+  NetworkFileTest(@TempDir Path data) throws IOException {
+    this.data = data;
+    table = Files.createDirectories(data.resolve("agent")).resolve("network.json");
+    changes = table.resolveSibling("network-changes.json");
+    file = new NetworkFile(data);
+    file.write(FIRST);
+  }
+
+  private Optional<Site> afterRestart() {
+    return new NetworkFile(data).read();
+  }
+
+  @Test
+  void a_change_writes_only_the_rows_that_differ_and_a_stop_joins_the_files() throws IOException {
+    String stamp = FileStamp.of(table);
+    file.write(SECOND);
+    file.write(THIRD);
+
+    assertThat(FileStamp.of(table)).isEqualTo(stamp);
+    assertThat(Files.size(changes)).isLessThan(1_000);
+    assertThat(afterRestart()).contains(THIRD);
+
+    file.compact(THIRD);
+    assertThat(changes).doesNotExist();
+    assertThat(afterRestart()).contains(THIRD);
+  }
+
+  @Test
+  void changes_that_a_crash_has_left_do_not_count_for_a_newer_table() throws IOException {
+    file.write(THIRD);
+    byte[] left = Files.readAllBytes(changes);
+    file.compact(SECOND);
+    Files.write(changes, left);
+
+    assertThat(afterRestart()).contains(SECOND);
+  }
+
+  @Test
+  void a_table_that_somebody_has_deleted_is_written_with_the_next_change() throws IOException {
+    Files.delete(table);
+    file.write(SECOND);
+
+    assertThat(afterRestart()).contains(SECOND);
+  }
+
+  @Test
+  void without_its_changes_an_old_table_is_not_used_at_any_start() throws IOException {
+    file.write(SECOND);
+    Files.writeString(changes, "{");
+
+    assertThat(afterRestart()).isEmpty();
+    assertThat(afterRestart()).isEmpty();
+  }
+}

@@ -1,0 +1,123 @@
+package dev.waggle.up;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * A node's own copy of a WAR, unpacked, which the server deploys in place. It is not shared, so an
+ * upgrade or a build never changes the classes of a running node.
+ *
+ * <p>Each start compares every file with the WAR's checksum of it, and writes only what differs. So
+ * nothing needs an fsync or a marker, and no file's time counts: all versions have the same.
+ */
+final class UnpackedWar {
+  private static final int BUFFER = 64 * 1024;
+
+  private final Path directory;
+  private final Map<Path, ZipEntry> files = new HashMap<>();
+  private final Set<Path> directories = new HashSet<>();
+  private final byte[] buffer = new byte[BUFFER];
+
+  private UnpackedWar(Path directory) {
+    this.directory = directory;
+    directories.add(directory);
+  }
+
+  /**
+   * Gives the directory the WAR's content and nothing else. The caller holds the {@link
+   * RunDirectory}.
+   *
+   * @throws CannotStart if the WAR is damaged or the directory cannot be written
+   */
+  static void reconcile(Path war, Path directory) {
+    try (ZipFile zip = new ZipFile(war.toFile())) {
+      UnpackedWar copy = new UnpackedWar(directory.toAbsolutePath().normalize());
+      for (ZipEntry entry : Collections.list(zip.entries())) {
+        copy.expect(entry);
+      }
+      copy.keepWhatIsRight(copy.directory);
+      copy.writeTheRest(zip);
+    } catch (ZipException e) {
+      throw new CannotStart(
+          war + " is damaged (" + e.getMessage() + "): install or build Waggle again");
+    } catch (IOException e) {
+      throw new CannotStart("cannot unpack " + war + " into " + directory + ": " + e);
+    }
+  }
+
+  private void expect(ZipEntry entry) throws ZipException {
+    Path path = directory.resolve(entry.getName()).normalize();
+    if (!path.startsWith(directory)) {
+      throw new ZipException("it has the entry " + entry.getName());
+    }
+    if (!entry.isDirectory()) {
+      files.put(path, entry);
+    }
+    Path above = entry.isDirectory() ? path : path.getParent();
+    while (above != null && directories.add(above)) {
+      above = above.getParent();
+    }
+  }
+
+  /** Takes what it keeps out of the expected files and directories. */
+  private void keepWhatIsRight(Path path) throws IOException {
+    ZipEntry entry = files.get(path);
+    if (entry != null && matches(path, entry)) {
+      files.remove(path);
+    } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && directories.remove(path)) {
+      for (Path child : children(path)) {
+        keepWhatIsRight(child);
+      }
+    } else {
+      RunDirectory.delete(path);
+    }
+  }
+
+  private static List<Path> children(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.toList();
+    }
+  }
+
+  private boolean matches(Path file, ZipEntry entry) {
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    CRC32 sum = new CRC32();
+    long size = 0;
+    try (InputStream in = Files.newInputStream(file)) {
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        sum.update(buffer, 0, read);
+        size += read;
+      }
+    } catch (IOException e) {
+      return false; // written again, or that fails with the reason
+    }
+    return size == entry.getSize() && sum.getValue() == entry.getCrc();
+  }
+
+  private void writeTheRest(ZipFile zip) throws IOException {
+    for (Path missing : directories) {
+      Files.createDirectories(missing);
+    }
+    for (Map.Entry<Path, ZipEntry> file : files.entrySet()) {
+      try (InputStream in = zip.getInputStream(file.getValue())) {
+        Files.copy(in, file.getKey());
+      }
+    }
+  }
+}
