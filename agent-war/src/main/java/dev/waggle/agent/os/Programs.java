@@ -1,5 +1,6 @@
 package dev.waggle.agent.os;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,6 +31,10 @@ import java.util.stream.Stream;
  */
 public final class Programs {
   private static final long LIMIT_SECONDS = 60;
+
+  /** In characters of up to three bytes: the smallest pipe takes a page, read or not. */
+  private static final int FITS_A_PIPE = 1_024;
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The streams of a program are served beside the caller, who can so be interrupted. */
@@ -61,6 +66,21 @@ public final class Programs {
         throw new NetworkFailure(program + " printed invalid JSON: " + e.getOriginalMessage(), e);
       }
     }
+
+    /** Reads JSON without a tree of all of it, which would be ten times as large as the text. */
+    public void parse(Reader reader) {
+      try (JsonParser json = JSON.createParser(orThrow())) {
+        reader.read(json);
+      } catch (IOException e) {
+        throw new NetworkFailure(program + " printed invalid JSON: " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /** A reader of a program's JSON. */
+  @FunctionalInterface
+  public interface Reader {
+    void read(JsonParser json) throws IOException;
   }
 
   private Programs() {}
@@ -115,7 +135,11 @@ public final class Programs {
     try {
       CompletableFuture<String> out = read(process.getInputStream());
       CompletableFuture<String> err = read(process.getErrorStream());
-      BESIDE.execute(() -> feed(process, input));
+      if (input.length() <= FITS_A_PIPE) {
+        feed(process, input);
+      } else {
+        BESIDE.execute(() -> feed(process, input));
+      }
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         throw new TimeoutException();
       }

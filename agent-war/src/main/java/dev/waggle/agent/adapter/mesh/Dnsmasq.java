@@ -129,6 +129,11 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     }
   }
 
+  /** Whether it runs or waits for a processor just now. */
+  static boolean isBusy(ProcessHandle process) {
+    return HostFiles.read(Path.of("/proc", String.valueOf(process.pid()), "stat")).contains(") R ");
+  }
+
   /** Has them read their files again. */
   static void reload(List<ProcessHandle> processes) {
     if (!processes.isEmpty()) {

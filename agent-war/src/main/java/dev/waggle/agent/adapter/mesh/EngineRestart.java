@@ -49,11 +49,17 @@ final class EngineRestart {
   /** Whether it lasts. If so, the caller is woken soon to ask again. */
   synchronized boolean poll() {
     boolean lasts = breaks > answeredBreaks || overAtNanos - System.nanoTime() > 0;
-    if (lasts && !scheduled && !timer.isShutdown()) {
+    if (lasts) {
+      wakeSoon();
+    }
+    return lasts;
+  }
+
+  synchronized void wakeSoon() {
+    if (!scheduled && !timer.isShutdown()) {
       scheduled = true;
       var unused = timer.schedule(this::ring, POLL.toMillis(), TimeUnit.MILLISECONDS);
     }
-    return lasts;
   }
 
   synchronized void close() {

@@ -36,6 +36,10 @@ public final class HostSurvey {
    * @throws NetworkFailure if the devices cannot be listed
    */
   public static HostAddresses look() {
+    return look(new IpListings());
+  }
+
+  static HostAddresses look(IpListings ip) {
     List<Owned> addresses = new ArrayList<>();
     try {
       NetworkInterface.networkInterfaces().forEach(device -> add(device, addresses));
@@ -45,7 +49,7 @@ public final class HostSurvey {
     return new HostAddresses(
         addresses,
         Stream.concat(
-                meshSubnets(addresses),
+                meshSubnets(addresses, ip),
                 words("/proc/net/route")
                     .skip(1)
                     .filter(line -> line.length > MASK)
@@ -87,11 +91,11 @@ public final class HostSurvey {
   }
 
   /** The engine refuses a second network on them, also to another swarm on this machine. */
-  private static Stream<Routed> meshSubnets(List<Owned> addresses) {
+  private static Stream<Routed> meshSubnets(List<Owned> addresses, IpListings ip) {
     if (addresses.stream().noneMatch(owned -> owned.ip().equals(Wiring.HOST))) {
       return Stream.empty();
     }
-    return Links.routes()
+    return ip.of(IpListings.Query.ROUTES)
         .valueStream()
         .filter(route -> route.path("table").asText().equals(HostRoutes.DEAD_ENDS))
         .map(
@@ -104,7 +108,11 @@ public final class HostSurvey {
   }
 
   static List<String> devices() {
-    return words("/proc/net/dev").skip(2).map(line -> line[0].replaceFirst(":.*", "")).toList();
+    return HostFiles.read(Path.of("/proc/net/dev"))
+        .lines()
+        .filter(line -> line.indexOf(':') > 0)
+        .map(line -> line.substring(0, line.indexOf(':')).strip())
+        .toList();
   }
 
   private static void add(NetworkInterface device, List<Owned> addresses) {

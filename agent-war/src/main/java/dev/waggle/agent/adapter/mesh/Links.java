@@ -1,25 +1,35 @@
 package dev.waggle.agent.adapter.mesh;
 
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.mesh.IpListings.Query;
+import dev.waggle.agent.core.mesh.PlannedWiring;
 import dev.waggle.agent.core.mesh.Rewiring;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.mesh.Wiring.At;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.os.Programs;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Keeps the devices and neighbours of the mesh in the kernel. */
+/** The devices and neighbours of the mesh in the kernel. */
 final class Links {
+  private static final Logger LOG = System.getLogger(Links.class.getName());
+
   /** The type of a route to the host itself, as {@code ip -N} prints it. */
   static final String LOCAL = "2";
 
-  private Optional<Wiring> made = Optional.empty();
+  private final SlowListings<Wiring> listings = new SlowListings<>(System::nanoTime);
+  private Optional<PlannedWiring> made = Optional.empty();
 
   /**
    * A step that fails holds up none of the others.
@@ -27,60 +37,98 @@ final class Links {
    * @param repair whether to look if what was made is still there
    * @return why not all of it is there
    */
-  Optional<String> keep(Wiring wanted, boolean repair) {
-    Optional<Wiring> known =
-        made.filter(
-            before ->
-                !repair
-                    && before.bridges().equals(wanted.bridges())
-                    && before.vxlans().equals(wanted.vxlans()));
+  Optional<String> keep(PlannedWiring wanted, boolean repair, IpListings ip) {
+    Optional<PlannedWiring> before = made;
     made = Optional.empty();
+    Rewiring steps =
+        before
+            .flatMap(old -> withoutListing(old, wanted, repair, ip))
+            .orElseGet(() -> new Rewiring(look(ip), wanted.whole()));
     // An engine may take a bridge away between the look and the step.
     Optional<String> fault =
-        rewire(known.orElseGet(this::look), wanted).flatMap(first -> rewire(look(), wanted));
+        rewire(steps, ip).flatMap(first -> rewire(new Rewiring(look(ip), wanted.whole()), ip));
+    if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
+      checkOnTheSide(wanted, ip);
+    }
     made = Optional.of(wanted).filter(all -> fault.isEmpty());
     return fault;
   }
 
+  void remove() {
+    made = Optional.empty();
+    IpListings ip = new IpListings();
+    if (rewire(new Rewiring(look(ip), Wiring.NOTHING), ip).isPresent()) {
+      rewire(new Rewiring(look(ip), Wiring.NOTHING), ip);
+    }
+  }
+
+  /** Whether the kernel is known to have few neighbours of the mesh. */
+  boolean isSmall() {
+    return made.filter(wiring -> !wiring.isLarge()).isPresent();
+  }
+
   /** Lets each container get its own frames back: a task may be picked for its own connection. */
-  static void hairpin() {
+  static void hairpin(IpListings ip) {
     List<String> steps = new ArrayList<>();
-    for (JsonNode link : Programs.run("ip -j -d link show type veth").json()) {
+    for (JsonNode link : ip.of(Query.VETHS)) {
       if (Devices.is(Devices.BRIDGES, link.path("master").asText())
           && !link.at("/linkinfo/info_slave_data/hairpin").asBoolean()) {
         steps.add("link set dev " + link.path("ifname").asText() + " hairpin on");
       }
     }
-    batch("bridge", steps); // it fails for a container that has just ended
+    ip.change("bridge", steps); // it fails for a container that has just ended
   }
 
-  private Optional<String> rewire(Wiring found, Wiring wanted) {
-    Rewiring steps = new Rewiring(found, wanted);
-    Optional<String> first = batch("ip", steps.ip());
-    Optional<String> second = batch("bridge", steps.bridge());
+  /** Of many entries only a sample is checked: a flush is found at once. */
+  private static Optional<Rewiring> withoutListing(
+      PlannedWiring before, PlannedWiring wanted, boolean repair, IpListings ip) {
+    Wiring held = before.devices();
+    if (!repair && held.equals(wanted.devices())) {
+      return wanted.after(before, held);
+    }
+    if (!before.isLarge() || !has(before.sample())) {
+      return Optional.empty();
+    }
+    // The way back is set again: to find it would take both listings.
+    return wanted.after(before, devices(ip));
+  }
+
+  private static boolean has(Wiring sample) {
+    return finds("ip", "neigh get %s dev %s\n", sample.arp().keySet())
+        && finds("bridge", "fdb get %s dev %s self\n", sample.fdb().keySet());
+  }
+
+  private static boolean finds(String program, String query, Set<At> entries) {
+    return Programs.run(
+            program + " -batch -",
+            entries.stream()
+                .map(at -> query.formatted(at.address(), at.device()))
+                .collect(Collectors.joining()))
+        .isWell();
+  }
+
+  /**
+   * The node's own changes during a listing look like damage, so the entries that differed are set
+   * as they should be by now. To delete one that is gone fails, and does no harm.
+   */
+  private void checkOnTheSide(PlannedWiring wanted, IpListings ip) {
+    listings
+        .poll(() -> wanted.differences(arp(new IpListings()), fdb(mac -> {})))
+        .filter(doubted -> !doubted.arp().isEmpty() || !doubted.fdb().isEmpty())
+        .flatMap(doubted -> rewire(wanted.mending(doubted), ip))
+        .ifPresent(why -> LOG.log(Level.DEBUG, "restoring neighbours: {0}", why));
+  }
+
+  private static Optional<String> rewire(Rewiring steps, IpListings ip) {
+    Optional<String> first = ip.change("ip", steps.ip());
+    Optional<String> second = ip.change("bridge", steps.bridge());
     return first.or(() -> second);
   }
 
-  /** Runs all steps; returns why one has failed. */
-  static Optional<String> batch(String program, List<String> steps) {
-    if (steps.isEmpty()) {
-      return Optional.empty();
-    }
-    Programs.Ended ended =
-        Programs.run(program + " -force -batch -", String.join("\n", steps) + "\n");
-    Matcher line = Pattern.compile("Command failed -:([0-9]+)").matcher(ended.err());
-    String step = line.find() ? " (" + steps.get(Integer.parseInt(line.group(1)) - 1) + ")" : "";
-    return ended.isWell() ? Optional.empty() : Optional.of(ended.complaint() + step);
-  }
-
-  /** This product's routes, with numbers for names: an operator may have named the tables. */
-  static JsonNode routes() {
-    return Programs.run("ip -j -N -4 route show table all proto " + Wiring.ROUTES).json();
-  }
-
-  private Wiring look() {
+  /** Without entries, and without a way back. */
+  private static Wiring devices(IpListings ip) {
     Map<String, String> bridges = new HashMap<>();
-    for (JsonNode link : Programs.run("ip -j -d link show type bridge").json()) {
+    for (JsonNode link : ip.of(Query.BRIDGES)) {
       String name = link.path("ifname").asText();
       if (Devices.is(Devices.BRIDGES, name)
           && isUp(link)
@@ -100,41 +148,68 @@ final class Links {
                 text(link, "master").filter(bridge -> isUp(link))));
       }
     }
-    Map<At, String> arp = entries("ip -j -4 neigh show nud permanent", "dev", "dst", "lladdr");
-    JsonNode frames = Programs.run("bridge -j fdb show").json();
-    Map<At, String> fdb = entries(frames, "ifname", "mac", "dst");
-    boolean returns =
-        frames
-            .valueStream()
-            .anyMatch(entry -> entry.path("mac").asText().equals(Wiring.RETURN_MAC));
+    return new Wiring(bridges, vxlans, Map.of(), Map.of(), Optional.empty());
+  }
+
+  private static Wiring look(IpListings ip) {
+    Wiring devices = devices(ip);
+    Map<At, String> arp = arp(ip);
+    AtomicBoolean returns = new AtomicBoolean();
+    Map<At, String> fdb = fdb(mac -> returns.compareAndSet(false, mac.equals(Wiring.RETURN_MAC)));
     Optional<String> wayBack =
-        routes()
+        ip.of(Query.ROUTES)
             .valueStream()
-            .filter(route -> returns && route.path("dst").asText().equals("default"))
+            .filter(route -> returns.get() && route.path("dst").asText().equals("default"))
             .map(route -> route.path("dev").asText())
             .filter(device -> arp.containsKey(new At(device, Wiring.RETURN_HOP)))
             .findFirst();
-    return new Wiring(bridges, vxlans, arp, fdb, wayBack);
+    return new Wiring(devices.bridges(), devices.vxlans(), arp, fdb, wayBack);
   }
 
   private static boolean isUp(JsonNode link) {
     return link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"));
   }
 
-  private static Map<At, String> entries(String command, String device, String key, String value) {
-    return entries(Programs.run(command).json(), device, key, value);
+  private static Map<At, String> arp(IpListings ip) {
+    Map<At, String> entries = new HashMap<>();
+    Consumer<JsonNode> add = entry -> put(entries, entry, "dev", "dst", "lladdr");
+    ip.known(Query.NEIGHBOURS)
+        .ifPresentOrElse(all -> all.forEach(add), () -> each(Query.NEIGHBOURS.command(), add));
+    return entries;
   }
 
-  private static Map<At, String> entries(JsonNode listed, String device, String key, String value) {
+  /**
+   * @param macs is told those of all entries, also of those that lead to no machine
+   */
+  private static Map<At, String> fdb(Consumer<String> macs) {
     Map<At, String> entries = new HashMap<>();
-    for (JsonNode entry : listed) {
-      text(entry, value)
-          .map(to -> to + text(entry, "viaIf").map(" via "::concat).orElse(""))
-          .ifPresent(
-              text ->
-                  entries.put(new At(entry.path(device).asText(), entry.path(key).asText()), text));
-    }
+    each(
+        "bridge -j fdb show",
+        entry -> {
+          macs.accept(entry.path("mac").asText());
+          put(entries, entry, "ifname", "mac", "dst");
+        });
     return entries;
+  }
+
+  private static void each(String command, Consumer<JsonNode> entries) {
+    Programs.run(command)
+        .parse(
+            json -> {
+              json.nextToken();
+              while (json.nextToken() == JsonToken.START_OBJECT) {
+                entries.accept(json.readValueAsTree());
+              }
+            });
+  }
+
+  private static void put(
+      Map<At, String> entries, JsonNode entry, String device, String key, String value) {
+    text(entry, value)
+        .map(to -> to + text(entry, "viaIf").map(" via "::concat).orElse(""))
+        .ifPresent(
+            text ->
+                entries.put(new At(entry.path(device).asText(), entry.path(key).asText()), text));
   }
 
   private static Optional<String> text(JsonNode object, String field) {

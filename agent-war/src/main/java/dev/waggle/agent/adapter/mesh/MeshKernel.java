@@ -3,9 +3,9 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.NameRules;
+import dev.waggle.agent.core.mesh.PlannedWiring;
 import dev.waggle.agent.core.mesh.TunnelIntake;
 import dev.waggle.agent.core.mesh.UdpFlows;
-import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
@@ -58,16 +58,18 @@ final class MeshKernel {
    * @return what does not work though the rest does
    */
   List<String> keep(Site site, Audit audit, boolean repair, boolean engineRestarts) {
-    MeshPlan asked = MeshPlan.of(site);
     Optional<MeshPlan> before = inEffect;
-    inEffect = Optional.empty();
+    inEffect = Optional.empty(); // after any failure all is planned anew
+    MeshPlan asked = before.map(old -> old.next(site)).orElseGet(() -> MeshPlan.of(site));
     boolean inspects = repair || before.isEmpty();
     boolean rewires = inspects || !before.orElseThrow().networks().equals(asked.networks());
     if (before.isEmpty()) {
       NeighbourTable.raise(NeighbourTable.SETTINGS);
+      names.forget();
     }
+    IpListings ip = rewires ? IpListings.ofAll(links.isSmall()) : new IpListings();
     if (inspects) {
-      inspectHost();
+      inspectHost(ip);
     }
     HeldPorts.Taken taken =
         ports.keep(
@@ -81,7 +83,7 @@ final class MeshKernel {
     if (rewires) {
       HostSettings.keep(plan);
     }
-    routes.prepare(plan, host, rewires);
+    routes.prepare(plan, host, rewires, ip);
     Optional<String> source =
         plan.networks().stream()
             .findFirst()
@@ -90,7 +92,7 @@ final class MeshKernel {
     NameRules nameRules = names.start(site, plan, inspects);
     boolean newTask = before.filter(old -> !serving(old).containsAll(serving(plan))).isPresent();
     if (inspects || newTask) {
-      Links.hairpin();
+      Links.hairpin(ip);
     }
     // Rules before devices: none is open unguarded. A task has its neighbours long before it
     // serves.
@@ -100,12 +102,8 @@ final class MeshKernel {
                 plan,
                 nameRules,
                 new MeshRules.Host(
-                    ownsAddress,
-                    hasTimeouts,
-                    audit,
-                    host,
-                    source,
-                    HostSettings.engineLacksProxy())),
+                    ownsAddress, hasTimeouts, audit, host, source, HostSettings.engineLacksProxy()),
+                before.flatMap(any -> rules.last())),
             inspects);
     // A new task may be the first after a restart of the engine, which empties its chains.
     if (inspects || newTask || rewritten || engineRestarts) {
@@ -115,8 +113,8 @@ final class MeshKernel {
     intake.trouble(plan).ifPresent(troubles::add);
     despite(troubles, () -> tunnel.keep(plan, inspects));
     Stream.of(
-            links.keep(Wiring.of(plan, ownsAddress, tunnel.device()), rewires),
-            routes.complete(plan))
+            links.keep(new PlannedWiring(plan, ownsAddress, tunnel.device()), rewires, ip),
+            routes.complete(plan, ip))
         .flatMap(Optional::stream)
         .findFirst()
         .filter(why -> hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES)))
@@ -135,10 +133,15 @@ final class MeshKernel {
     return planned.stream().map(NetworkRow::id).map(Devices::bridge).allMatch(devices::contains);
   }
 
+  /** That of the last {@link #keep}, which must not have failed. */
+  MeshPlan plan() {
+    return inEffect.orElseThrow();
+  }
+
   /** Takes away all but the bridges. */
   void remove() {
     inEffect = Optional.empty();
-    links.keep(Wiring.NOTHING, true);
+    links.remove();
     tunnel.remove();
     names.remove();
     routes.remove();
@@ -152,14 +155,14 @@ final class MeshKernel {
     ports.release();
   }
 
-  private void inspectHost() {
+  private void inspectHost(IpListings ip) {
     // A refusal may be a passing failure of nft, so ask again: at the 2nd, 4th, 8th … inspection.
     inspections++;
     if (!hasTimeouts && Long.bitCount(inspections) == 1) {
       hasTimeouts = HostNeeds.kernelHasTimeouts();
     }
     HostNeeds.loadBridgeFilter();
-    host = HostSurvey.look();
+    host = HostSurvey.look(ip);
   }
 
   private List<String> keepFirewall(boolean engineRestarts) {

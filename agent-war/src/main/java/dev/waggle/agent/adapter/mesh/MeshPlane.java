@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.mesh;
 
-import dev.waggle.agent.core.mesh.Machines;
+import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.Devices;
@@ -12,8 +12,8 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.id.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,10 +96,14 @@ public final class MeshPlane implements DataPlane {
       }
       Optional.ofNullable(delivery.kept().unready().get(id)).ifPresent(why -> unready.put(id, why));
     }
-    List<MemberRow> told = site.guests();
+    List<MemberRow> own = Machine.members(site);
+    List<MemberRow> told = site.with(site.table().withMembers(own)).guests();
     // The engine knows this node's guests before the leader does, and without one.
     List<MemberRow> guests = delivery.asked().isEmpty() ? told : delivery.guests();
     NetworkTable table = TableCorrections.without(site.table(), absent);
+    // This machine's leases are no containers: only other machines act on them.
+    List<String> leases = own.stream().filter(MemberRow::isLease).map(MemberRow::id).toList();
+    table = table.changed(NetworkTable.EMPTY, leases);
     if (!guests.equals(told)) {
       table =
           table.changed(
@@ -109,14 +113,14 @@ public final class MeshPlane implements DataPlane {
     List<String> troubles =
         new ArrayList<>(
             kernel.keep(
-                withoutOwnLeases(possible),
+                possible,
                 delivery.audit(),
                 bridges.takeChange() || repair,
                 bridges.mayBeRestarting()));
-    withoutVxlan(possible).forEach(id -> unready.putIfAbsent(id, NO_VXLAN));
+    withoutVxlan(kernel.plan()).forEach(id -> unready.putIfAbsent(id, NO_VXLAN));
     troubles.addAll(delivery.kept().troubles());
     troubles.addAll(delivery.audit().troubles());
-    lock.tell(ids(possible));
+    lock.tell(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
     return new Result(unready, troubles, guests);
   }
 
@@ -145,17 +149,6 @@ public final class MeshPlane implements DataPlane {
     return site.idle().stream().map(Devices::bridge).noneMatch(devices::contains);
   }
 
-  /** They are no containers: only other machines act on them. */
-  private static Site withoutOwnLeases(Site site) {
-    List<NodeId> here = Machine.nodes(site);
-    return site.with(
-        site.table()
-            .withMembers(
-                site.table().members().stream()
-                    .filter(member -> !member.isLease() || !here.contains(member.node()))
-                    .toList()));
-  }
-
   private void clear(Site site, boolean repair) {
     boolean made = lock.kept().contains(site.swarm().value());
     if ((made || !HostSurvey.devices(Devices.BRIDGES).isEmpty()) && lock.take()) {
@@ -173,11 +166,11 @@ public final class MeshPlane implements DataPlane {
   }
 
   /** A machine that is alone needs none. */
-  private static Stream<NetworkId> withoutVxlan(Site site) {
+  private static Stream<NetworkId> withoutVxlan(MeshPlan plan) {
     Set<String> devices = HostSurvey.devices(Devices.VXLANS);
-    return new Machines(site).others().isEmpty()
+    return plan.machines().others().isEmpty()
         ? Stream.empty()
-        : site.table().networks().stream()
+        : plan.networks().stream()
             .map(NetworkRow::id)
             .filter(id -> !devices.contains(Devices.vxlan(id)));
   }
@@ -201,14 +194,11 @@ public final class MeshPlane implements DataPlane {
     return new Result(unready, List.of(), List.of());
   }
 
-  private static Stream<String> ids(Site site) {
-    Machines machines = new Machines(site);
+  private static Stream<String> ids(ClusterId swarm, MeshPlan plan) {
     return Stream.of(
-            Stream.of(site.swarm().value()),
-            site.table().networks().stream().map(network -> network.id().value()),
-            site.table().members().stream()
-                .filter(member -> machines.isHere(member.node()))
-                .map(MemberRow::id))
+            Stream.of(swarm.value()),
+            plan.networks().stream().map(network -> network.id().value()),
+            plan.own().stream().map(MemberRow::id))
         .flatMap(Function.identity());
   }
 }

@@ -86,16 +86,23 @@ final class NameService {
    * @return what does not work
    */
   List<String> publish(boolean repair) {
-    resolvers.tell(program.orElseThrow(), catalog, repair);
+    if (resolvers.tell(program.orElseThrow(), catalog, repair)) {
+      engine.wakeSoon();
+    }
     troubles.addAll(detours.install(answered, repair));
     return List.copyOf(troubles);
+  }
+
+  /** The next names are built from the whole table. */
+  void forget() {
+    catalog = Catalog.EMPTY;
   }
 
   void remove() {
     detours.recall();
     detours.retain(Set.of());
     resolvers.remove();
-    catalog = Catalog.EMPTY;
+    forget();
   }
 
   private static <A, B> Map<B, Integer> routes(

@@ -1,10 +1,10 @@
 package dev.waggle.agent.adapter.mesh;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RuleTable;
 import dev.waggle.agent.core.mesh.RuleTable.Found;
 import dev.waggle.agent.core.mesh.TunnelIntake;
+import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,13 +19,22 @@ import java.util.stream.Collectors;
 final class Nftables {
   private static final Logger LOG = System.getLogger(Nftables.class.getName());
 
-  /** Up to so many chains a listing is quick enough for each reconciliation. */
-  private static final int SMALL = 300;
+  /** Up to so many chains, and elements, a listing is quick enough for each reconciliation. */
+  private static final int FEW_CHAINS = 300;
+
+  private static final int FEW_ELEMENTS = 2_000;
+
+  /** In characters. A longer listing of all tables costs more than one program for each of ours. */
+  private static final int SHORT_RULESET = 200_000;
 
   private final Path script;
-  private final SlowListings listings = new SlowListings(Nftables::list, System::nanoTime);
+  private final Map<String, SlowListings<Checked>> listings = new HashMap<>();
   private final TunnelIntake intake;
   private final Map<String, RuleTable> written = new HashMap<>();
+  private boolean listsRuleset = true;
+
+  /** A listing on the side, and whether it shows a table that was changed after it was written. */
+  private record Checked(Map<String, Long> packets, boolean damaged) {}
 
   /**
    * @param intake is told the counters at each look
@@ -42,10 +51,12 @@ final class Nftables {
   boolean keep(List<RuleTable> tables, boolean repair) {
     StringBuilder change = new StringBuilder();
     boolean whole = false;
+    Optional<Map<String, NftListing>> ruleset = repair ? ruleset() : Optional.empty();
     for (RuleTable table : tables) {
       // After a start the kernel may well hold just what is wanted.
       RuleTable before = written.getOrDefault(table.family(), table);
-      Optional<Found> other = repair || written.isEmpty() ? damage(before) : Optional.empty();
+      Optional<Found> other =
+          repair || written.isEmpty() ? damage(before, ruleset) : Optional.empty();
       change.append(other.map(table::over).orElseGet(() -> table.after(before)));
       whole |= other.isPresent();
     }
@@ -74,6 +85,11 @@ final class Nftables {
     return whole || refused.isPresent();
   }
 
+  /** The first of the tables that were written last. */
+  Optional<RuleTable> last() {
+    return Optional.ofNullable(written.get(MeshRules.FAMILIES.get(0)));
+  }
+
   void remove() {
     written.clear();
     load(MeshRules.FAMILIES.stream().map(RuleTable::deletion).collect(Collectors.joining()))
@@ -88,53 +104,56 @@ final class Nftables {
   }
 
   /** What the kernel has in place of this table; empty if it has just that. */
-  private Optional<Found> damage(RuleTable table) {
+  private Optional<Found> damage(RuleTable table, Optional<Map<String, NftListing>> ruleset) {
     Found intact = table.intact();
-    if (intact.rules().size() > SMALL && !written.isEmpty() && seemsIntact(table, intact)) {
+    if (isLarge(intact) && !written.isEmpty() && seemsIntact(table, intact)) {
       return Optional.empty();
     }
-    Listing listing = list(table.family());
+    NftListing listing =
+        ruleset
+            .map(all -> all.getOrDefault(table.family(), NftListing.NOTHING))
+            .filter(one -> one.found().equals(intact))
+            .orElseGet(() -> NftListing.of(table.family()));
     intake.counted(listing.packets());
     return Optional.of(listing.found()).filter(found -> !found.equals(intact));
   }
 
-  /** A flush or a restored ruleset is found at once, a smaller change by a listing on the side. */
-  private boolean seemsIntact(RuleTable table, Found intact) {
-    Optional<Listing> earlier = listings.poll(table.family());
-    earlier.ifPresent(listing -> intake.counted(listing.packets()));
-    return Programs.run("nft --check " + table.probe()).err().contains("busy")
-        && earlier.map(Listing::found).filter(table::isSealedIn).orElse(intact).equals(intact);
+  private static boolean isLarge(Found table) {
+    return table.rules().size() > FEW_CHAINS
+        || table.elements().values().stream().mapToInt(count -> count).sum() > FEW_ELEMENTS;
   }
 
-  /**
-   * A table as nft lists it.
-   *
-   * @param packets by the names of its counters
-   */
-  record Listing(Found found, Map<String, Long> packets) {}
+  /** A flush or a restored ruleset is found at once, a smaller change by a listing on the side. */
+  private boolean seemsIntact(RuleTable table, Found intact) {
+    Optional<Checked> earlier =
+        listings
+            .computeIfAbsent(table.family(), none -> new SlowListings<>(System::nanoTime))
+            .poll(
+                () -> {
+                  NftListing listing = NftListing.of(table.family());
+                  Found found = listing.found();
+                  return new Checked(
+                      listing.packets(), table.isSealedIn(found) && !found.equals(intact));
+                });
+    earlier.ifPresent(checked -> intake.counted(checked.packets()));
+    return Programs.run("nft --check " + table.probe()).err().contains("busy")
+        && earlier.filter(Checked::damaged).isEmpty();
+  }
 
-  private static Listing list(String family) {
-    Programs.Ended listed = Programs.run("nft -j list table " + family + " " + RuleTable.NAME);
-    if (!listed.isWell() && listed.err().contains("No such file")) {
-      return new Listing(Found.NOTHING, Map.of());
+  /** All tables by one program, unless other programs' rules make that slow or make it fail. */
+  private Optional<Map<String, NftListing>> ruleset() {
+    if (!listsRuleset
+        || written.isEmpty()
+        || written.values().stream().map(RuleTable::intact).anyMatch(Nftables::isLarge)) {
+      return Optional.empty();
     }
-    Map<String, Integer> rules = new HashMap<>();
-    Map<String, Integer> elements = new HashMap<>();
-    Map<String, Long> packets = new HashMap<>();
-
-    for (JsonNode item : listed.json().path("nftables")) {
-      if (item.has("chain")) {
-        rules.putIfAbsent(item.at("/chain/name").asText(), 0);
-      } else if (item.has("rule")) {
-        rules.merge(item.at("/rule/chain").asText(), 1, Integer::sum);
-
-      } else if (item.has("set") || item.has("map")) {
-        JsonNode set = item.path(item.has("set") ? "set" : "map");
-        elements.put(set.path("name").asText(), set.path("elem").size());
-      } else if (item.has("counter")) {
-        packets.put(item.at("/counter/name").asText(), item.at("/counter/packets").asLong());
-      }
+    try {
+      Programs.Ended listed = Programs.run("nft -j list ruleset");
+      listsRuleset = listed.out().length() <= SHORT_RULESET;
+      return Optional.of(listed).filter(any -> listsRuleset).map(NftListing::byFamily);
+    } catch (NetworkFailure e) {
+      listsRuleset = false;
+      return Optional.empty();
     }
-    return new Listing(new Found(rules, elements), packets);
   }
 }

@@ -2,15 +2,14 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.network.NetworkFailure;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,22 +17,30 @@ import java.util.stream.Stream;
  * {@code nogroup}. Changes throw {@link NetworkFailure}.
  */
 final class ResolverFiles {
+  /** To read so many lines one by one takes dnsmasq as long as to load all, however many. */
+  private static final int FEW_LINES = 600;
+
+  /** dnsmasq skips names with a leading dot. */
+  private static final String FRESH = ".new";
+
   private final Path hosts;
   private final Path servers;
-  private final Path parts;
 
-  /** What the parts hold, by their keys; empty until they were written once. */
-  private final Map<String, String> written = new HashMap<>();
+  /** A link to each part. The resolver watches this directory, and not that of the parts. */
+  private final Path links;
+
+  private final Path parts;
 
   ResolverFiles(Path directory, String name) {
     hosts = directory.resolve(name + ".hosts");
     servers = directory.resolve(name + ".servers");
-    parts = directory.resolve(name + ".d");
+    links = directory.resolve(name + ".d");
+    parts = directory.resolve(name + ".parts");
   }
 
   List<String> options(boolean inParts) {
     return inParts
-        ? List.of("--hostsdir=" + parts)
+        ? List.of("--hostsdir=" + links)
         : List.of("--addn-hosts=" + hosts, "--servers-file=" + servers);
   }
 
@@ -43,51 +50,68 @@ final class ResolverFiles {
     return replace(servers, ofServers, owner) || changed;
   }
 
-  /** Writes only the parts that differ. The resolver notices each by itself, and reads only it. */
-  void writeParts(Map<String, String> texts, int owner) {
-    try {
-      Files.createDirectories(parts);
-      Files.setPosixFilePermissions(parts, PosixFilePermissions.fromString("rwxr-xr-x"));
-    } catch (IOException e) {
-      throw new NetworkFailure("cannot create " + parts + ": " + e, e);
-    }
-    boolean unknown = written.isEmpty();
-    texts.forEach(
-        (key, text) -> {
-          if (!text.equals(written.get(key))) {
-            replace(part(key), text, owner);
-            written.put(key, text);
-          }
-        });
-    for (String key : List.copyOf(written.keySet())) {
-      if (!texts.containsKey(key)) {
-        HostFiles.delete(part(key));
-        written.remove(key);
-      }
-    }
-    if (unknown) {
-      Map<Path, String> wanted = new HashMap<>();
-      texts.keySet().forEach(key -> wanted.put(part(key), key));
-      listParts().stream().filter(file -> !wanted.containsKey(file)).forEach(HostFiles::delete);
-    }
+  /**
+   * Writes these parts. If they are short the resolver notices each by itself, and reads only it.
+   *
+   * @return whether the resolver must be told
+   */
+  boolean writeParts(Map<Integer, String> texts, int owner) {
+    boolean few =
+        texts.values().stream().mapToLong(text -> 1 + text.lines().count()).sum() <= FEW_LINES;
+    writeParts(texts, owner, few);
+    return !few;
+  }
+
+  /** Writes these parts and empties all others. The resolver must then be told. */
+  void writeAllParts(Map<Integer, String> texts, int owner) {
+    writeParts(texts, owner, false);
+    Set<Path> wanted = texts.keySet().stream().map(this::part).collect(Collectors.toSet());
+    list(parts).stream()
+        .filter(file -> !wanted.contains(file) && !file.endsWith(FRESH))
+        .forEach(file -> replace(file, "", owner));
   }
 
   void delete() {
-    listParts().forEach(HostFiles::delete);
-    List.of(parts, hosts, servers).forEach(HostFiles::delete);
-    written.clear();
+    Stream.concat(list(links).stream(), list(parts).stream()).forEach(HostFiles::delete);
+    List.of(links, parts, hosts, servers).forEach(HostFiles::delete);
   }
 
-  /** A guest's id is another node's word, and all users can list the directory. */
-  private Path part(String key) {
-    return parts.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString());
+  /** A link that is renamed wakes the resolver, one that is created does not. */
+  private void writeParts(Map<Integer, String> texts, int owner, boolean wake) {
+    try {
+      for (Path directory : List.of(parts, links)) {
+        Files.createDirectories(directory);
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+      }
+      for (Map.Entry<Integer, String> text : texts.entrySet()) {
+        Path part = part(text.getKey());
+        Path link = links.resolve(text.getKey().toString());
+        boolean changed = replace(part, text.getValue(), owner);
+        boolean linked = Files.isSymbolicLink(link);
+        if (wake && (changed || !linked)) {
+          Path fresh = links.resolve(FRESH);
+          Files.deleteIfExists(fresh);
+          Files.move(Files.createSymbolicLink(fresh, part), link, StandardCopyOption.ATOMIC_MOVE);
+        } else if (!linked) {
+          Files.deleteIfExists(link);
+          Files.createSymbolicLink(link, part);
+        }
+      }
+    } catch (IOException e) {
+      throw new NetworkFailure("cannot write " + links + ": " + e, e);
+    }
   }
 
-  private List<Path> listParts() {
-    try (Stream<Path> files = Files.isDirectory(parts) ? Files.list(parts) : Stream.empty()) {
+  private Path part(int number) {
+    return parts.resolve(String.valueOf(number));
+  }
+
+  private static List<Path> list(Path directory) {
+    try (Stream<Path> files =
+        Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
       return files.toList();
     } catch (IOException e) {
-      throw new NetworkFailure("cannot read " + parts + ": " + e, e);
+      throw new NetworkFailure("cannot read " + directory + ": " + e, e);
     }
   }
 
@@ -96,7 +120,7 @@ final class ResolverFiles {
     if (Files.exists(file) && HostFiles.read(file).equals(text)) {
       return false;
     }
-    Path fresh = file.resolveSibling(".new"); // dnsmasq skips names with a leading dot
+    Path fresh = file.resolveSibling(FRESH);
     try {
       Files.deleteIfExists(fresh);
       Files.createFile(

@@ -1,12 +1,11 @@
 package dev.waggle.agent.adapter.mesh;
 
+import dev.waggle.agent.adapter.mesh.Resolver.Content;
+import dev.waggle.agent.adapter.mesh.Resolver.Role;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.names.Catalog;
 import dev.waggle.agent.core.names.NameView;
-import dev.waggle.agent.core.names.Zone;
-import dev.waggle.agent.core.names.ZoneFiles;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.agent.os.Programs;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -47,36 +46,16 @@ final class Resolvers {
   private final Path directory;
 
   /** By the name of their files. */
-  private final Map<String, Running> running = new HashMap<>();
+  private final Map<String, Resolver> running = new HashMap<>();
 
   /** Those that are in use, the shared ones first. */
-  private final Map<Role, Running> used = new LinkedHashMap<>();
+  private final Map<Role, Resolver> used = new LinkedHashMap<>();
 
   private final Set<String> troubles = new TreeSet<>();
-  private Set<Running> usedBefore = new HashSet<>();
+  private Set<Resolver> usedBefore = new HashSet<>();
 
   /** Remembered, since each attempt would delay all changes by {@link #WATCH_TIMEOUT}. */
   private boolean lacksWatches;
-
-  private record Role(NameView view, boolean shared) {}
-
-  /** All that a resolver's files follow from. */
-  private record Content(Zone zone, Optional<Zone> behind, int port) {}
-
-  private static final class Running {
-    private final ResolverFiles files;
-    private final ProcessHandle process;
-    private final int port;
-    private final Path pidFile;
-    private Optional<Content> told = Optional.empty();
-
-    Running(ResolverFiles files, ProcessHandle process, int port, Path pidFile) {
-      this.files = files;
-      this.process = process;
-      this.port = port;
-      this.pidFile = pidFile;
-    }
-  }
 
   Resolvers(Path directory) {
     this.directory = directory;
@@ -110,14 +89,14 @@ final class Resolvers {
     Map<NameView, Integer> found = new HashMap<>();
     for (NameView view : views) {
       use(program, new Role(view, false), catalog, "DNS for services does not work: ")
-          .ifPresent(resolver -> found.put(view, resolver.port));
+          .ifPresent(resolver -> found.put(view, resolver.port()));
     }
     return found;
   }
 
   /** Of all that run, in use or not. */
   Set<Integer> ports() {
-    return running.values().stream().map(resolver -> resolver.port).collect(Collectors.toSet());
+    return running.values().stream().map(resolver -> resolver.port()).collect(Collectors.toSet());
   }
 
   Set<String> troubles() {
@@ -128,32 +107,37 @@ final class Resolvers {
    * Gives the resolvers their names.
    *
    * @param repair whether to end the unused ones; those that were just in use finish their queries
+   * @return whether one was still loading, and must be told again soon
    */
-  void tell(Dnsmasq program, Catalog catalog, boolean repair) {
+  boolean tell(Dnsmasq program, Catalog catalog, boolean repair) {
     List<ProcessHandle> outdated = new ArrayList<>();
-    Map<Running, Content> news = new HashMap<>();
+    Map<Resolver, Content> news = new HashMap<>();
+    boolean postponed = false;
     try {
-      used.forEach(
-          (role, resolver) -> {
-            Content content = content(role, catalog);
-            if (!resolver.told.equals(Optional.of(content)) && resolver.process.isAlive()) {
-              // Whoever wrote the files before may have ended before the signal.
-              boolean unsure = resolver.told.isEmpty();
-              resolver.told = Optional.empty();
-              if ((write(program, role, content, resolver.files) || unsure) && !role.shared()) {
-                outdated.add(resolver.process);
-              }
-              news.put(resolver, content);
-            }
-          });
+      for (Map.Entry<Role, Resolver> one : used.entrySet()) {
+        Resolver resolver = one.getValue();
+        Content content = content(one.getKey(), catalog);
+        if (!resolver.lacks(content)) {
+          continue;
+        }
+        if (resolver.isLoading()) {
+          postponed = true;
+        } else {
+          if (resolver.write(program, content)) {
+            outdated.add(resolver.process());
+          }
+          news.put(resolver, content);
+        }
+      }
     } finally {
       Dnsmasq.reload(outdated);
     }
-    news.forEach((resolver, content) -> resolver.told = Optional.of(content));
+    news.forEach(Resolver::has);
     if (repair) {
       usedBefore.addAll(used.values());
       endAllBut(usedBefore);
     }
+    return postponed;
   }
 
   void remove() {
@@ -162,14 +146,13 @@ final class Resolvers {
     endAllBut(Set.of());
   }
 
-  private Optional<Running> use(Dnsmasq program, Role role, Catalog catalog, String orElse) {
+  private Optional<Resolver> use(Dnsmasq program, Role role, Catalog catalog, String orElse) {
     List<String> options = program.options(role.view().outside().size());
     // Other options make another name, so the resolvers of an older version are replaced.
-    String name =
-        "names-"
-            + UUID.nameUUIDFromBytes((role.toString() + options).getBytes(StandardCharsets.UTF_8));
+    String kind = role.toString() + options + (role.shared() ? "parts by address" : "");
+    String name = "names-" + UUID.nameUUIDFromBytes(kind.getBytes(StandardCharsets.UTF_8));
     try {
-      Running resolver =
+      Resolver resolver =
           running.computeIfAbsent(name, none -> start(program, name, options, role, catalog));
       used.put(role, resolver);
       return Optional.of(resolver);
@@ -179,7 +162,7 @@ final class Resolvers {
     }
   }
 
-  private Running start(
+  private Resolver start(
       Dnsmasq program, String name, List<String> common, Role role, Catalog catalog) {
     if (role.shared() && lacksWatches) {
       throw new NetworkFailure(NO_WATCH);
@@ -189,7 +172,7 @@ final class Resolvers {
     List<String> options = new ArrayList<>(common);
     options.addAll(files.options(role.shared()));
     try {
-      write(program, role, content, files);
+      Resolver.writeFirst(program, content, files);
       int port = freePort();
       Path pidFile = directory.resolve(name + "-" + port + ".pid");
       ProcessHandle process = Dnsmasq.start(options, port, pidFile);
@@ -199,8 +182,8 @@ final class Resolvers {
         HostFiles.delete(pidFile);
         throw new NetworkFailure(NO_WATCH);
       }
-      Running resolver = new Running(files, process, port, pidFile);
-      resolver.told = Optional.of(content);
+      Resolver resolver = new Resolver(files, process, port, pidFile);
+      resolver.has(content);
       return resolver;
     } catch (NetworkFailure e) {
       files.delete();
@@ -210,34 +193,12 @@ final class Resolvers {
 
   private Content content(Role role, Catalog catalog) {
     Optional<NameView> shared = catalog.shared(role.view()).filter(any -> !role.shared());
-    Optional<Running> behind = shared.map(view -> used.get(new Role(view, true)));
+    Optional<Resolver> behind = shared.map(view -> used.get(new Role(view, true)));
     return new Content(
+        role,
         catalog.zone(role.view()),
         behind.flatMap(any -> shared).map(catalog::zone),
-        behind.map(resolver -> resolver.port).orElse(0));
-  }
-
-  /** Returns whether the resolver must be signalled. */
-  private static boolean write(Dnsmasq program, Role role, Content content, ResolverFiles to) {
-    ZoneFiles zone =
-        content.behind().map(content.zone()::filesBefore).orElseGet(content.zone()::files);
-    if (role.shared()) {
-      to.writeParts(zone.hostsByOwner(), program.uid());
-      return false;
-    }
-    List<String> next =
-        content.behind().isPresent()
-            ? List.of(Wiring.HOST + "#" + content.port())
-            : role.view().outside();
-    String local =
-        program.canRefuse() && role.view().outside().isEmpty()
-            ? zone.withoutAddress()
-            : zone.known(program.canRefuse(), role.view().isOfDetour());
-    return to.write(
-        zone.hosts(),
-        next.stream().map(server -> "server=" + server + "\n").collect(Collectors.joining())
-            + local,
-        program.uid());
+        behind.map(resolver -> resolver.port()).orElse(0));
   }
 
   /** The port of one that runs is taken even if it listens at another address. */
@@ -262,7 +223,7 @@ final class Resolvers {
   }
 
   private void find() {
-    Map<String, Running> known = new HashMap<>(running);
+    Map<String, Resolver> known = new HashMap<>(running);
     running.clear();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
@@ -278,10 +239,10 @@ final class Resolvers {
             running.put(
                 name,
                 Optional.ofNullable(known.get(name))
-                    .filter(same -> same.process.equals(process.get()))
+                    .filter(same -> same.process().equals(process.get()))
                     .orElseGet(
                         () ->
-                            new Running(
+                            new Resolver(
                                 own, process.get(), Integer.parseInt(parts.group(2)), file)));
           }
         }
@@ -291,15 +252,11 @@ final class Resolvers {
     }
   }
 
-  private void endAllBut(Set<Running> kept) {
-    for (Running resolver : List.copyOf(running.values())) {
+  private void endAllBut(Set<Resolver> kept) {
+    for (Resolver resolver : List.copyOf(running.values())) {
       if (!kept.contains(resolver)) {
-        Dnsmasq.end(resolver.process);
         running.values().remove(resolver);
-        // An open socket would stay with this port, and find the next resolver there.
-        Programs.run("conntrack -D -p udp --orig-port-dst 53 --reply-port-src " + resolver.port);
-        resolver.files.delete();
-        HostFiles.delete(resolver.pidFile);
+        resolver.end();
       }
     }
   }

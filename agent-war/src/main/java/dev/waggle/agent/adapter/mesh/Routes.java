@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.mesh;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.mesh.IpListings.Query;
 import dev.waggle.agent.core.mesh.HostRoutes;
 import dev.waggle.agent.core.mesh.HostRoutes.Route;
 import dev.waggle.agent.core.mesh.MeshPlan;
@@ -32,14 +33,14 @@ final class Routes {
    *
    * @param repair whether to check that what was added is still there
    */
-  void prepare(MeshPlan plan, HostAddresses host, boolean repair) {
+  void prepare(MeshPlan plan, HostAddresses host, boolean repair, IpListings ip) {
     HostRoutes wanted = HostRoutes.ofNetworks(plan);
     Optional<HostRoutes> known = held.filter(any -> !repair);
     if (known.isEmpty()) {
-      require(rules().keep(plan.networks(), host));
+      require(rules(ip).keep(plan.networks(), host), ip);
     }
-    HostRoutes found = known.orElseGet(() -> find(wanted));
-    boolean done = Links.batch("ip", wanted.additionsTo(found)).isEmpty();
+    HostRoutes found = known.orElseGet(() -> find(wanted, ip));
+    boolean done = ip.change("ip", wanted.additionsTo(found)).isEmpty();
     held = Optional.of(found.and(wanted)).filter(all -> done);
   }
 
@@ -48,9 +49,9 @@ final class Routes {
    *
    * @return why not all of it is there
    */
-  Optional<String> complete(MeshPlan plan) {
+  Optional<String> complete(MeshPlan plan, IpListings ip) {
     HostRoutes wanted = HostRoutes.of(plan);
-    HostRoutes found = held.orElseGet(() -> find(wanted));
+    HostRoutes found = held.orElseGet(() -> find(wanted, ip));
     for (NetworkRow network : plan.networks()) {
       String bridge = Devices.bridge(network.id());
       if (found.addresses().contains(new At(bridge, withLength(network)))) {
@@ -58,15 +59,17 @@ final class Routes {
       }
     }
     // A bridge may be gone by now, with its routes.
-    Optional<String> fault = change(found, wanted).flatMap(first -> change(find(wanted), wanted));
+    Optional<String> fault =
+        change(found, wanted, ip).flatMap(first -> change(find(wanted, ip), wanted, ip));
     held = Optional.of(wanted).filter(all -> fault.isEmpty());
     return fault;
   }
 
   void remove() {
+    IpListings ip = new IpListings();
     held = Optional.empty();
-    change(find(HostRoutes.NOTHING), HostRoutes.NOTHING);
-    require(rules().remove());
+    change(find(HostRoutes.NOTHING, ip), HostRoutes.NOTHING, ip);
+    require(rules(ip).remove(), ip);
   }
 
   /** A bridge of an older version is about to lose the host's route. Its connections go on. */
@@ -82,16 +85,16 @@ final class Routes {
     return network.gateway() + network.subnet().substring(network.subnet().indexOf('/'));
   }
 
-  private static Optional<String> change(HostRoutes found, HostRoutes wanted) {
-    return Links.batch("ip", wanted.additionsTo(found))
-        .or(() -> Links.batch("ip", wanted.deletionsFrom(found)));
+  private static Optional<String> change(HostRoutes found, HostRoutes wanted, IpListings ip) {
+    return ip.change("ip", wanted.additionsTo(found))
+        .or(() -> ip.change("ip", wanted.deletionsFrom(found)));
   }
 
   /** Other bridges keep their gateway address: they may be those of a swarm in local mode. */
-  private static HostRoutes find(HostRoutes wanted) {
+  private static HostRoutes find(HostRoutes wanted, IpListings ip) {
     Set<At> addresses = new HashSet<>();
     String own = Wiring.HOST + "/32";
-    for (JsonNode link : Programs.run("ip -j -4 address show type bridge").json()) {
+    for (JsonNode link : ip.of(Query.ADDRESSES)) {
       String name = link.path("ifname").asText();
       for (JsonNode held : link.path("addr_info")) {
         At at = new At(name, held.path("local").asText() + "/" + held.path("prefixlen").asInt());
@@ -101,7 +104,7 @@ final class Routes {
       }
     }
     Set<Route> routes = new HashSet<>();
-    for (JsonNode route : Links.routes()) {
+    for (JsonNode route : ip.of(Query.ROUTES)) {
       String table = route.path("table").asText();
       if (!table.equals(Wiring.ROUTES)) {
         routes.add(
@@ -115,9 +118,9 @@ final class Routes {
     return new HostRoutes(addresses, routes);
   }
 
-  private static RoutingRules rules() {
+  private static RoutingRules rules(IpListings ip) {
     List<RoutingRules.Rule> found = new ArrayList<>();
-    for (JsonNode rule : Programs.run("ip -j -N -d -4 rule show").json()) {
+    for (JsonNode rule : ip.of(Query.RULES)) {
       String mark = "fwmark " + rule.path("fwmark").asText() + "/" + rule.path("fwmask").asText();
       String to = "to " + rule.path("dst").asText() + "/" + rule.path("dstlen").asText();
       found.add(
@@ -130,8 +133,8 @@ final class Routes {
     return new RoutingRules(found);
   }
 
-  private static void require(List<String> steps) {
-    Optional<String> fault = Links.batch("ip", steps);
+  private static void require(List<String> steps, IpListings ip) {
+    Optional<String> fault = ip.change("ip", steps);
     if (fault.isPresent()) {
       throw new NetworkFailure("cannot change the routing rules: " + fault.get());
     }

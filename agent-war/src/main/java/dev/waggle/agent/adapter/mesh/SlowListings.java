@@ -1,44 +1,55 @@
 package dev.waggle.agent.adapter.mesh;
 
-import dev.waggle.agent.adapter.mesh.Nftables.Listing;
 import dev.waggle.node.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Listings of a large table, once a minute and on a thread of their own: one takes seconds, for
- * which no change of a load balancer may wait. Confined to one thread.
+ * Listings of a large table, on a thread of their own: one takes seconds, for which no change of a
+ * load balancer may wait. Confined to one thread.
  */
-final class SlowListings {
+final class SlowListings<T> {
   private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
-  private final Function<String, Listing> list;
+  /** The pause is so many times longer than the listing, within those limits. */
+  private static final int REST = 50;
+
   private final LongSupplier nanos;
-  private Optional<CompletableFuture<Listing>> running = Optional.empty();
+  private Optional<CompletableFuture<T>> running = Optional.empty();
+  private volatile long tookNanos;
   private long dueNanos;
 
-  SlowListings(Function<String, Listing> list, LongSupplier nanos) {
-    this.list = list;
+  SlowListings(LongSupplier nanos) {
     this.nanos = nanos;
     dueNanos = nanos.getAsLong();
   }
 
-  /** The listing that has ended since the last call. Begins the next one if it is due. */
-  Optional<Listing> poll(String family) {
-    Optional<CompletableFuture<Listing>> ended = running.filter(CompletableFuture::isDone);
+  /** The listing that has ended since the last call. Begins this one if the next is due. */
+  Optional<T> poll(Supplier<T> list) {
+    Optional<CompletableFuture<T>> ended = running.filter(CompletableFuture::isDone);
     if (ended.isPresent()) {
       running = Optional.empty();
-      dueNanos = nanos.getAsLong() + PAUSE.toNanos();
+      long rest = Math.min(REST * tookNanos, LONGEST_PAUSE.toNanos());
+      dueNanos = nanos.getAsLong() + Math.max(PAUSE.toNanos(), rest);
     } else if (running.isEmpty() && nanos.getAsLong() - dueNanos >= 0) {
       running =
           Optional.of(
               CompletableFuture.supplyAsync(
-                  () -> list.apply(family),
-                  work -> Threads.daemon("waggle-nft-list", work).start()));
+                  () -> timed(list), work -> Threads.daemon("waggle-network-list", work).start()));
     }
     return ended.filter(one -> !one.isCompletedExceptionally()).map(CompletableFuture::join);
+  }
+
+  private T timed(Supplier<T> list) {
+    long begun = nanos.getAsLong();
+    try {
+      return list.get();
+    } finally {
+      tookNanos = nanos.getAsLong() - begun;
+    }
   }
 }

@@ -1,8 +1,10 @@
 package dev.waggle.agent.core.mesh;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * Round-robin for many services with one map: a service's chain only counts, and leaves the number
@@ -11,7 +13,8 @@ import java.util.function.BiConsumer;
 final class Balancer {
   private final RuleTable ip;
   private final String pick;
-  private final BiConsumer<String, String> targets;
+  private final String map;
+  private final Map<String, TaskElements.Tasks> services = new HashMap<>();
 
   /**
    * What tells services apart, and what they are translated to.
@@ -39,7 +42,8 @@ final class Balancer {
   Balancer(RuleTable ip, Kind kind, Optional<String> longLived) {
     this.ip = ip;
     pick = "pick-" + kind.name();
-    targets = ip.map(kind.name(), "type " + kind.types());
+    map = kind.name();
+    ip.map(map, "type " + kind.types());
     String translate =
         "%s %s . meta priority map @%s".formatted(kind.translation(), kind.key(), kind.name());
     longLived.ifPresent(rule -> ip.rules(pick, rule));
@@ -51,11 +55,18 @@ final class Balancer {
   /**
    * Ends a chain with the choice among the targets of a service, of which there is at least one.
    */
-  void add(String chain, String service, List<String> choices) {
+  <T> void add(String chain, String service, List<T> choices, Function<T, String> target) {
     ip.rules(chain, "meta priority set numgen inc mod " + choices.size() + " goto " + pick);
-    for (int i = 0; i < choices.size(); i++) {
-      targets.accept(service + " . " + classid(i), choices.get(i));
-    }
+    services.put(
+        service,
+        new TaskElements.Tasks(
+            choices,
+            i -> List.of(service + " . " + classid(i) + " : " + target.apply(choices.get(i)))));
+  }
+
+  /** Fills the map, after the last service. */
+  void finish() {
+    ip.fill(map, services);
   }
 
   private static String classid(int number) {

@@ -7,12 +7,10 @@ import dev.waggle.agent.core.network.Devices;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -75,10 +73,7 @@ final class DataPathRules {
     ip.rules("first", tunnelled + " counter name " + TunnelIntake.ARRIVED + " notrack");
     ip.rules("last", tunnelled + " counter name " + TunnelIntake.PASSED);
     ip.rules("nobody", datagram + "iifname != " + ANY_TUNNEL + " counter drop");
-    Map<NetworkId, Set<String>> senders = new HashMap<>();
-    plan.neighbours()
-        .forEach(
-            one -> senders.computeIfAbsent(one.network(), none -> new TreeSet<>()).add(one.via()));
+    Map<NetworkId, Set<String>> senders = plan.endpoints().senders();
     // WireGuard vouches for the source address. A machine sends only into its own networks.
     ip.rules("nobody", tunnelled + " jump tunnelled-" + port);
     for (NetworkRow network : networks) {

@@ -1,11 +1,11 @@
 package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.PortProtocol;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,14 +18,14 @@ import java.util.function.Function;
  * Where packets go on one machine.
  *
  * @param own the members on this machine
- * @param neighbours all addresses on other machines: nothing is flooded or learned
+ * @param endpoints with all addresses on other machines: nothing is flooded or learned
  * @param troubles what the table asks for and cannot be
  */
 public record MeshPlan(
     Machines machines,
     List<NetworkRow> networks,
     List<MemberRow> own,
-    Set<Neighbour> neighbours,
+    Endpoints endpoints,
     List<Virtual> virtuals,
     List<Published> published,
     List<String> troubles) {
@@ -48,8 +48,18 @@ public record MeshPlan(
     }
   }
 
-  /** A task behind a published port, by its address on ingress. */
-  public record Backend(String ip, int port, NodeId node) {}
+  /**
+   * A task behind a published port, by its address on ingress.
+   *
+   * @param machine the address of its machine, which also has the other addresses
+   */
+  public record Backend(String ip, int port, String machine, List<String> otherAddresses) {
+    /** A large service is searched for it. */
+    @Override
+    public int hashCode() {
+      return ip.hashCode();
+    }
+  }
 
   /** A port, and the tasks that take its connections in turn. */
   public record Published(HostPort port, boolean keepsClientAddress, List<Backend> backends) {}
@@ -58,7 +68,12 @@ public record MeshPlan(
    * @throws NetworkFailure if the table does not name this node
    */
   public static MeshPlan of(Site site) {
-    return new MeshPlanner(site).plan();
+    return new MeshPlanner(site.table(), Endpoints.of(site)).plan();
+  }
+
+  /** The plan of another site. Only the members that differ are planned again. */
+  public MeshPlan next(Site site) {
+    return new MeshPlanner(site.table(), endpoints.next(site)).plan();
   }
 
   /** The first ingress network. All machines have it, so replies to their clients go through it. */
@@ -100,7 +115,7 @@ public record MeshPlan(
         machines,
         networks,
         own,
-        neighbours,
+        endpoints,
         virtuals,
         published.stream().filter(one -> !taken.contains(one.port())).toList(),
         troubles);

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A plan as tables of nftables: virtual addresses, names, and what keeps networks apart. */
@@ -39,7 +40,7 @@ public final class MeshRules {
   /** What lets a connection be idle for long, whatever the host's limit is. */
   private final Optional<String> longLived;
 
-  private final RuleTable ip = new RuleTable("ip");
+  private final RuleTable ip;
   private final RuleTable ip6 = new RuleTable("ip6");
   private final RuleTable bridge = new RuleTable("bridge");
   private final RuleTable arp = new RuleTable("arp");
@@ -66,7 +67,8 @@ public final class MeshRules {
     }
   }
 
-  private MeshRules(MeshPlan plan, Host host) {
+  private MeshRules(MeshPlan plan, Host host, RuleTable ip) {
+    this.ip = ip;
     this.plan = plan;
     this.longLived =
         Optional.of("meta l4proto tcp ct timeout set \"long\"").filter(rule -> host.hasTimeouts());
@@ -74,7 +76,19 @@ public final class MeshRules {
 
   /** The tables, in the order of {@link #FAMILIES}. */
   public static List<RuleTable> of(MeshPlan plan, NameRules names, Host host) {
-    MeshRules rules = new MeshRules(plan, host);
+    return of(plan, names, host, Optional.empty());
+  }
+
+  /**
+   * The same, at the cost of the tasks that differ.
+   *
+   * @param before the first table of an earlier plan
+   */
+  public static List<RuleTable> of(
+      MeshPlan plan, NameRules names, Host host, Optional<RuleTable> before) {
+    MeshRules rules =
+        new MeshRules(
+            plan, host, before.map(RuleTable::successor).orElseGet(() -> new RuleTable("ip")));
     HostRules ofHost = new HostRules(plan, rules.ip);
     rules.hooks();
     rules.engineBridges(host);
@@ -144,9 +158,10 @@ public final class MeshRules {
       if (!one.targets().isEmpty()) {
         String chain = "v-" + one.ip();
         vips.accept(device(one.network()) + " . " + one.ip(), "goto " + chain);
-        balancer.add(chain, one.ip(), one.targets());
+        balancer.add(chain, one.ip(), one.targets(), Function.identity());
       }
     }
+    balancer.finish();
     Consumer<String> answered = ip.set("answered", "type ifname . ipv4_addr");
     plan.answered().forEach(at -> answered.accept(quoted(at.device()) + " . " + at.address()));
     String ported = "meta l4proto { tcp, udp, sctp } ";

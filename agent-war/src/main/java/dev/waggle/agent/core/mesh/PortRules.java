@@ -11,12 +11,15 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.spec.PortProtocol;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The rules of published ports. The asked machine translates only the destination, so the task sees
@@ -71,10 +74,10 @@ final class PortRules {
         if (!one.keepsClientAddress()) {
           ip.rules(chain, Marks.set(Marks.HIDDEN));
         }
-        balancer.add(
-            chain, key, one.backends().stream().map(to -> to.ip() + " . " + to.port()).toList());
+        balancer.add(chain, key, one.backends(), to -> to.ip() + " . " + to.port());
       }
     }
+    balancer.finish();
     String balance = "fib daddr type local meta l4proto . th dport vmap @ports";
     ip.rules("pre", balance);
     ip.rules("out", balance);
@@ -96,20 +99,19 @@ final class PortRules {
       zones.accept(Machines.mac(other), String.valueOf(other.number()));
       macs.accept(mark, Machines.mac(other));
     }
-    Consumer<String> home = ip.set("home", "type ipv4_addr . ipv4_addr");
+    ip.set("home", "type ipv4_addr . ipv4_addr");
+    Map<String, TaskElements.Tasks> homes = new HashMap<>();
     for (Published one : plan.published()) {
-      for (Backend backend : one.backends()) {
-        plan.machines()
-            .of(backend.node())
-            .ifPresent(
-                machine -> {
-                  home.accept(machine.address() + " . " + backend.ip());
-                  machine
-                      .otherAddresses()
-                      .forEach(other -> home.accept(other + " . " + backend.ip()));
-                });
-      }
+      List<Backend> tasks = one.backends();
+      homes.put(one.port().toString(), new TaskElements.Tasks(tasks, i -> homes(tasks.get(i))));
     }
+    ip.fill("home", homes);
+  }
+
+  private static List<String> homes(Backend task) {
+    return Stream.concat(Stream.of(task.machine()), task.otherAddresses().stream())
+        .map(machine -> machine + " . " + task.ip())
+        .toList();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
+import dev.waggle.agent.core.network.Change;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,6 +26,10 @@ public final class RuleTable {
   private final List<String> objects = new ArrayList<>();
   private final Map<String, Elements> sets = new LinkedHashMap<>();
   private final Map<String, Chain> chains = new LinkedHashMap<>();
+
+  /** Further elements of some sets, by their names. */
+  private final Map<String, TaskElements> ofTasks = new LinkedHashMap<>();
+
   private Optional<String> seal = Optional.empty();
 
   private record Elements(String kind, String type, Map<String, String> byKey) {}
@@ -43,6 +48,13 @@ public final class RuleTable {
 
   RuleTable(String family) {
     this.family = family;
+  }
+
+  /** An empty one that reuses what the other has spelled out for tasks. */
+  RuleTable successor() {
+    RuleTable next = new RuleTable(family);
+    next.ofTasks.putAll(ofTasks);
+    return next;
   }
 
   public String family() {
@@ -67,6 +79,15 @@ public final class RuleTable {
     return byKey::put;
   }
 
+  /** Fills a declared set or map; an element of a map is {@code KEY : VALUE}. */
+  void fill(String name, Map<String, TaskElements.Tasks> byService) {
+    ofTasks.put(name, ofTasks(name).next(byService));
+  }
+
+  private TaskElements ofTasks(String name) {
+    return ofTasks.getOrDefault(name, TaskElements.NONE);
+  }
+
   /** Declares a chain that the kernel calls. */
   void hook(String name, String hook) {
     chains.put(name, new Chain(hook + ";", new ArrayList<>()));
@@ -83,7 +104,7 @@ public final class RuleTable {
     Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1, seal(), 0));
     chains.forEach((name, chain) -> rules.put(name, chain.rules().size()));
     Map<String, Integer> elements = new HashMap<>();
-    sets.forEach((name, set) -> elements.put(name, set.byKey().size()));
+    sets.forEach((name, set) -> elements.put(name, set.byKey().size() + ofTasks(name).count()));
     return new Found(rules, elements);
   }
 
@@ -176,7 +197,12 @@ public final class RuleTable {
     sets.forEach(
         (name, set) -> {
           Elements held = before.sets.get(name);
-          elements(script, name, held == null ? Map.of() : held.byKey(), set.byKey());
+          elements(
+              script,
+              name,
+              held == null ? Map.of() : held.byKey(),
+              set.byKey(),
+              ofTasks(name).since(before.ofTasks(name)));
         });
     before.chains.keySet().stream()
         .filter(name -> !chains.containsKey(name))
@@ -185,15 +211,20 @@ public final class RuleTable {
   }
 
   private void elements(
-      StringBuilder script, String set, Map<String, String> held, Map<String, String> wanted) {
+      StringBuilder script,
+      String set,
+      Map<String, String> held,
+      Map<String, String> wanted,
+      Change<String> tasks) {
     List<String> gone = new ArrayList<>();
+    tasks.gone().forEach(element -> gone.add(key(element)));
     held.forEach(
         (key, value) -> {
           if (!value.equals(wanted.get(key))) {
             gone.add(key);
           }
         });
-    List<String> fresh = new ArrayList<>();
+    List<String> fresh = new ArrayList<>(tasks.come());
     wanted.forEach(
         (key, value) -> {
           if (!value.equals(held.get(key))) {
@@ -208,10 +239,26 @@ public final class RuleTable {
     }
   }
 
+  private static String key(String element) {
+    int value = element.indexOf(" : ");
+    return value < 0 ? element : element.substring(0, value);
+  }
+
   private String seal() {
     if (seal.isEmpty()) {
+      StringBuilder text = new StringBuilder();
+      sets.forEach(
+          (name, set) -> {
+            text.append(name).append(set.type()).append(ofTasks(name).digest());
+            set.byKey().forEach((key, value) -> text.append(key).append('=').append(value));
+          });
+      chains.forEach(
+          (name, chain) -> {
+            text.append(name).append(chain.hook());
+            chain.rules().forEach(text::append);
+          });
       // Not the maps' own hash codes: they are sums, in which swapped targets cancel out.
-      seal = Optional.of("s-" + Integer.toHexString((sets.toString() + chains).hashCode()));
+      seal = Optional.of("s-" + Integer.toHexString(text.toString().hashCode()));
     }
     return seal.get();
   }

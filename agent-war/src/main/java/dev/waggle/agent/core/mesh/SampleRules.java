@@ -15,7 +15,6 @@ import dev.waggle.model.spec.PortProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The rules of a small swarm, by which a host is tried before it is given a task. */
@@ -52,14 +51,14 @@ public final class SampleRules {
             .ingress(true)
             .slices(Map.of())
             .build();
-    MeshPlan.Backend task = new MeshPlan.Backend("10.0.0.3", 80, self);
+    MeshPlan.Backend task = new MeshPlan.Backend("10.0.0.3", 80, node.address(), List.of());
+    Site site = new Site(new ClusterId(id), self, NetworkTable.EMPTY.withNodes(List.of(node)));
     MeshPlan plan =
         new MeshPlan(
-            new Machines(
-                new Site(new ClusterId(id), self, NetworkTable.EMPTY.withNodes(List.of(node)))),
+            new Machines(site),
             List.of(ingress),
             List.of(),
-            Set.of(),
+            Endpoints.of(site),
             List.of(),
             List.of(
                 new MeshPlan.Published(

@@ -2,8 +2,11 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.model.spec.PortProtocol;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -14,7 +17,7 @@ public final class UdpFlows {
   public static final UdpFlows NONE = new UdpFlows();
 
   private final Map<String, List<String>> byVip = new HashMap<>();
-  private final Map<Integer, List<String>> byPort = new HashMap<>();
+  private final Map<Integer, List<MeshPlan.Backend>> byPort = new HashMap<>();
 
   /**
    * Flows that the kernel tracks.
@@ -30,19 +33,33 @@ public final class UdpFlows {
     plan.virtuals().forEach(one -> byVip.put(one.ip(), one.targets()));
     plan.published().stream()
         .filter(one -> one.port().protocol() == PortProtocol.UDP)
-        .forEach(
-            one ->
-                byPort.put(
-                    one.port().number(),
-                    one.backends().stream().map(MeshPlan.Backend::ip).toList()));
+        .forEach(one -> byPort.put(one.port().number(), one.backends()));
   }
 
   /** Whether the change from {@code before} can have left a flow behind. */
   public boolean mayStrand(UdpFlows before) {
     return !byPort.equals(before.byPort)
         || before.byVip.entrySet().stream()
-            .anyMatch(
-                held -> !byVip.getOrDefault(held.getKey(), List.of()).containsAll(held.getValue()));
+            .anyMatch(held -> loses(held.getValue(), byVip.getOrDefault(held.getKey(), List.of())));
+  }
+
+  /** A task that keeps its position need not be searched for. */
+  private static boolean loses(List<String> held, List<String> now) {
+    if (Objects.equals(held, now)) {
+      return false;
+    }
+    Set<String> moved = new HashSet<>();
+    for (int i = 0; i < held.size(); i++) {
+      if (i >= now.size() || !held.get(i).equals(now.get(i))) {
+        moved.add(held.get(i));
+      }
+    }
+    for (int i = 0; i < now.size() && !moved.isEmpty(); i++) {
+      if (i >= held.size() || !held.get(i).equals(now.get(i))) {
+        moved.remove(now.get(i));
+      }
+    }
+    return !moved.isEmpty();
   }
 
   /**
@@ -56,6 +73,7 @@ public final class UdpFlows {
     }
     return (byPort.containsKey(flow.port()) || before.byPort.containsKey(flow.port()))
         && own.test(flow.asked())
-        && !byPort.getOrDefault(flow.port(), List.of()).contains(flow.answering());
+        && byPort.getOrDefault(flow.port(), List.of()).stream()
+            .noneMatch(task -> task.ip().equals(flow.answering()));
   }
 }

@@ -6,6 +6,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -94,6 +95,12 @@ public record Wiring(
    * @param tunnel the device of encrypted networks; without it they end at this machine
    */
   public static Wiring of(MeshPlan plan, boolean ownsAddress, Optional<String> tunnel) {
+    return of(plan, ownsAddress, tunnel, plan.endpoints().neighbours().items().toList());
+  }
+
+  /** With the entries of only these neighbours. */
+  static Wiring of(
+      MeshPlan plan, boolean ownsAddress, Optional<String> tunnel, List<Neighbour> neighbours) {
     NodeRow here = plan.machines().here();
     Map<String, String> bridges = new HashMap<>();
     Map<String, Vxlan> vxlans = new HashMap<>();
@@ -124,7 +131,7 @@ public record Wiring(
     }
     Map<At, String> arp = new HashMap<>();
     Map<At, String> fdb = new HashMap<>();
-    for (Neighbour one : plan.neighbours()) {
+    for (Neighbour one : neighbours) {
       String device = devices.get(one.network());
       if (device != null) {
         arp.put(new At(device, one.ip()), one.mac());
@@ -134,6 +141,11 @@ public record Wiring(
     Optional<NetworkId> ingress = plan.ingress().map(NetworkRow::id);
     return new Wiring(
         bridges, vxlans, arp, fdb, ingress.filter(devices::containsKey).map(Devices::bridge));
+  }
+
+  /** The same devices with other entries. */
+  public Wiring with(Map<At, String> otherArp, Map<At, String> otherFdb) {
+    return new Wiring(bridges, vxlans, otherArp, otherFdb, wayBack);
   }
 
   /**

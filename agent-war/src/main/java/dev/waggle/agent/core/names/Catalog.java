@@ -1,57 +1,119 @@
 package dev.waggle.agent.core.names;
 
-import dev.waggle.agent.core.names.NetworkNames.Source;
+import dev.waggle.agent.core.network.Change;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.NetworkId;
-import java.util.ArrayList;
+import dev.waggle.model.id.ServiceId;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The names of all networks of one table. */
 public final class Catalog {
-  public static final Catalog EMPTY = new Catalog(Map.of());
+  public static final Catalog EMPTY = new Catalog(NetworkTable.EMPTY, Map.of());
 
   /** With so many names, about 250 tasks, a resolver needs 10 ms to load a network anew. */
   static final int LARGE = 2000;
 
+  private final NetworkTable table;
   private final Map<NetworkId, NetworkNames> networks;
 
-  private Catalog(Map<NetworkId, NetworkNames> networks) {
+  /** The rows of one network that have gone and come. */
+  private record Rows(Change<ServiceRow> services, Change<MemberRow> members) {
+    Rows() {
+      this(new Change<>(), new Change<>());
+    }
+  }
+
+  private Catalog(NetworkTable table, Map<NetworkId, NetworkNames> networks) {
+    this.table = table;
     this.networks = networks;
   }
 
-  /** That of another table. Only the networks whose rows have changed are built again. */
-  public Catalog next(NetworkTable table) {
-    Map<NetworkId, Source> sources = new HashMap<>();
-    for (NetworkRow network : table.networks()) {
-      if (!network.ingress()) {
-        sources.put(network.id(), new Source(network, new ArrayList<>(), new ArrayList<>()));
-      }
-    }
-    for (ServiceRow service : table.services()) {
-      for (ServiceRow.Presence on : service.networks()) {
-        Optional.ofNullable(sources.get(on.network())).ifPresent(it -> it.services().add(service));
-      }
-    }
-    for (MemberRow member : table.members()) {
-      for (MemberRow.Address on : member.addresses()) {
-        Optional.ofNullable(sources.get(on.network())).ifPresent(it -> it.members().add(member));
-      }
-    }
+  /** That of another table, at the cost of the rows that differ. */
+  public Catalog next(NetworkTable other) {
     Map<NetworkId, NetworkNames> next = new HashMap<>();
-    sources.forEach(
-        (id, source) ->
-            next.put(
-                id,
-                Optional.ofNullable(networks.get(id))
-                    .filter(held -> held.source().equals(source))
-                    .orElseGet(() -> new NetworkNames(source))));
-    return new Catalog(next);
+    Map<NetworkId, Rows> kept = new HashMap<>();
+    Map<NetworkId, Rows> fresh = new HashMap<>();
+    for (NetworkRow network : other.networks()) {
+      if (!network.ingress()) {
+        Optional<NetworkNames> held =
+            Optional.ofNullable(networks.get(network.id()))
+                .filter(names -> names.network().name().equals(network.name()))
+                .filter(names -> names.network().subnet().equals(network.subnet()));
+        next.put(network.id(), held.orElseGet(() -> new NetworkNames(network)));
+        (held.isPresent() ? kept : fresh).put(network.id(), new Rows());
+      }
+    }
+    if (!kept.isEmpty()) {
+      distribute(table, other, kept);
+    }
+    if (!fresh.isEmpty()) {
+      distribute(NetworkTable.EMPTY, other, fresh);
+    }
+    kept.putAll(fresh);
+    next.replaceAll(
+        (id, names) ->
+            Optional.ofNullable(kept.get(id))
+                .filter(rows -> !rows.services().isEmpty() || !rows.members().isEmpty())
+                .map(rows -> new NetworkNames(names, rows.services(), rows.members()))
+                .orElse(names));
+    return new Catalog(other, next);
+  }
+
+  /** Hands the rows that differ to the networks that they are on. */
+  private static void distribute(NetworkTable before, NetworkTable after, Map<NetworkId, Rows> to) {
+    Change<ServiceRow> services =
+        Change.between(before.services(), after.services(), Comparator.comparing(ServiceRow::id));
+    Set<ServiceId> restacked = restacked(services);
+    Change<MemberRow> members =
+        Change.between(
+            before.members(),
+            after.members(),
+            Comparator.comparing(MemberRow::id),
+            row -> !restacked.isEmpty() && row.service().filter(restacked::contains).isPresent());
+    Function<ServiceRow, Stream<Rows>> ofService =
+        row -> rowsOf(row.networks().stream().map(ServiceRow.Presence::network), to);
+    Function<MemberRow, Stream<Rows>> ofMember =
+        row -> rowsOf(row.addresses().stream().map(MemberRow.Address::network), to);
+    services.gone().forEach(row -> ofService.apply(row).forEach(on -> on.services.gone().add(row)));
+    services.come().forEach(row -> ofService.apply(row).forEach(on -> on.services.come().add(row)));
+    members.gone().forEach(row -> ofMember.apply(row).forEach(on -> on.members.gone().add(row)));
+    members.come().forEach(row -> ofMember.apply(row).forEach(on -> on.members.come().add(row)));
+  }
+
+  private static Stream<Rows> rowsOf(Stream<NetworkId> networks, Map<NetworkId, Rows> all) {
+    return networks.distinct().flatMap(id -> Optional.ofNullable(all.get(id)).stream());
+  }
+
+  /** The services whose tasks belong to another stack on some network, or to none any more. */
+  private static Set<ServiceId> restacked(Change<ServiceRow> services) {
+    Map<ServiceId, List<Object>> before = stacks(services.gone());
+    Map<ServiceId, List<Object>> after = stacks(services.come());
+    return services
+        .items()
+        .map(ServiceRow::id)
+        .filter(id -> !Objects.equals(before.get(id), after.get(id)))
+        .collect(Collectors.toSet());
+  }
+
+  private static Map<ServiceId, List<Object>> stacks(List<ServiceRow> rows) {
+    Map<ServiceId, List<Object>> stacks = new HashMap<>();
+    for (ServiceRow row : rows) {
+      List<NetworkId> on = row.networks().stream().map(ServiceRow.Presence::network).toList();
+      row.stack().ifPresent(stack -> stacks.put(row.id(), List.of(stack, on)));
+    }
+    return stacks;
   }
 
   public Zone zone(NameView view) {
@@ -69,7 +131,7 @@ public final class Catalog {
   public Optional<NameView> shared(NameView view) {
     List<NetworkId> large =
         view.networks().stream()
-            .filter(id -> networks.containsKey(id) && networks.get(id).names().size() >= LARGE)
+            .filter(id -> networks.containsKey(id) && networks.get(id).size() >= LARGE)
             .toList();
     return large.isEmpty() || !view.outside().isEmpty()
         ? Optional.empty()

@@ -1,25 +1,46 @@
 package dev.waggle.agent.core.names;
 
+import dev.waggle.agent.core.network.Bag;
+import dev.waggle.agent.core.network.Change;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.ServiceId;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** All claims to names on one network. It is the same for every view, so it is built once. */
+/**
+ * All claims to names on one network. It is the same for every view, and immutable. The next one
+ * takes out the claims of the rows that went, and adds those of the rows that came.
+ */
 final class NetworkNames {
+  /**
+   * The addresses that fit a DNS message. The time that dnsmasq needs to load a name grows with
+   * their square.
+   */
+  static final int MOST_ADDRESSES = 4_000;
+
   private static final int LONGEST_LABEL = 63;
   private static final int LONGEST_NAME = 253;
+
+  private static final Comparator<Entry> BY_NAME =
+      Comparator.comparing(Entry::name)
+          .thenComparing(entry -> entry.claim().owner())
+          .thenComparing(entry -> entry.claim().kind())
+          .thenComparing(Entry::reverse)
+          .thenComparing((one, other) -> one.equals(other) ? 0 : text(one).compareTo(text(other)));
+
+  private static final Comparator<Line> BY_ADDRESS =
+      Comparator.comparing(Line::ip).thenComparing(Line::reverse).thenComparing(Line::name);
 
   /** The strongest first. */
   enum Kind {
@@ -27,6 +48,13 @@ final class NetworkNames {
     ALIAS,
     SERVING_HOST,
     OTHER_HOST
+  }
+
+  /** Whether a name answers a reverse lookup; the strongest first. */
+  enum Reverse {
+    OF_MEMBER,
+    OF_SERVICE,
+    NO
   }
 
   /**
@@ -42,100 +70,212 @@ final class NetworkNames {
       List<String> addresses,
       boolean chosenByUser) {}
 
-  /** All that the names follow from: while it stays equal they do. */
-  record Source(NetworkRow network, List<ServiceRow> services, List<MemberRow> members) {}
+  record Entry(String name, Claim claim, Reverse reverse) {}
 
-  private final Source source;
-  private final Map<String, List<Claim>> claims = new LinkedHashMap<>();
-  private final Map<String, Set<String>> byStack = new HashMap<>();
-  private final Map<String, String> reverse = new HashMap<>();
+  /** One address of an entry. */
+  record Line(String ip, Reverse reverse, String name) {}
 
-  NetworkNames(Source source) {
-    this.source = source;
-    Map<ServiceId, String> stacks = new HashMap<>();
-    source.services().forEach(row -> row.stack().ifPresent(stack -> stacks.put(row.id(), stack)));
-    Map<Optional<ServiceId>, List<String>> serving = new HashMap<>();
-    for (MemberRow member : source.members()) {
-      for (MemberRow.Address address : member.addresses()) {
-        if (address.network().equals(source.network().id())) {
-          add(member, address, member.service().map(stacks::get));
-          if (member.duty() == Duty.SERVING) {
-            serving.computeIfAbsent(member.service(), none -> new ArrayList<>()).add(address.ip());
+  private final NetworkRow network;
+  private final Map<ServiceId, ServiceRow> services;
+
+  /** The addresses of each service's serving tasks, sorted. */
+  private final Map<ServiceId, List<String>> serving;
+
+  private final Bag<Entry> entries;
+  private final Bag<Line> lines;
+
+  /** Without a name. */
+  NetworkNames(NetworkRow network) {
+    this.network = network;
+    services = Map.of();
+    serving = Map.of();
+    entries = new Bag<>(entry -> entry.name().hashCode(), BY_NAME);
+    lines = new Bag<>(line -> ZoneFiles.part(line.ip()), BY_ADDRESS);
+  }
+
+  /**
+   * @param members with all those whose service has another stack on this network
+   */
+  NetworkNames(NetworkNames before, Change<ServiceRow> rows, Change<MemberRow> members) {
+    network = before.network;
+    services = new HashMap<>(before.services);
+    rows.gone().forEach(row -> services.remove(row.id()));
+    rows.come().forEach(row -> services.put(row.id(), row));
+    Change<Entry> change = new Change<>();
+    Map<ServiceId, Change<String>> tasks = new HashMap<>();
+    rows.items().forEach(row -> tasks.put(row.id(), new Change<>()));
+    Function<ServiceId, Change<String>> of = id -> tasks.computeIfAbsent(id, any -> new Change<>());
+    members.gone().forEach(row -> before.add(row, change.gone(), id -> of.apply(id).gone()));
+    members.come().forEach(row -> add(row, change.come(), id -> of.apply(id).come()));
+    serving = new HashMap<>(before.serving);
+    tasks.forEach(
+        (id, addresses) -> {
+          serving.put(id, addresses.applyTo(before.serving(id), Comparator.naturalOrder()));
+          serving.remove(id, List.of());
+          if (!Objects.equals(before.services.get(id), services.get(id))
+              || !before.answer(id).equals(answer(id))) {
+            before.add(id, change.gone());
+            add(id, change.come());
           }
-        }
-      }
-    }
-    source
-        .services()
-        .forEach(row -> add(row, serving.getOrDefault(Optional.of(row.id()), List.of())));
+        });
+    entries = before.entries.changed(change);
+    lines = before.lines.changed(lines(change));
   }
 
-  Source source() {
-    return source;
+  NetworkRow network() {
+    return network;
   }
 
-  Set<String> names() {
-    return Collections.unmodifiableSet(claims.keySet());
+  /** The number of claims. */
+  int size() {
+    return entries.size();
+  }
+
+  /** A name comes once for each claim. */
+  Stream<String> names() {
+    return entries.items().map(Entry::name);
   }
 
   /** The names that a stack's services and tasks claim. */
-  Set<String> namesOf(String stack) {
-    return byStack.getOrDefault(stack, Set.of());
+  Stream<String> namesOf(String stack) {
+    Optional<String> own = Optional.of(stack);
+    return entries.items().filter(entry -> entry.claim().stack().equals(own)).map(Entry::name);
   }
 
-  List<Claim> claimsTo(String name) {
-    return claims.getOrDefault(name, List.of());
+  /** The names that have an address in a part of {@link ZoneFiles}. */
+  Stream<String> namesIn(int part) {
+    return lines.shard(part).stream()
+        .filter(line -> ZoneFiles.part(line.ip()) == part)
+        .map(Line::name);
+  }
+
+  /** The names whose claims differ. */
+  Stream<String> namesSince(NetworkNames before) {
+    return entries.since(before.entries).items().map(Entry::name);
+  }
+
+  /** The addresses whose reverse lookup may differ. */
+  Stream<String> addressesSince(NetworkNames before) {
+    return lines
+        .since(before.lines)
+        .items()
+        .filter(line -> line.reverse() != Reverse.NO)
+        .map(Line::ip);
+  }
+
+  void addClaims(String name, List<Claim> to) {
+    entries.find(name.hashCode(), Entry::name, name).forEach(entry -> to.add(entry.claim()));
   }
 
   /** The answer to a reverse lookup: {@code CONTAINER.NETWORK}, as the engine gives it. */
   Optional<String> nameOf(String address) {
-    return Optional.ofNullable(reverse.get(address));
+    List<Line> all = lines.find(ZoneFiles.part(address), Line::ip, address);
+    return all.isEmpty() || all.get(0).reverse() == Reverse.NO
+        ? Optional.empty()
+        : Optional.of(all.get(0).name());
   }
 
-  private void add(MemberRow member, MemberRow.Address address, Optional<String> stack) {
+  private List<String> serving(ServiceId service) {
+    return serving.getOrDefault(service, List.of());
+  }
+
+  private List<String> answer(ServiceId service) {
+    List<String> all = serving(service);
+    return all.size() <= MOST_ADDRESSES ? all : List.copyOf(all.subList(0, MOST_ADDRESSES));
+  }
+
+  private void add(MemberRow member, List<Entry> to, Function<ServiceId, List<String>> tasks) {
     Kind kind = member.duty() == Duty.SERVING ? Kind.SERVING_HOST : Kind.OTHER_HOST;
     String group = member.service().map(ServiceId::value).orElse(member.id());
-    List<String> names = new ArrayList<>(member.names());
-    names.addAll(address.aliases());
-    for (int i = 0; i < names.size(); i++) {
-      boolean chosen = i > 0 || member.service().isEmpty();
-      Kind as = i < member.names().size() ? kind : Kind.ALIAS;
-      Claim claim = new Claim(member.id(), group, stack, as, List.of(address.ip()), chosen);
-      claim(names.get(i), claim, i == 0);
+    Optional<String> stack = member.service().map(services::get).flatMap(ServiceRow::stack);
+    for (MemberRow.Address address : member.addresses()) {
+      if (!address.network().equals(network.id())) {
+        continue;
+      }
+      List<String> names = new ArrayList<>(member.names());
+      names.addAll(address.aliases());
+      List<String> ip = List.of(address.ip());
+      for (int i = 0; i < names.size(); i++) {
+        boolean chosen = i > 0 || member.service().isEmpty();
+        Kind as = i < member.names().size() ? kind : Kind.ALIAS;
+        Claim claim = new Claim(member.id(), group, stack, as, ip, chosen);
+        claim(names.get(i), claim, i == 0 ? Reverse.OF_MEMBER : Reverse.NO, to);
+      }
+      if (member.duty() == Duty.SERVING) {
+        member.service().ifPresent(service -> tasks.apply(service).add(address.ip()));
+      }
     }
   }
 
-  private void add(ServiceRow service, List<String> tasks) {
-    String id = service.id().value();
+  private void add(ServiceId of, List<Entry> to) {
+    ServiceRow service = services.get(of);
+    if (service == null) {
+      return;
+    }
+    String id = of.value();
+    List<String> tasks = answer(of);
     for (ServiceRow.Presence presence : service.networks()) {
-      if (presence.network().equals(source.network().id())) {
+      if (presence.network().equals(network.id())) {
         List<String> front = presence.vip().map(List::of).orElse(tasks);
         List<String> names = new ArrayList<>(List.of(service.name()));
         names.addAll(presence.aliases());
         for (String name : names) {
           Kind kind = name.equals(service.name()) ? Kind.SERVICE : Kind.ALIAS;
-          claim(name, new Claim(id, id, service.stack(), kind, front, true), kind == Kind.SERVICE);
-          claim("tasks." + name, new Claim(id, id, service.stack(), kind, tasks, false), false);
+          Reverse reverse = kind == Kind.SERVICE ? Reverse.OF_SERVICE : Reverse.NO;
+          claim(name, new Claim(id, id, service.stack(), kind, front, true), reverse, to);
+          Claim all = new Claim(id, id, service.stack(), kind, tasks, false);
+          claim("tasks." + name, all, Reverse.NO, to);
         }
       }
     }
   }
 
-  private void claim(String asWritten, Claim claim, boolean reversed) {
+  private void claim(String asWritten, Claim claim, Reverse reverse, List<Entry> to) {
     String plain = asWritten.toLowerCase(Locale.ROOT);
-    for (String name :
-        List.of(plain + "." + source.network().name().toLowerCase(Locale.ROOT), plain)) {
-      if (isName(name)) {
-        claims.computeIfAbsent(name, none -> new ArrayList<>(1)).add(claim);
-        claim
-            .stack()
-            .ifPresent(
-                stack -> byStack.computeIfAbsent(stack, none -> new LinkedHashSet<>()).add(name));
-        if (reversed) {
-          claim.addresses().forEach(address -> reverse.putIfAbsent(address, name));
-        }
+    String full = plain + "." + network.name().toLowerCase(Locale.ROOT);
+    boolean hasFull = isName(full);
+    if (hasFull) {
+      to.add(new Entry(full, claim, reverse));
+    }
+    if (isName(plain)) {
+      to.add(new Entry(plain, claim, hasFull ? Reverse.NO : reverse));
+    }
+  }
+
+  /** A service's claim goes and comes with each task, but most of its lines stay. */
+  private static Change<Line> lines(Change<Entry> change) {
+    Change<Line> lines = new Change<>();
+    Map<List<Object>, Entry> gone = new HashMap<>();
+    for (Entry entry : change.gone()) {
+      if (gone.putIfAbsent(key(entry), entry) != null) {
+        addLines(entry, entry.claim().addresses(), lines.gone());
       }
     }
+    for (Entry entry : change.come()) {
+      Entry old = gone.isEmpty() ? null : gone.remove(key(entry));
+      Change<String> addresses =
+          Change.between(
+              old == null ? List.of() : old.claim().addresses(),
+              entry.claim().addresses(),
+              Comparator.naturalOrder());
+      addLines(entry, addresses.gone(), lines.gone());
+      addLines(entry, addresses.come(), lines.come());
+    }
+    gone.values().forEach(entry -> addLines(entry, entry.claim().addresses(), lines.gone()));
+    return lines;
+  }
+
+  private static List<Object> key(Entry entry) {
+    return List.of(entry.name(), entry.claim().owner(), entry.reverse());
+  }
+
+  private static void addLines(Entry entry, List<String> addresses, List<Line> to) {
+    addresses.forEach(ip -> to.add(new Line(ip, entry.reverse(), entry.name())));
+  }
+
+  private static String text(Entry entry) {
+    Claim claim = entry.claim();
+    return claim.group() + claim.stack() + claim.chosenByUser() + claim.addresses();
   }
 
   /** An alias may be any text. What nobody could ask for stays out of the resolver's files. */

@@ -2,15 +2,20 @@ package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.names.NetworkNames.Claim;
 import dev.waggle.agent.core.names.NetworkNames.Kind;
+import dev.waggle.agent.core.network.Change;
+import dev.waggle.model.id.NetworkId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The names of one view with their addresses. Where several have a name, the asker's own stack
@@ -27,29 +32,84 @@ public final class Zone {
 
   /** What a name stands for, in any case; none if it is unknown. */
   public List<String> addresses(String name) {
-    return winners(name.toLowerCase(Locale.ROOT)).stream()
-        .flatMap(claim -> claim.addresses().stream())
-        .toList();
+    return ZoneFiles.addresses(winners(name.toLowerCase(Locale.ROOT)));
   }
 
   /** All of it. */
   public ZoneFiles files() {
     Set<String> names = new LinkedHashSet<>();
-    networks.forEach(network -> names.addAll(network.names()));
+    networks.forEach(network -> network.names().forEach(names::add));
     names.addAll(links());
     return files(names);
   }
 
-  /** What must be answered before the other is asked, which has some of this zone's networks. */
-  public ZoneFiles filesBefore(Zone shared) {
+  /**
+   * The {@link ZoneFiles#parts} that may differ from those of an earlier zone of this view; one
+   * that has gone is empty. Nothing if the two have other networks.
+   */
+  public Optional<Map<Integer, String>> partsSince(Zone before) {
+    if (!isLike(before) || !view.links().isEmpty()) {
+      return Optional.empty();
+    }
+    Set<Integer> parts = new TreeSet<>();
+    for (String name : namesSince(before)) {
+      Change.between(before.addresses(name), addresses(name), Comparator.naturalOrder())
+          .net(Comparator.naturalOrder())
+          .items()
+          .forEach(ip -> parts.add(ZoneFiles.part(ip)));
+    }
     Set<String> names = new LinkedHashSet<>();
+    for (int i = 0; i < networks.size(); i++) {
+      networks
+          .get(i)
+          .addressesSince(before.networks.get(i))
+          .forEach(ip -> parts.add(ZoneFiles.part(ip)));
+    }
+    parts.forEach(part -> networks.forEach(network -> network.namesIn(part).forEach(names::add)));
+    Map<Integer, String> texts = files(names).parts(parts::contains);
+    parts.forEach(part -> texts.putIfAbsent(part, ""));
+    return Optional.of(texts);
+  }
+
+  /**
+   * The names of a zone's large networks that its own stack answers in another way.
+   *
+   * @param shared has some of that zone's networks
+   */
+  public record Overrides(Zone zone, Zone shared, Set<String> names) {
+    /** What must be answered before the shared zone is asked. */
+    public ZoneFiles files() {
+      return zone.filesBefore(shared, names);
+    }
+  }
+
+  /**
+   * @param earlier saves the search among the names that have not changed since
+   */
+  public Overrides overrides(Zone shared, Optional<Overrides> earlier) {
+    Set<String> names = new TreeSet<>();
+    if (view.stack().isPresent()) {
+      Optional<Overrides> like =
+          earlier.filter(old -> isLike(old.zone()) && shared.isLike(old.shared()));
+      Stream<String> candidates =
+          like.filter(any -> view.links().isEmpty())
+              .map(old -> Stream.concat(old.names().stream(), namesSince(old.zone()).stream()))
+              .orElseGet(
+                  () -> shared.networks.stream().flatMap(on -> on.namesOf(view.stack().get())));
+      candidates
+          .distinct()
+          .filter(name -> shared.claims(name).stream().anyMatch(this::isOwn))
+          .filter(name -> !winners(name).equals(shared.winners(name)))
+          .forEach(names::add);
+    }
+    return new Overrides(this, shared, names);
+  }
+
+  private ZoneFiles filesBefore(Zone shared, Set<String> overridden) {
+    Set<String> names = new LinkedHashSet<>(overridden);
     for (NetworkNames network : networks) {
       if (!shared.networks.contains(network)) {
-        names.addAll(network.names());
-      } else if (view.stack().isPresent()) {
-        network.namesOf(view.stack().get()).stream()
-            .filter(name -> !winners(name).equals(shared.winners(name)))
-            .forEach(names::add);
+        network.names().forEach(names::add);
       }
     }
     names.addAll(links());
@@ -60,11 +120,31 @@ public final class Zone {
     return files(names);
   }
 
+  private boolean isLike(Zone other) {
+    return view.equals(other.view) && ids().equals(other.ids());
+  }
+
+  private List<NetworkId> ids() {
+    return networks.stream().map(names -> names.network().id()).toList();
+  }
+
+  private Set<String> namesSince(Zone before) {
+    Set<String> names = new LinkedHashSet<>();
+    for (int i = 0; i < networks.size(); i++) {
+      networks.get(i).namesSince(before.networks.get(i)).forEach(names::add);
+    }
+    return names;
+  }
+
+  private List<Claim> claims(String name) {
+    List<Claim> all = new ArrayList<>();
+    networks.forEach(network -> network.addClaims(name, all));
+    return all;
+  }
+
   /** On several shared networks an owner has the addresses of the first one. */
   List<Claim> winners(String name) {
-    List<Claim> all = new ArrayList<>();
-    networks.forEach(
-        network -> all.addAll(network.claimsTo(view.links().getOrDefault(name, name))));
+    List<Claim> all = claims(view.links().getOrDefault(name, name));
     if (all.size() < 2) {
       return all;
     }
@@ -99,12 +179,12 @@ public final class Zone {
 
   private ZoneFiles files(Set<String> names) {
     view.except().forEach(names::remove);
-    Map<String, List<Claim>> answers = new LinkedHashMap<>();
+    Map<String, List<Claim>> answers = new TreeMap<>();
     names.forEach(name -> answers.put(name, winners(name)));
     return new ZoneFiles(
         answers,
         this::nameOf,
-        networks.stream().map(network -> network.source().network().subnet()).toList());
+        networks.stream().map(network -> network.network().subnet()).toList());
   }
 
   @Override

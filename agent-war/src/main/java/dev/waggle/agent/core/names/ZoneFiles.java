@@ -1,14 +1,20 @@
 package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.names.NetworkNames.Claim;
-import java.util.HashMap;
+import dev.waggle.model.net.Ipv4;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
 
 /** Names as the texts that {@code dnsmasq} reads. */
 public final class ZoneFiles {
+  private static final int ADDRESSES_OF_A_PART = 8;
+  private static final int MOST_PARTS = 8_192;
+
   private final Map<String, List<Claim>> answers;
   private final Function<String, Optional<String>> reverse;
   private final List<String> subnets;
@@ -24,36 +30,57 @@ public final class ZoneFiles {
 
   /** In the form of {@code /etc/hosts}. */
   public String hosts() {
-    return hosts(claim -> "").getOrDefault("", "");
+    return hosts(ip -> 0, part -> true).getOrDefault(0, "");
   }
 
-  /** The same in parts, by the id of each service and each guest: a task changes one of them. */
-  public Map<String, String> hostsByOwner() {
-    return hosts(Claim::group);
+  /** The same in parts, by their numbers: a task changes one of them. */
+  public Map<Integer, String> parts() {
+    return parts(part -> true);
   }
 
-  private Map<String, String> hosts(Function<Claim, String> part) {
-    Map<String, StringBuilder> texts = new HashMap<>();
-    // The first name of an address is the answer to a reverse lookup.
-    for (boolean first : List.of(true, false)) {
-      answers.forEach(
-          (name, claims) -> {
-            for (Claim claim : claims) {
-              for (String ip : claim.addresses()) {
-                if (first == reverse.apply(ip).filter(name::equals).isPresent()) {
-                  texts
-                      .computeIfAbsent(part.apply(claim), none -> new StringBuilder())
-                      .append(ip)
-                      .append(' ')
-                      .append(name)
-                      .append('\n');
-                }
-              }
+  Map<Integer, String> parts(IntPredicate wanted) {
+    return hosts(ZoneFiles::part, wanted);
+  }
+
+  /**
+   * The part that has all lines of an address. For each line of a changed file dnsmasq searches all
+   * names, and for each file all other files: so parts are small, but not as small as can be.
+   */
+  static int part(String ip) {
+    return (int) (Ipv4.parse(ip).orElse(0) / ADDRESSES_OF_A_PART % MOST_PARTS);
+  }
+
+  /** Those of a name with these winners. */
+  static List<String> addresses(List<Claim> winners) {
+    return winners.size() == 1
+        ? winners.get(0).addresses()
+        : winners.stream()
+            .flatMap(claim -> claim.addresses().stream())
+            .limit(NetworkNames.MOST_ADDRESSES)
+            .toList();
+  }
+
+  private Map<Integer, String> hosts(ToIntFunction<String> partOf, IntPredicate wanted) {
+    Map<Integer, StringBuilder> firsts = new TreeMap<>();
+    Map<Integer, StringBuilder> others = new TreeMap<>();
+    answers.forEach(
+        (name, claims) -> {
+          for (String ip : addresses(claims)) {
+            int part = partOf.applyAsInt(ip);
+            if (wanted.test(part)) {
+              // The first name of an address is the answer to a reverse lookup.
+              (reverse.apply(ip).filter(name::equals).isPresent() ? firsts : others)
+                  .computeIfAbsent(part, none -> new StringBuilder())
+                  .append(ip)
+                  .append(' ')
+                  .append(name)
+                  .append('\n');
             }
-          });
-    }
-    Map<String, String> parts = new HashMap<>();
-    texts.forEach((key, text) -> parts.put(key, text.toString()));
+          }
+        });
+    Map<Integer, String> parts = new TreeMap<>();
+    firsts.forEach((part, text) -> parts.put(part, text.toString()));
+    others.forEach((part, text) -> parts.merge(part, text.toString(), String::concat));
     return parts;
   }
 

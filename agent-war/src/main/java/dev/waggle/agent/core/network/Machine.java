@@ -3,7 +3,10 @@ package dev.waggle.agent.core.network;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NodeId;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,12 +25,21 @@ public final class Machine {
         .toList();
   }
 
-  /** The members of those nodes, without guests. */
+  /** The members of those nodes. */
+  public static List<MemberRow> members(Site site) {
+    Set<NodeId> here = new HashSet<>(nodes(site));
+    List<MemberRow> own = new ArrayList<>();
+    for (MemberRow member : site.table().members()) {
+      if (here.contains(member.node())) {
+        own.add(member);
+      }
+    }
+    return own;
+  }
+
+  /** Those that are no guests. */
   public static List<MemberRow> tasks(Site site) {
-    List<NodeId> here = nodes(site);
-    return site.table().members().stream()
-        .filter(member -> member.service().isPresent() && here.contains(member.node()))
-        .toList();
+    return members(site).stream().filter(member -> member.service().isPresent()).toList();
   }
 
   /** Whether a node is on this machine: it has this node's address, or a loopback address. */

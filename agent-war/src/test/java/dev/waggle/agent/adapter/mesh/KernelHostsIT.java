@@ -1,14 +1,18 @@
 package dev.waggle.agent.adapter.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Shop;
+import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -276,6 +280,36 @@ class KernelHostsIT {
     assertThat(machines.apply(1, large, true)).contains("restoring them");
     portAnswers("host9", 1);
     assertThat(world.peer("host9", "ask 10.71.0.1 20399")).startsWith("web1");
+  }
+
+  @Test
+  void many_neighbours_are_restored_after_a_flush_and_a_single_one_by_a_listing_on_the_side() {
+    NetworkRow wide = Shop.BACK.withSlices(Map.of(Shop.node(3).value(), "10.201.0.0/21"));
+    NetworkTable large =
+        Shop.TABLE.changed(NetworkTable.EMPTY.withNetworks(List.of(wide)), List.of());
+    String device = " dev " + Devices.vxlan(wide.id());
+    String count = "(ip neigh show nud permanent; bridge fdb show) | grep -c wx-";
+    assertThat(machines.apply(1, large, true)).isEmpty();
+    String all = world.sh("host1", count);
+
+    world.sh("host1", "ip neigh flush nud permanent" + device);
+    assertThat(machines.apply(1, large, true)).isEmpty();
+    assertThat(world.sh("host1", count)).isEqualTo(all);
+
+    // The first listing of a JVM is due at once.
+    machines.host(1).close();
+    assertThatCode(() -> machines.start(1)).doesNotThrowAnyException();
+    assertThat(machines.apply(1, large, false)).isEmpty();
+    world.sh(
+        "host1",
+        "ip neigh del 10.201.3.7" + device + "; bridge fdb del 02:42:0a:c9:04:09 self" + device);
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(
+            () -> {
+              machines.apply(1, large, true);
+              assertThat(world.sh("host1", count)).isEqualTo(all);
+            });
   }
 
   @Test

@@ -53,7 +53,7 @@ final class NameScenes {
     besideEngine(
         List.of(),
         () -> {
-          NetworkTable large = withAliases(Shop.TABLE);
+          NetworkTable large = withAliases(Shop.TABLE, "alias");
           assertThat(machines.apply(1, large, false)).isEmpty();
           await().atMost(BUDGET).until(() -> dig("alias999 A").equals("NOERROR 10.200.1.14"));
           assertThat(dig("db A")).isEqualTo("NOERROR 10.200.2.3");
@@ -64,13 +64,25 @@ final class NameScenes {
           assertThat(world.sh("host1", FILES + "grep -rl alias999 names-*").lines()).hasSize(1);
           List<String> before = files();
 
-          machines.apply(1, withAliases(Shop.with("web2", MemberRow.Duty.LEAVING)), false);
-
-          await().atMost(BUDGET).until(() -> dig("tasks.web A").equals("NOERROR 10.200.1.11"));
+          NetworkTable less = Shop.with(large, "web2", row -> row.withDuty(MemberRow.Duty.LEAVING));
+          awaitAnswer(less, "tasks.web A", "NOERROR 10.200.1.11");
           assertThat(files().stream().filter(file -> !before.contains(file)))
               .singleElement()
               .asString()
-              .contains(".d/");
+              .contains(".parts/");
+
+          // So many lines are loaded at once, on a signal.
+          awaitAnswer(withAliases(Shop.TABLE, "other"), "other999 A", "NOERROR 10.200.1.14");
+          assertThat(dig("alias999 A")).isEqualTo("REFUSED");
+
+          // A short part is noticed without one.
+          MemberRow.Address far = MemberRow.Address.of(Shop.FRONT.id(), "10.200.1.112");
+          NetworkTable moved =
+              Shop.with(
+                  withAliases(Shop.TABLE, "other"), "web2", row -> row.withAddresses(List.of(far)));
+          awaitAnswer(moved, "web2 A", "NOERROR 10.200.1.112");
+          awaitAnswer(
+              moved.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))), "web2 A", "REFUSED");
         });
   }
 
@@ -131,6 +143,17 @@ final class NameScenes {
         .doesNotContain("\"wb-back00000000\" . 10.200.1.11 ");
   }
 
+  /** A resolver that is busy is told with a later pass. */
+  private void awaitAnswer(NetworkTable table, String query, String answer) {
+    await()
+        .atMost(BUDGET)
+        .untilAsserted(
+            () -> {
+              assertThat(machines.apply(1, table, false)).isEmpty();
+              assertThat(dig(query)).isEqualTo(answer);
+            });
+  }
+
   private String dig(String query) {
     return machines.dig("shopdb", query);
   }
@@ -139,7 +162,7 @@ final class NameScenes {
     return world.sh("host1", FILES + "find names-* -type f -printf '%p %T@\\n'").lines().toList();
   }
 
-  private static NetworkTable withAliases(NetworkTable table) {
+  private static NetworkTable withAliases(NetworkTable table, String prefix) {
 
     return Shop.with(
         table,
@@ -147,7 +170,7 @@ final class NameScenes {
         row -> {
           List<MemberRow.Address> addresses = new ArrayList<>(row.addresses());
           MemberRow.Address front = addresses.get(0);
-          List<String> aliases = IntStream.range(0, 1000).mapToObj(i -> "alias" + i).toList();
+          List<String> aliases = IntStream.range(0, 1000).mapToObj(i -> prefix + i).toList();
           addresses.set(
               0, new MemberRow.Address(front.network(), front.ip(), front.mac(), aliases));
           return row.withAddresses(addresses);

@@ -3,10 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.agent.adapter.mesh.Nftables.Listing;
-import dev.waggle.agent.core.mesh.RuleTable.Found;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,33 +13,47 @@ class SlowListingsTest {
   private final Semaphore mayEnd = new Semaphore(0);
   private final AtomicLong begun = new AtomicLong();
   private final AtomicLong nanos = new AtomicLong();
-  private final SlowListings listings =
-      new SlowListings(
-          family -> {
-            long number = begun.incrementAndGet();
-            mayEnd.acquireUninterruptibly();
-            return new Listing(Found.NOTHING, Map.of("number", number));
-          },
-          nanos::get);
+  private final SlowListings<Long> listings = new SlowListings<>(nanos::get);
+  private volatile Duration takes = Duration.ZERO;
+
+  private Optional<Long> poll() {
+    return listings.poll(
+        () -> {
+          long number = begun.incrementAndGet();
+          mayEnd.acquireUninterruptibly();
+          nanos.addAndGet(takes.toNanos());
+          return number;
+        });
+  }
 
   private long next() {
     return await()
         .atMost(Duration.ofSeconds(60))
-        .until(() -> listings.poll("ip"), Optional::isPresent)
-        .orElseThrow()
-        .packets()
-        .get("number");
+        .until(this::poll, Optional::isPresent)
+        .orElseThrow();
+  }
+
+  @Test
+  void a_long_listing_is_followed_by_a_long_pause() {
+    takes = Duration.ofSeconds(4);
+    mayEnd.release(9);
+    assertThat(next()).isOne();
+
+    nanos.addAndGet(Duration.ofSeconds(199).toNanos());
+    await().during(Duration.ofMillis(100)).until(() -> poll().isEmpty());
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    assertThat(next()).isEqualTo(2);
   }
 
   @Test
   void nobody_waits_for_a_listing_and_the_next_begins_a_minute_after_its_end() {
-    assertThat(listings.poll("ip")).isEmpty();
-    assertThat(listings.poll("ip")).isEmpty();
+    assertThat(poll()).isEmpty();
+    assertThat(poll()).isEmpty();
     mayEnd.release(9);
     assertThat(next()).isOne();
 
     nanos.set(Duration.ofSeconds(59).toNanos());
-    await().during(Duration.ofMillis(100)).until(() -> listings.poll("ip").isEmpty());
+    await().during(Duration.ofMillis(100)).until(() -> poll().isEmpty());
     nanos.set(Duration.ofSeconds(60).toNanos());
     assertThat(next()).isEqualTo(2);
   }

@@ -9,7 +9,6 @@ import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,7 +31,10 @@ class ZoneTest {
   @Test
   void a_resolver_before_a_shared_one_holds_only_what_differs() {
     String hosts =
-        SHOP.zone(view("blog", BACK, FRONT)).filesBefore(SHOP.zone(view(null, FRONT))).hosts();
+        SHOP.zone(view("blog", BACK, FRONT))
+            .overrides(SHOP.zone(view(null, FRONT)), Optional.empty())
+            .files()
+            .hosts();
 
     assertThat(hosts)
         .contains("10.200.1.4 db\n", "10.200.1.14 tasks.db\n", "10.200.2.16 vault\n")
@@ -46,7 +48,10 @@ class ZoneTest {
     Catalog catalog = Catalog.EMPTY.next(Shop.with("blogdb", Duty.LEAVING));
 
     ZoneFiles files =
-        catalog.zone(view("blog", FRONT)).filesBefore(catalog.zone(view(null, FRONT)));
+        catalog
+            .zone(view("blog", FRONT))
+            .overrides(catalog.zone(view(null, FRONT)), Optional.empty())
+            .files();
 
     assertThat(files.withoutAddress())
         .contains("server=/tasks.db/\n")
@@ -65,14 +70,11 @@ class ZoneTest {
   }
 
   @Test
-  void a_task_changes_only_the_part_of_its_service_and_the_zones_of_its_networks() {
+  void a_task_changes_only_the_part_of_its_address_and_the_zones_of_its_networks() {
     Catalog next = SHOP.next(Shop.with("web2", Duty.LEAVING));
-    Map<String, String> before = SHOP.zone(view(null, FRONT)).files().hostsByOwner();
 
-    assertThat(next.zone(view(null, FRONT)).files().hostsByOwner().entrySet())
-        .filteredOn(part -> !part.getValue().equals(before.get(part.getKey())))
-        .extracting(Map.Entry::getKey)
-        .containsExactly(Shop.id("sshop_web"));
+    assertThat(next.zone(view(null, FRONT)).partsSince(SHOP.zone(view(null, FRONT))).orElseThrow())
+        .containsOnlyKeys(ZoneFiles.part("10.200.1.12"));
     assertThat(next.zone(view(null, BACK))).isEqualTo(SHOP.zone(view(null, BACK)));
     assertThat(next.zone(view(null, FRONT))).isNotEqualTo(SHOP.zone(view(null, FRONT)));
   }

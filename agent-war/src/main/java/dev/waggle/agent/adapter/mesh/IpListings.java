@@ -1,0 +1,97 @@
+package dev.waggle.agent.adapter.mesh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What {@code ip} lists during one reconciliation. To start a program costs far more than a
+ * listing, so one program lists all, and that holds until the node changes something.
+ */
+final class IpListings {
+  /** With the options that it needs when it is asked alone. */
+  enum Query {
+    ADDRESSES("-4", "address show type bridge"),
+    /** With numbers for names: an operator may have named the tables. */
+    ROUTES("-N -4", "route show table all proto " + Wiring.ROUTES),
+    RULES("-N -d -4", "rule show"),
+    NEIGHBOURS("-4", "neigh show nud permanent"),
+    BRIDGES("-d", "link show type bridge"),
+    VETHS("-d", "link show type veth");
+
+    private final String options;
+    private final String words;
+
+    Query(String options, String words) {
+      this.options = options;
+      this.words = words;
+    }
+
+    String command() {
+      return "ip -j " + options + " " + words;
+    }
+  }
+
+  private final Map<Query, JsonNode> listed = new EnumMap<>(Query.class);
+
+  /**
+   * Lists all at once. If that fails, each query is asked alone, and says why.
+   *
+   * @param withNeighbours false if they may be many
+   */
+  static IpListings ofAll(boolean withNeighbours) {
+    List<Query> queries =
+        Stream.of(Query.values()).filter(one -> withNeighbours || one != Query.NEIGHBOURS).toList();
+    Programs.Ended ended =
+        Programs.run(
+            "ip -j -N -d -4 -batch -",
+            queries.stream().map(one -> one.words + "\n").collect(Collectors.joining()));
+    List<JsonNode> answers = new ArrayList<>();
+    try {
+      ended.parse(
+          json -> {
+            while (json.nextToken() != null) {
+              answers.add(json.readValueAsTree());
+            }
+          });
+    } catch (NetworkFailure e) {
+      return new IpListings();
+    }
+    IpListings all = new IpListings();
+    for (int i = 0; i < queries.size() && answers.size() == queries.size(); i++) {
+      all.listed.put(queries.get(i), answers.get(i));
+    }
+    return all;
+  }
+
+  JsonNode of(Query query) {
+    return known(query).orElseGet(() -> Programs.run(query.command()).json());
+  }
+
+  Optional<JsonNode> known(Query query) {
+    return Optional.ofNullable(listed.get(query));
+  }
+
+  /** Runs all steps of {@code ip} or {@code bridge}; returns why one has failed. */
+  Optional<String> change(String program, List<String> steps) {
+    if (steps.isEmpty()) {
+      return Optional.empty();
+    }
+    listed.clear();
+    Programs.Ended ended =
+        Programs.run(program + " -force -batch -", String.join("\n", steps) + "\n");
+    Matcher line = Pattern.compile("Command failed -:([0-9]+)").matcher(ended.err());
+    String step = line.find() ? " (" + steps.get(Integer.parseInt(line.group(1)) - 1) + ")" : "";
+    return ended.isWell() ? Optional.empty() : Optional.of(ended.complaint() + step);
+  }
+}

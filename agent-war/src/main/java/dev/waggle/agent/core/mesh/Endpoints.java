@@ -1,0 +1,192 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.Backend;
+import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
+import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
+import dev.waggle.agent.core.network.Bag;
+import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.ServiceId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The part of a plan that grows with the members: neighbours, and the tasks of each load balancer.
+ * Immutable. The next one takes out what the members that went had brought, and adds the rest.
+ */
+public final class Endpoints {
+  private static final Comparator<MemberRow> BY_ID = Comparator.comparing(MemberRow::id);
+
+  /** Of two with one address the last counts: a machine before a member. */
+  private static final Comparator<Neighbour> NEIGHBOURS =
+      Comparator.comparing(Neighbour::ip)
+          .thenComparing(Neighbour::network)
+          .thenComparing(Neighbour::mac)
+          .thenComparing(Neighbour::via);
+
+  private static final Comparator<Backend> BACKENDS =
+      Comparator.comparing(Backend::ip)
+          .thenComparingInt(Backend::port)
+          .thenComparing(Backend::machine)
+          .thenComparing(one -> one.otherAddresses().toString());
+
+  private final Layout layout;
+  private final List<MemberRow> members;
+  private final List<MemberRow> own;
+  private final Bag<Neighbour> neighbours;
+
+  /** How many neighbours each machine has on each encrypted network. */
+  private final Map<Sender, Integer> senders;
+
+  private final Map<Pool<NetworkId>, List<String>> targets;
+  private final Map<Pool<HostPort>, List<Backend>> backends;
+
+  private record Sender(NetworkId network, String via) {}
+
+  /** The tasks of a service on a network, or behind a port. */
+  private record Pool<K>(ServiceId service, K at) {}
+
+  /** What goes and comes with a change of members. */
+  private static final class Changes {
+    private final Change<Neighbour> neighbours = new Change<>();
+    private final Map<Pool<NetworkId>, Change<String>> targets = new HashMap<>();
+    private final Map<Pool<HostPort>, Change<Backend>> backends = new HashMap<>();
+    private boolean touchesOwn;
+
+    void add(MemberRow member, Layout layout, boolean comes) {
+      touchesOwn |= layout.machines().isHere(member.node());
+      layout.addNeighbours(member, comes ? neighbours.come() : neighbours.gone());
+      if (member.service().isPresent()) {
+        ServiceId service = member.service().get();
+        layout.targets(member, (on, ip) -> side(targets, new Pool<>(service, on), comes).add(ip));
+        layout.backends(
+            member, (port, task) -> side(backends, new Pool<>(service, port), comes).add(task));
+      }
+    }
+
+    private static <K, T> List<T> side(Map<K, Change<T>> pools, K pool, boolean comes) {
+      Change<T> change = pools.computeIfAbsent(pool, none -> new Change<>());
+      return comes ? change.come() : change.gone();
+    }
+  }
+
+  /** Without members. */
+  private Endpoints(Layout layout) {
+    List<Neighbour> fixed = layout.fixedNeighbours();
+    this.layout = layout;
+    members = List.of();
+    own = List.of();
+    neighbours =
+        new Bag<Neighbour>(one -> one.ip().hashCode(), NEIGHBOURS)
+            .changed(new Change<>(List.of(), fixed));
+    senders = new HashMap<>();
+    count(fixed, layout, 1);
+    targets = Map.of();
+    backends = Map.of();
+  }
+
+  private Endpoints(Endpoints before, Layout layout, List<MemberRow> members) {
+    this.layout = layout;
+    this.members = members;
+    Changes changes = new Changes();
+    Predicate<MemberRow> moved = member -> false;
+    if (!layout.equals(before.layout)) {
+      moved = layout.moved(before.layout);
+      changes.neighbours.gone().addAll(before.layout.fixedNeighbours());
+      changes.neighbours.come().addAll(layout.fixedNeighbours());
+    }
+    Change<MemberRow> rows = Change.between(before.members, members, BY_ID, moved);
+    rows.gone().forEach(member -> changes.add(member, before.layout, false));
+    rows.come().forEach(member -> changes.add(member, layout, true));
+    own =
+        changes.touchesOwn
+            ? members.stream().filter(member -> layout.machines().isHere(member.node())).toList()
+            : before.own;
+    neighbours = before.neighbours.changed(changes.neighbours);
+    senders = new HashMap<>(before.senders);
+    count(changes.neighbours.gone(), before.layout, -1);
+    count(changes.neighbours.come(), layout, 1);
+    int machine = layout.machines().here().number();
+    targets = changed(before.targets, changes.targets, Comparator.naturalOrder(), machine);
+    backends = changed(before.backends, changes.backends, BACKENDS, machine);
+  }
+
+  static Endpoints of(Site site) {
+    Layout layout = new Layout(site);
+    return new Endpoints(new Endpoints(layout), layout, site.table().members());
+  }
+
+  /** The same as {@link #of}, but for the order of the {@link Turns} in large services. */
+  Endpoints next(Site site) {
+    Layout next = layout.isOf(site) ? layout : new Layout(site);
+    return next.machines().here().number() == layout.machines().here().number()
+        ? new Endpoints(this, next, site.table().members())
+        : of(site);
+  }
+
+  Layout layout() {
+    return layout;
+  }
+
+  /** The members on this machine. */
+  List<MemberRow> own() {
+    return own;
+  }
+
+  /** All addresses on other machines; those that are equal share a shard. */
+  Bag<Neighbour> neighbours() {
+    return neighbours;
+  }
+
+  /** For each encrypted network, the tunnel addresses of the machines that are on it. */
+  Map<NetworkId, Set<String>> senders() {
+    Map<NetworkId, Set<String>> all = new HashMap<>();
+    senders
+        .keySet()
+        .forEach(one -> all.computeIfAbsent(one.network(), none -> new TreeSet<>()).add(one.via()));
+    return all;
+  }
+
+  List<String> targets(ServiceId service, NetworkId network) {
+    return targets.getOrDefault(new Pool<>(service, network), List.of());
+  }
+
+  List<Backend> backends(ServiceId service, HostPort port) {
+    return backends.getOrDefault(new Pool<>(service, port), List.of());
+  }
+
+  private void count(List<Neighbour> some, Layout of, int step) {
+    for (Neighbour one : some) {
+      if (of.network(one.network()).orElseThrow().encrypted()) {
+        Sender sender = new Sender(one.network(), one.via());
+        senders.merge(sender, step, Integer::sum);
+        senders.remove(sender, 0);
+      }
+    }
+  }
+
+  private static <K, T> Map<K, List<T>> changed(
+      Map<K, List<T>> held, Map<K, Change<T>> changes, Comparator<T> order, int machine) {
+    if (changes.isEmpty()) {
+      return held;
+    }
+    Map<K, List<T>> pools = new HashMap<>(held);
+    changes.forEach(
+        (pool, change) -> {
+          List<T> turns = Turns.changed(held.getOrDefault(pool, List.of()), change, order, machine);
+          if (turns.isEmpty()) {
+            pools.remove(pool);
+          } else {
+            pools.put(pool, turns);
+          }
+        });
+    return pools;
+  }
+}

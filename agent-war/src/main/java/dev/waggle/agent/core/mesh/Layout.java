@@ -1,0 +1,195 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.Backend;
+import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
+import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The machines and networks of a site, and what a member means among them. */
+final class Layout {
+  private final NodeId self;
+  private final List<NodeRow> nodes;
+  private final List<NetworkRow> rows;
+  private final Machines machines;
+  private final Map<NetworkId, NetworkRow> networks = new HashMap<>();
+  private final List<NetworkRow> ingress;
+
+  /**
+   * @throws NetworkFailure if the table does not name this node
+   */
+  Layout(Site site) {
+    self = site.self();
+    nodes = site.table().nodes();
+    rows = site.table().networks();
+    machines = new Machines(site);
+    rows.forEach(network -> networks.put(network.id(), network));
+    ingress = rows.stream().filter(NetworkRow::ingress).toList();
+  }
+
+  boolean isOf(Site site) {
+    return self.equals(site.self())
+        && nodes.equals(site.table().nodes())
+        && rows.equals(site.table().networks());
+  }
+
+  Machines machines() {
+    return machines;
+  }
+
+  List<NetworkRow> ingress() {
+    return ingress;
+  }
+
+  Optional<NetworkRow> network(NetworkId id) {
+    return Optional.ofNullable(networks.get(id));
+  }
+
+  /** The members that may mean something else here than in the other layout. */
+  Predicate<MemberRow> moved(Layout other) {
+    Set<NodeId> movedNodes =
+        Stream.concat(nodes.stream(), other.nodes.stream())
+            .map(NodeRow::id)
+            .filter(node -> !traits(node).equals(other.traits(node)))
+            .collect(Collectors.toSet());
+    Set<NetworkId> movedNetworks =
+        Stream.concat(rows.stream(), other.rows.stream())
+            .map(NetworkRow::id)
+            .filter(network -> !traits(network).equals(other.traits(network)))
+            .collect(Collectors.toSet());
+    return member ->
+        member.service().isEmpty()
+            || (!movedNodes.isEmpty() && movedNodes.contains(member.node()))
+            || (!movedNetworks.isEmpty()
+                && member.addresses().stream()
+                    .anyMatch(at -> movedNetworks.contains(at.network())));
+  }
+
+  /** All that this class reads of a task's node. */
+  private Optional<List<Object>> traits(NodeId node) {
+    return machines
+        .of(node)
+        .map(it -> List.of(machines.isHere(node), it.address(), it.number(), it.otherAddresses()));
+  }
+
+  /** All that this class reads of a task's network. */
+  private Optional<List<Object>> traits(NetworkId id) {
+    return network(id).map(it -> List.of(it.gateway(), it.encrypted(), ingress.indexOf(it)));
+  }
+
+  /** The neighbours that no member brings. */
+  List<Neighbour> fixedNeighbours() {
+    List<Neighbour> all = new ArrayList<>();
+    // Before there is a guest: it needs no manager to be reached.
+    for (NetworkRow network : rows) {
+      network
+          .slices()
+          .forEach(
+              (node, slice) ->
+                  addresses(slice).forEach(ip -> reach(network, ip, new NodeId(node), all)));
+    }
+    // On each ingress network, wherever its address is: replies find it by its MAC address.
+    if (machines.here().ingressAddress().isPresent()) {
+      for (NetworkRow network : ingress) {
+        for (NodeRow other : machines.others()) {
+          other
+              .ingressAddress()
+              .map(ip -> new Neighbour(network.id(), ip, Machines.mac(other), via(network, other)))
+              .ifPresent(all::add);
+        }
+      }
+    }
+    return all;
+  }
+
+  private static Stream<String> addresses(String slice) {
+    Subnet all = Subnet.of(slice);
+    return LongStream.rangeClosed(all.first(), all.last()).mapToObj(Ipv4::text);
+  }
+
+  void addNeighbours(MemberRow member, List<Neighbour> to) {
+    for (MemberRow.Address address : member.addresses()) {
+      NetworkRow network = networks.get(address.network());
+      if (network != null && foreignSlice(member, network, address.ip()).isEmpty()) {
+        reach(network, address.ip(), member.node(), to);
+      }
+    }
+  }
+
+  /** With an address of another machine's slice a guest would take the packets of one there. */
+  Optional<String> foreignSlice(MemberRow member, NetworkRow network, String ip) {
+    if (member.service().isPresent()) {
+      return Optional.empty();
+    }
+    return network.slices().entrySet().stream()
+        .filter(slice -> Subnet.of(slice.getValue()).contains(Ipv4.number(ip)))
+        .filter(
+            slice -> !machines.of(new NodeId(slice.getKey())).equals(machines.of(member.node())))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  /** Tells the address by which a task takes connections on each network but ingress. */
+  void targets(MemberRow task, BiConsumer<NetworkId, String> to) {
+    if (serves(task)) {
+      task.addresses().stream()
+          .flatMap(address -> network(address.network()).stream())
+          .filter(network -> !network.ingress())
+          .map(NetworkRow::id)
+          .distinct()
+          .forEach(network -> to.accept(network, task.addressOn(network).orElseThrow()));
+    }
+  }
+
+  /** Tells the published ports whose connections a task takes. */
+  void backends(MemberRow task, BiConsumer<HostPort, Backend> to) {
+    Optional<String> ip =
+        ingress.stream().flatMap(network -> task.addressOn(network.id()).stream()).findFirst();
+    if (serves(task) && ip.isPresent()) {
+      NodeRow machine = machines.of(task.node()).orElseThrow();
+      for (MeshPort port : task.ports()) {
+        if (MeshPlanner.isPort(port.target())) {
+          to.accept(
+              MeshPlanner.outside(port),
+              new Backend(ip.get(), port.target(), machine.address(), machine.otherAddresses()));
+        }
+      }
+    }
+  }
+
+  private boolean serves(MemberRow task) {
+    return task.duty() == MemberRow.Duty.SERVING && machines.of(task.node()).isPresent();
+  }
+
+  private void reach(NetworkRow network, String ip, NodeId node, List<Neighbour> to) {
+    if (!machines.isHere(node) && !ip.equals(network.gateway())) {
+      machines
+          .of(node)
+          .ifPresent(
+              there -> to.add(new Neighbour(network.id(), ip, Ipv4.mac(ip), via(network, there))));
+    }
+  }
+
+  private static String via(NetworkRow network, NodeRow machine) {
+    return network.encrypted() ? Machines.tunnelAddress(machine) : machine.address();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
+import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.network.Bag;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.NetworkId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The {@link Wiring} of a plan, of which only as much is spelled out as a step needs.
+ *
+ * @param ownsAddress whether a device of this host has the address of its data path
+ * @param tunnel the device of encrypted networks
+ */
+public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String> tunnel) {
+  /** Up to so many neighbours a listing is quick enough for each reconciliation. */
+  private static final int SMALL = 2_000;
+
+  public boolean isLarge() {
+    return plan.endpoints().neighbours().size() > SMALL;
+  }
+
+  public Wiring whole() {
+    return Wiring.of(plan, ownsAddress, tunnel);
+  }
+
+  /** Without entries. */
+  public Wiring devices() {
+    return with(List.of());
+  }
+
+  /** With one neighbour on each network that has any. */
+  public Wiring sample() {
+    Map<NetworkId, Neighbour> first = new LinkedHashMap<>();
+    Iterator<Neighbour> all = plan.endpoints().neighbours().items().iterator();
+    while (first.size() < plan.networks().size() && all.hasNext()) {
+      Neighbour one = all.next();
+      first.putIfAbsent(one.network(), one);
+    }
+    return with(List.copyOf(first.values()));
+  }
+
+  /**
+   * The steps from an earlier wiring, whose entries are taken to be there.
+   *
+   * @param found the devices of the host
+   * @return empty if a device that stays has been changed, and may have lost its entries
+   */
+  public Optional<Rewiring> after(PlannedWiring before, Wiring found) {
+    Map<String, Wiring.Vxlan> had = before.devices().vxlans();
+    Set<String> fresh = new HashSet<>();
+    for (Map.Entry<String, Wiring.Vxlan> wanted : devices().vxlans().entrySet()) {
+      Wiring.Vxlan old = had.get(wanted.getKey());
+      Wiring.Vxlan there = found.vxlans().get(wanted.getKey());
+      if (old == null && there == null) {
+        fresh.add(wanted.getKey());
+      } else if (old == null
+          || there == null
+          || !isAlike(old, wanted.getValue())
+          || !isAlike(there, wanted.getValue())) {
+        return Optional.empty();
+      }
+    }
+    Bag<Neighbour> neighbours = plan.endpoints().neighbours();
+    List<Neighbour> held = new ArrayList<>();
+    List<Neighbour> needed = new ArrayList<>();
+    neighbours.compare(
+        before.plan.endpoints().neighbours(),
+        (old, shard) -> {
+          held.addAll(old);
+          needed.addAll(shard);
+        });
+    Set<NetworkId> bare =
+        plan.networks().stream()
+            .map(NetworkRow::id)
+            .filter(id -> fresh.contains(Devices.vxlan(id)))
+            .collect(Collectors.toSet());
+    if (!bare.isEmpty()) {
+      neighbours.items().filter(one -> bare.contains(one.network())).forEach(needed::add);
+    }
+    Wiring entries = before.with(held);
+    return Optional.of(new Rewiring(found.with(entries.arp(), entries.fdb()), with(needed)));
+  }
+
+  /**
+   * The steps that set these entries as this wiring has them, whatever the host has there.
+   *
+   * @param doubted of which only the keys of the entries count
+   */
+  public Rewiring mending(Wiring doubted) {
+    Wiring whole = whole();
+    return new Rewiring(
+        whole.with(unknown(doubted.arp()), unknown(doubted.fdb())),
+        whole.with(only(whole.arp(), doubted.arp()), only(whole.fdb(), doubted.fdb())));
+  }
+
+  /**
+   * The entries that the host has in another way than this wiring, or that only one of them has.
+   */
+  public Wiring differences(Map<At, String> arp, Map<At, String> fdb) {
+    Wiring whole = whole();
+    Predicate<At> own = at -> whole.vxlans().containsKey(at.device());
+    return whole.with(differing(whole.arp(), arp, own), differing(whole.fdb(), fdb, own));
+  }
+
+  private static Map<At, String> differing(
+      Map<At, String> wanted, Map<At, String> found, Predicate<At> own) {
+    Map<At, String> differing = new HashMap<>();
+    Stream.concat(wanted.keySet().stream(), found.keySet().stream())
+        .filter(at -> own.test(at) && !Objects.equals(wanted.get(at), found.get(at)))
+        .forEach(at -> differing.put(at, ""));
+    return differing;
+  }
+
+  private static Map<At, String> unknown(Map<At, String> entries) {
+    return entries.keySet().stream().collect(Collectors.toMap(at -> at, at -> ""));
+  }
+
+  private static Map<At, String> only(Map<At, String> all, Map<At, String> keys) {
+    Map<At, String> some = new HashMap<>(all);
+    some.keySet().retainAll(keys.keySet());
+    return some;
+  }
+
+  private static boolean isAlike(Wiring.Vxlan one, Wiring.Vxlan other) {
+    return one.shape().equals(other.shape()) && one.bridge().equals(other.bridge());
+  }
+
+  private Wiring with(List<Neighbour> neighbours) {
+    return Wiring.of(plan, ownsAddress, tunnel, neighbours);
+  }
+}

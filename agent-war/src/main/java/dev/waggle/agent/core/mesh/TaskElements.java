@@ -1,0 +1,97 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.network.Bag;
+import dev.waggle.agent.core.network.Change;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+
+/**
+ * The elements of a set or map of nftables that follow from the tasks of each load balancer.
+ * Immutable. The next one spells out only the positions that have another task.
+ */
+final class TaskElements {
+  static final TaskElements NONE =
+      new TaskElements(Map.of(), new Bag<>(String::hashCode, Comparator.naturalOrder()), 0, 0);
+
+  private final Map<String, Tasks> byService;
+  private final Bag<String> elements;
+  private final int count;
+  private final long digest;
+
+  /**
+   * The tasks of one load balancer.
+   *
+   * @param elementsAt those of a position; they depend only on it, its task and the service
+   */
+  record Tasks(List<?> turns, IntFunction<List<String>> elementsAt) {
+    private static final Tasks NONE = new Tasks(List.of(), position -> List.of());
+  }
+
+  private TaskElements(Map<String, Tasks> byService, Bag<String> elements, int count, long digest) {
+    this.byService = byService;
+    this.elements = elements;
+    this.count = count;
+    this.digest = digest;
+  }
+
+  TaskElements next(Map<String, Tasks> services) {
+    Change<String> change = new Change<>();
+    services.forEach(
+        (key, tasks) -> compare(byService.getOrDefault(key, Tasks.NONE), tasks, change));
+    byService.forEach(
+        (key, tasks) -> {
+          if (!services.containsKey(key)) {
+            compare(tasks, Tasks.NONE, change);
+          }
+        });
+    Bag<String> next = elements.changed(change);
+    Change<String> distinct = next.since(elements);
+    return new TaskElements(
+        services,
+        next,
+        count + distinct.come().size() - distinct.gone().size(),
+        digest + digest(distinct.come()) - digest(distinct.gone()));
+  }
+
+  Change<String> since(TaskElements before) {
+    return elements.since(before.elements);
+  }
+
+  /** Of the elements that differ. */
+  int count() {
+    return count;
+  }
+
+  /** The same for the same elements, however they came about. */
+  long digest() {
+    return digest;
+  }
+
+  private static void compare(Tasks before, Tasks after, Change<String> change) {
+    List<?> old = before.turns();
+    List<?> fresh = after.turns();
+    if (Objects.equals(old, fresh)) {
+      return;
+    }
+    int both = Math.min(old.size(), fresh.size());
+    for (int i = 0; i < Math.max(old.size(), fresh.size()); i++) {
+      if (i >= both || !Objects.equals(old.get(i), fresh.get(i))) {
+        change.gone().addAll(i < old.size() ? before.elementsAt().apply(i) : List.of());
+        change.come().addAll(i < fresh.size() ? after.elementsAt().apply(i) : List.of());
+      }
+    }
+  }
+
+  /** Not the plain sum of their hash codes, in which swapped targets would cancel out. */
+  private static long digest(List<String> some) {
+    long sum = 0;
+    for (String element : some) {
+      long mixed = element.hashCode() * 0x9e3779b97f4a7c15L;
+      sum += (mixed ^ mixed >>> 32) * 0xbf58476d1ce4e5b9L;
+    }
+    return sum;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.waggle.agent.core.network;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * An immutable multiset in sorted shards. A changed bag shares all other shards with the one
+ * before, so a change, and the comparison of the two, cost what differs. The order of the items
+ * does not depend on how the bag came about.
+ */
+public final class Bag<T> {
+  private static final int SHARDS = 1024;
+
+  private final ToIntFunction<T> key;
+  private final Comparator<T> order;
+  private final SortedMap<Integer, List<T>> shards;
+  private final int size;
+
+  /**
+   * An empty one.
+   *
+   * @param key equal for the items that must share a shard
+   * @param order under which only equal items tie
+   */
+  public Bag(ToIntFunction<T> key, Comparator<T> order) {
+    this(key, order, new TreeMap<>(), 0);
+  }
+
+  private Bag(
+      ToIntFunction<T> key, Comparator<T> order, SortedMap<Integer, List<T>> shards, int size) {
+    this.key = key;
+    this.order = order;
+    this.shards = shards;
+    this.size = size;
+  }
+
+  /**
+   * @throws IllegalArgumentException if an item goes that is not there
+   */
+  public Bag<T> changed(Change<T> change) {
+    if (change.isEmpty()) {
+      return this;
+    }
+    Map<Integer, Change<T>> parts = new TreeMap<>();
+    Function<T, Change<T>> partOf =
+        item -> parts.computeIfAbsent(number(key.applyAsInt(item)), none -> new Change<>());
+    change.gone().forEach(item -> partOf.apply(item).gone().add(item));
+    change.come().forEach(item -> partOf.apply(item).come().add(item));
+    SortedMap<Integer, List<T>> next = new TreeMap<>(shards);
+    parts.forEach((number, part) -> next.put(number, part.applyTo(numbered(number), order)));
+    return new Bag<>(key, order, next, size + change.come().size() - change.gone().size());
+  }
+
+  public int size() {
+    return size;
+  }
+
+  public Stream<T> items() {
+    return shards.values().stream().flatMap(List::stream);
+  }
+
+  /** The items with this key, among others. */
+  public List<T> shard(int of) {
+    return numbered(number(of));
+  }
+
+  /** The items with this key whose text is that one. The order must begin with that text. */
+  public List<T> find(int of, Function<T, String> text, String wanted) {
+    List<T> shard = shard(of);
+    int from = Change.firstFrom(shard, 0, one -> text.apply(one).compareTo(wanted) >= 0);
+    return shard.subList(
+        from, Change.firstFrom(shard, from, one -> !text.apply(one).equals(wanted)));
+  }
+
+  /** Hands over each shard that differs, as it was and as it is. */
+  public void compare(Bag<T> before, BiConsumer<List<T>, List<T>> differing) {
+    if (equals(before)) {
+      return;
+    }
+    shards.forEach(
+        (number, shard) -> {
+          List<T> old = before.numbered(number);
+          if (!Objects.equals(old, shard)) {
+            differing.accept(old, shard);
+          }
+        });
+    before.shards.forEach(
+        (number, old) -> {
+          if (!shards.containsKey(number)) {
+            differing.accept(old, List.of());
+          }
+        });
+  }
+
+  /** The items that have gone altogether, and those that are new, each once. */
+  public Change<T> since(Bag<T> before) {
+    Change<T> all = new Change<>();
+    compare(
+        before,
+        (old, shard) -> {
+          Change<T> part = Change.between(old, shard, order);
+          addAbsent(part.gone(), shard, all.gone());
+          addAbsent(part.come(), old, all.come());
+        });
+    return all;
+  }
+
+  private void addAbsent(List<T> sorted, List<T> from, List<T> to) {
+    for (int i = 0; i < sorted.size(); i++) {
+      T item = sorted.get(i);
+      if ((i == 0 || !sorted.get(i - 1).equals(item))
+          && Collections.binarySearch(from, item, order) < 0) {
+        to.add(item);
+      }
+    }
+  }
+
+  private List<T> numbered(int number) {
+    return shards.getOrDefault(number, List.of());
+  }
+
+  private static int number(int key) {
+    return (key ^ key >>> 16) & (SHARDS - 1);
+  }
+}

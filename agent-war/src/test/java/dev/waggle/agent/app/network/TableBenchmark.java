@@ -1,0 +1,279 @@
+package dev.waggle.agent.app.network;
+
+import com.sun.management.ThreadMXBean;
+import dev.waggle.agent.adapter.engine.process.ProcessEngine;
+import dev.waggle.agent.adapter.mesh.HostSurvey;
+import dev.waggle.agent.adapter.mesh.MeshPlane;
+import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.DnsClients;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkRowBuilder;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.spec.PortProtocol;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The cost of a large network table for one node, on a real kernel: the first load, one changed
+ * task, and an idle second. {@code bench/run tables} runs this file by itself, as the first process
+ * of new PID, mount and network namespaces. So all processes that it sees are the node's.
+ */
+public final class TableBenchmark {
+  private static final int TASKS_OF_A_NODE = 50;
+  private static final int CHANGED_TASKS = Integer.getInteger("tasks", 2);
+  private static final int IDLE_SECONDS = Integer.getInteger("idle", 0);
+  private static final ClusterId SWARM = new ClusterId(id("swarm", 0));
+  private static final NetworkRow INGRESS = network("ingress", 200).withIngress(true);
+  private static final NetworkRow SHARED = network("shared", 201);
+
+  private final NetworkDesk desk = new NetworkDesk();
+  private final int nodes;
+  private final int services;
+  private long index;
+
+  private TableBenchmark(int nodes, int services) {
+    this.nodes = nodes;
+    this.services = services;
+  }
+
+  /** Arguments: a data directory, and the numbers of nodes and of services. */
+  public static void main(String[] arguments) throws Exception {
+    new TableBenchmark(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]))
+        .run(Path.of(arguments[0]));
+  }
+
+  private void run(Path data) throws IOException, InterruptedException {
+    Files.createDirectories(data.resolve("agent"));
+    NetworkFile file = new NetworkFile(data);
+    Bridges bridges = new EngineLike(new ProcessEngine(data, "boot").bridges());
+    desk.node(Optional.of(new NetworkDesk.Self(node(0).id(), node(0).address())), true, List.of());
+    new NetworkKeeper(desk, new MeshPlane(bridges, file.tunnelKey()), file, HostSurvey::look)
+        .start();
+    Cost begin = Cost.now();
+    tell(true, table(), List.of());
+    Cost.now().print("first load", begin, 1);
+    replace(0); // the first change of each kind runs in the interpreter
+    begin = Cost.now();
+    for (int i = 1; i <= CHANGED_TASKS; i++) {
+      replace(i);
+    }
+    Cost.now().print("one change", begin, 4 * CHANGED_TASKS);
+    if (IDLE_SECONDS > 0) {
+      begin = Cost.now();
+      Thread.sleep(IDLE_SECONDS * 1_000L);
+      Cost.now().print("idle second", begin, IDLE_SECONDS);
+    }
+    System.gc();
+    long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    System.out.println("heap MB\t" + heap / 1_000_000);
+    List<String> troubles = desk.report().map(NetworkReport::troubles).orElseThrow();
+    if (!troubles.isEmpty()) {
+      throw new AssertionError("the node reports " + troubles);
+    }
+  }
+
+  /** The four changes by which a task on another node is replaced. */
+  private void replace(int turn) throws IOException, InterruptedException {
+    MemberRow old = task(1 + turn);
+    MemberRow fresh = task(nodes * TASKS_OF_A_NODE + 1 + turn);
+    put(fresh.withDuty(Duty.COMING));
+    put(fresh);
+    put(old.withDuty(Duty.LEAVING));
+    tell(false, NetworkTable.EMPTY, List.of(old.id()));
+  }
+
+  private void put(MemberRow row) throws IOException, InterruptedException {
+    tell(false, NetworkTable.EMPTY.withMembers(List.of(row)), List.of());
+  }
+
+  /** Returns when the change is in the kernel, in the resolvers and on the disk. */
+  private void tell(boolean whole, NetworkTable put, List<String> removed)
+      throws IOException, InterruptedException {
+    Fence fence = new Fence(SWARM, 1, 1, ++index);
+    desk.told(new ManagerMessage.Networks(fence, whole, put, removed), node(0).id());
+    while (desk.report().filter(report -> report.applied() == index).isEmpty()
+        || !desk.broken().isEmpty()
+        || desk.inEffect().filter(site -> site.table().networks().size() == 2).isEmpty()
+        || !desk.kept().equals(desk.told())) {
+      Thread.sleep(100);
+    }
+    for (long before = -1; before != Cost.resolverNanos(); Thread.sleep(100)) {
+      before = Cost.resolverNanos();
+    }
+  }
+
+  private NetworkTable table() {
+    return new NetworkTable(
+        IntStream.range(0, nodes).mapToObj(TableBenchmark::node).toList(),
+        List.of(INGRESS, SHARED),
+        IntStream.range(0, services).mapToObj(this::service).toList(),
+        IntStream.range(0, nodes * TASKS_OF_A_NODE).mapToObj(this::task).toList());
+  }
+
+  private static NetworkRow network(String name, int second) {
+    return NetworkRowBuilder.builder()
+        .id(new NetworkId(id(name, 0)))
+        .name(name)
+        .vni(4096 + second)
+        .port(4789)
+        .subnet("10." + second + ".0.0/16")
+        .gateway("10." + second + ".0.1")
+        .mtu(1450)
+        .slices(Map.of())
+        .build();
+  }
+
+  private static NodeRow node(int number) {
+    return new NodeRow(
+        new NodeId(id("node", number)),
+        "host" + number,
+        number + 1,
+        Ipv4.text(Ipv4.number("10.71.0.1") + number),
+        Optional.of(address(INGRESS, 2 + number)),
+        Optional.empty(),
+        Optional.empty(),
+        true);
+  }
+
+  private ServiceRow service(int number) {
+    return new ServiceRow(
+        new ServiceId(id("service", number)),
+        "service" + number,
+        Optional.empty(),
+        true,
+        Stream.of(INGRESS, SHARED)
+            .map(
+                on ->
+                    new ServiceRow.Presence(
+                        on.id(), Optional.of(address(on, 2_000 + number)), List.of()))
+            .toList(),
+        List.of(new MeshPort(PortProtocol.TCP, 10_000 + number, 80)));
+  }
+
+  /** As if decoded: it shares no object with another row. */
+  private MemberRow task(int number) {
+    ServiceRow service = service(number / TASKS_OF_A_NODE % services);
+    String id = id("task", number);
+    return new MemberRow(
+        id,
+        Optional.of(service.id()),
+        new NodeId(id("node", number % nodes)),
+        Duty.SERVING,
+        List.of(
+            MemberRow.Address.of(new NetworkId(id("ingress", 0)), address(INGRESS, 4_000 + number)),
+            MemberRow.Address.of(new NetworkId(id("shared", 0)), address(SHARED, 4_000 + number))),
+        List.of(service.name() + "." + number + "." + id, id.substring(0, 12)),
+        List.of(),
+        service.ports());
+  }
+
+  private static String address(NetworkRow network, int number) {
+    return Ipv4.text(Ipv4.number(network.gateway()) - 1 + number);
+  }
+
+  private static String id(String kind, int number) {
+    Random random = new Random((long) kind.hashCode() << 32 | number);
+    return new BigInteger(160, random).setBit(160).toString(36).substring(2, 27);
+  }
+
+  /** Bridges without an engine, beside which names are served as they are beside one. */
+  private record EngineLike(Bridges real) implements Bridges {
+    @Override
+    public Kept keep(Site site) {
+      return real.keep(site);
+    }
+
+    @Override
+    public List<MemberRow> guests(Site site) {
+      return List.of();
+    }
+
+    @Override
+    public Optional<DnsClients> dnsClients(Kept kept) {
+      return Optional.of(new DnsClients(List.of(), List.of()));
+    }
+
+    @Override
+    public boolean needsFirewallRules() {
+      return true;
+    }
+
+    @Override
+    public void watch(Runnable changed) {
+      real.watch(changed);
+    }
+
+    @Override
+    public void close() {
+      real.close();
+    }
+  }
+
+  /** What has been spent so far, in the order of the printed columns. */
+  private record Cost(List<Double> values) {
+    private static final List<String> COLUMNS =
+        List.of("agent ms", "programs ms", "dnsmasq ms", "allocated MB", "written kB", "clock ms");
+
+    static Cost now() throws IOException {
+      String[] stat = Files.readString(Path.of("/proc/self/stat")).split(" ");
+      ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+      long allocated = 0;
+      for (long bytes : threads.getThreadAllocatedBytes(threads.getAllThreadIds())) {
+        allocated += bytes;
+      }
+      String written = Files.readAllLines(Path.of("/proc/self/io")).get(1).split(" ")[1];
+      return new Cost(
+          List.of(
+              10.0 * (Long.parseLong(stat[13]) + Long.parseLong(stat[14])),
+              10.0 * (Long.parseLong(stat[15]) + Long.parseLong(stat[16])),
+              resolverNanos() / 1e6,
+              allocated / 1e6,
+              Long.parseLong(written) / 1e3,
+              System.nanoTime() / 1e6));
+    }
+
+    static long resolverNanos() throws IOException {
+      long nanos = 0;
+      for (ProcessHandle other : ProcessHandle.allProcesses().toList()) {
+        if (other.info().command().filter(path -> path.endsWith("dnsmasq")).isPresent()) {
+          nanos +=
+              Long.parseLong(
+                  Files.readString(Path.of("/proc/" + other.pid() + "/schedstat")).split(" ")[0]);
+        }
+      }
+      return nanos;
+    }
+
+    void print(String what, Cost before, int times) {
+      for (int i = 0; i < COLUMNS.size(); i++) {
+        double each = (values.get(i) - before.values.get(i)) / times;
+        System.out.printf(Locale.ROOT, "%s: %s\t%.1f%n", what, COLUMNS.get(i), each);
+      }
+    }
+  }
+}

@@ -1,0 +1,53 @@
+"""What a large network table costs one node: its first load, and one changed task."""
+
+import os
+import subprocess
+import tempfile
+import zipfile
+
+from machines import ROOT, CannotRun, say
+from report import Results
+
+SOURCE = os.path.join(ROOT, "agent-war/src/test/java/dev/waggle/agent/app/network/TableBenchmark.java")
+# Nodes with 50 tasks each, and the services that those belong to.
+SIZES = ((100, 100), (100, 1), (300, 300), (300, 1), (1000, 1000), (1000, 1))
+SHOWN = ("first load: agent ms", "first load: programs ms", "first load: dnsmasq ms", "one change: agent ms",
+         "one change: programs ms", "one change: dnsmasq ms", "one change: allocated MB",
+         "one change: written kB", "heap MB")
+# The other machines do not exist. A rule refuses the checks in their place, which counts as an answer.
+HOST = """
+mkdir -p /run/waggle-networks; mount -t tmpfs none /run/waggle-networks
+ip link set lo up; ip link add eth0 up type veth peer name lan; ip link set lan up
+ip address add 10.71.0.1/16 dev eth0
+nft 'table ip peers { chain out { type filter hook output priority 10; tcp dport 9 reject with tcp reset; }; }'
+exec "$@"
+"""
+
+
+def measure(agent: str, nodes: int, services: int) -> dict[str, float]:
+    """All that it starts ends with its PID namespace."""
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as data:
+        done = subprocess.run(
+            ["unshare", "--net", "--pid", "--fork", "--mount-proc", "--kill-child", "sh", "-ec", HOST, "sh",
+             "java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g",
+             "-cp", "%s/WEB-INF/classes:%s/WEB-INF/lib/*" % (agent, agent),
+             SOURCE, data, str(nodes), str(services)],
+            text=True, capture_output=True)
+    if done.returncode != 0:
+        raise CannotRun("tables: " + done.stderr.strip()[-2000:])
+    return {name: float(value) for name, value in (line.split("\t") for line in done.stdout.splitlines())}
+
+
+def run(rounds: int) -> Results:
+    results = Results("a node's network table")
+    home = os.environ.get("WAGGLE_HOME") or os.path.join(ROOT, "ear", "target", "node")
+    with tempfile.TemporaryDirectory() as agent, zipfile.ZipFile(os.path.join(home, "agent.war")) as war:
+        war.extractall(agent)
+        for nodes, services in SIZES * rounds:
+            size = "{:,} nodes, {:,} service{}".format(nodes, services, "s" if services > 1 else "")
+            say("tables: " + size)
+            values = measure(agent, nodes, services)
+            for name in SHOWN:
+                what, _, unit = name.rpartition(" ")
+                results.add("%s: %s" % (size, what), "Waggle", values[name], unit)
+    return results
