@@ -95,6 +95,7 @@ public final class Gate implements AutoCloseable {
     io = new EpollEventLoopGroup(IO_THREADS, new DefaultThreadFactory("gate-io", true));
     enginePing = new EnginePing(config.engine(), io.next(), ENGINE_PERIOD);
     calls = new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL);
+    Dialer dialer = new Dialer(config.server(), config.clientTls());
     Backends backends =
         new Backends(
             config.server()::port,
@@ -106,8 +107,8 @@ public final class Gate implements AutoCloseable {
             config.data(),
             config.engine(),
             enginePing,
-            new Dialer(config.server(), config.clientTls()),
-            new ConnectionPool());
+            dialer,
+            new ConnectionPool(dialer::isOutdated));
     context =
         new GateContext(
             limits,

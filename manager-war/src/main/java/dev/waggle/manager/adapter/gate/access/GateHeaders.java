@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The headers that only the gate may write, and the ones that end at it. What a client says in them
@@ -30,6 +31,8 @@ public final class GateHeaders {
           HttpHeaderNames.PROXY_AUTHORIZATION,
           HttpHeaderNames.TE,
           HttpHeaderNames.UPGRADE);
+
+  private static final Pattern HOP_COUNT = Pattern.compile("\\d{1,4}");
 
   private GateHeaders() {}
 
@@ -74,7 +77,7 @@ public final class GateHeaders {
     if (value == null) {
       return 0;
     }
-    return value.matches("\\d{1,4}") ? Integer.parseInt(value) : Integer.MAX_VALUE;
+    return HOP_COUNT.matcher(value).matches() ? Integer.parseInt(value) : Integer.MAX_VALUE;
   }
 
   /** Whether another node's gate sends this, for somebody who asked it. */

@@ -51,6 +51,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   private @Nullable FilteredBody filtered;
   private String connectionId = "";
   private int dials;
+  private boolean wasSent;
 
   Delivery(Exchange exchange, Exchange.Asked asked, IncomingBody body, AnswerRelay answer) {
     this.exchange = exchange;
@@ -113,16 +114,25 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
         && kept.target().equals(target)
         && kept.isOpen()
         && !backends.dialer().isOutdated(kept)) {
-      connected(kept);
+      connected(kept, false);
       return;
     }
-    BackHandler idle = front.isLocal() ? backends.pool().take(target) : null;
+    BackHandler idle = mayUsePool(target) ? backends.pool().take(target) : null;
     if (idle != null) {
       front.keep(idle);
-      connected(idle);
+      connected(idle, true);
       return;
     }
     dial(target);
+  }
+
+  /**
+   * An idle connection to the leader may be dead. A write sent on it would have an unknown outcome,
+   * and a read must not spend all its tries on such connections.
+   */
+  private boolean mayUsePool(Target target) {
+    return front.isLocal()
+        && (!(target instanceof Target.Leader) || (isRead() && outgoing.isKept() && !wasSent));
   }
 
   private void dial(Target target) {
@@ -140,7 +150,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
                 }
               } else if (fresh != null) {
                 front.keep(fresh);
-                connected(fresh);
+                connected(fresh, false);
               } else {
                 dialFailed(target, dialed.cause());
               }
@@ -160,10 +170,11 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     }
   }
 
-  private void connected(BackHandler to) {
+  private void connected(BackHandler to, boolean pooled) {
     back = to;
+    wasSent = true;
     if (search != null) {
-      search.sent();
+      search.sent(pooled);
     }
     to.begin(this, head(to));
     body.sendTo(to);

@@ -50,6 +50,7 @@ public final class LeaderSearch {
   private @Nullable ScheduledFuture<?> deadline;
   private Optional<Target.Leader> asked = Optional.empty();
   private boolean sent;
+  private long lastWordsMillis;
   private boolean ended;
   private String lastFailure = "";
 
@@ -147,7 +148,7 @@ public final class LeaderSearch {
               asker.deposed();
             }
           },
-          LAST_WORDS_MILLIS,
+          lastWordsMillis,
           TimeUnit.MILLISECONDS);
     }
   }
@@ -162,7 +163,14 @@ public final class LeaderSearch {
     lookLater();
   }
 
-  public void sent() {
+  /**
+   * The request is on its way.
+   *
+   * @param pooled on a connection that was idle: no handshake has shown that the leader lives, so
+   *     it is not waited for once another leads
+   */
+  public void sent(boolean pooled) {
+    lastWordsMillis = pooled ? 0 : LAST_WORDS_MILLIS;
     sent = true;
     stopClock();
   }
