@@ -76,6 +76,8 @@ class ReleasedSchemaTest {
           "answers agents that say which life they follow",
           "ManagerMessage.Networks",
           "goes to agents that report on networks",
+          "ManagerMessage.Packed",
+          "goes to agents that ask for it",
           "StoredObject.ConsoleSession",
           "is stored only in format 3, which waits for all managers (StateFormat)",
           "ObjectKind.CONSOLE_SESSION",

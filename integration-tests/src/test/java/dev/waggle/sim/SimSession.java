@@ -102,7 +102,8 @@ final class SimSession {
             Descriptions.of(host.name()),
             agent.follows(),
             Optional.empty(),
-            OptionalLong.of(Cluster.FORMAT));
+            OptionalLong.of(Cluster.FORMAT),
+            agent.table().offer());
     byte[] bytes = Wire.of(hello);
     Runnable none = () -> ended(mine, Ending.NO_SESSION);
     world

@@ -6,12 +6,13 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** An agent's network table: it takes a while to be in effect, and is then reported at once. */
+/** An agent's network table: it takes a while to be in effect, and is then reported. */
 final class SimTable {
   private static final long APPLY_TAKES = 80;
   private static final long FOR_A_LEADER = 3_000;
@@ -20,6 +21,7 @@ final class SimTable {
   private final SimHost host;
   private final SimGuests guests;
   private NetworkTable rows = NetworkTable.EMPTY;
+  private NetworkTable offered = NetworkTable.EMPTY;
   private Optional<Fence> fence = Optional.empty();
   private boolean hasWhole;
   private long applied;
@@ -63,6 +65,12 @@ final class SimTable {
     site.ifPresent(one -> host.kernel().apply(one, ended, blind));
   }
 
+  /** The digest for a session. Unlike a real agent it offers a small table, too. */
+  Optional<TableDigest> offer() {
+    offered = rows;
+    return Optional.of(rows).filter(held -> !held.equals(NetworkTable.EMPTY)).map(TableDigest::of);
+  }
+
   void sessionStarted() {
     hasWhole = false;
   }
@@ -81,7 +89,8 @@ final class SimTable {
   }
 
   /** Returns false for a change of a table that it does not hold. */
-  boolean told(ManagerMessage.Networks news, Runnable inEffect) {
+  boolean told(ManagerMessage.Networks sent, Runnable hurry) {
+    ManagerMessage.Networks news = sent.kept().isEmpty() ? sent : sent.completedFrom(offered);
     hasWhole |= news.whole();
     if (!hasWhole) {
       return false;
@@ -108,7 +117,9 @@ final class SimTable {
             apply(Optional.of(told));
           }
           applied = news.fence().index();
-          inEffect.run();
+          if (!news.unhurried()) {
+            hurry.run();
+          }
         });
     return true;
   }

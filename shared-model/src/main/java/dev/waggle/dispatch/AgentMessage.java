@@ -1,6 +1,7 @@
 package dev.waggle.dispatch;
 
 import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Cluster;
@@ -26,6 +27,8 @@ public sealed interface AgentMessage {
    * @param trust the mark of the credentials on its disk; empty from older versions
    * @param readsFormat the newest format of the state that its version reads; empty from older
    *     versions
+   * @param table of the network table that it holds; empty if it wants the whole, and from older
+   *     versions
    */
   @RecordBuilder
   record Hello(
@@ -37,7 +40,8 @@ public sealed interface AgentMessage {
       NodeDescription description,
       OptionalLong life,
       Optional<String> trust,
-      OptionalLong readsFormat)
+      OptionalLong readsFormat,
+      Optional<TableDigest> table)
       implements AgentMessage, AgentMessageHelloBuilder.With {
 
     /** One of this version that follows whoever leads. */
@@ -57,7 +61,8 @@ public sealed interface AgentMessage {
           description,
           OptionalLong.empty(),
           Optional.empty(),
-          OptionalLong.of(Cluster.FORMAT));
+          OptionalLong.of(Cluster.FORMAT),
+          Optional.empty());
     }
 
     /** The same from a node that follows that life only. */

@@ -3,6 +3,7 @@ package dev.waggle.dispatch;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.CsiInfo;
 import dev.waggle.model.object.EngineDescription;
@@ -89,7 +90,8 @@ public final class Brief {
         description(said.description()),
         said.life(),
         said.trust().map(Brief::text),
-        said.readsFormat());
+        said.readsFormat(),
+        said.table().filter(TableDigest::isWellFormed));
   }
 
   /** What a node says of networks; a trouble tells if that is not all. */

@@ -1,8 +1,10 @@
 package dev.waggle.dispatch;
 
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import java.time.Duration;
 import java.util.List;
@@ -36,13 +38,42 @@ public sealed interface ManagerMessage {
    *
    * @param whole whether {@code put} takes the place of all that the node holds
    * @param removed ids of rows
+   * @param kept buckets that a whole table leaves out, because the digest in the session's {@link
+   *     AgentMessage.Hello} shows that the node has them; only in the session's first table
+   * @param unhurried whether the node is to confirm it with its next regular heartbeat, and not at
+   *     once; false from older versions
    */
-  record Networks(Fence fence, boolean whole, NetworkTable put, List<String> removed)
+  record Networks(
+      Fence fence,
+      boolean whole,
+      NetworkTable put,
+      List<String> removed,
+      List<Integer> kept,
+      boolean unhurried)
       implements ManagerMessage {
     public Networks {
       removed = Copies.of(removed);
+      kept = Copies.of(kept);
+    }
+
+    /** One that leaves nothing out, to be confirmed at once. */
+    public Networks(Fence fence, boolean whole, NetworkTable put, List<String> removed) {
+      this(fence, whole, put, removed, List.of(), false);
+    }
+
+    /**
+     * The same with the rows that it leaves out.
+     *
+     * @param offered the table whose digest opened the session
+     */
+    public Networks completedFrom(NetworkTable offered) {
+      NetworkTable all = TableDigest.rowsIn(offered, kept).changed(put, List.of());
+      return new Networks(fence, whole, all, removed, List.of(), unhurried);
     }
   }
+
+  /** Another message, compressed by {@code Packing}. Only on a stream that was asked for so. */
+  record Packed(Payload deflated) implements ManagerMessage {}
 
   /** Sent every second on a stream that has nothing else to say. */
   record KeepAlive(long sequence) implements ManagerMessage {}

@@ -17,6 +17,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentSocket.Condition;
@@ -369,6 +370,11 @@ final class AgentLoop
         && !ports.networks().told(table, member.get().identity().nodeId())) {
       swarm.resync();
     }
+  }
+
+  @Override
+  public NetworkTable heldTable() {
+    return ports.networks().heldTable();
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.network.NetworkTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -49,6 +50,11 @@ final class SessionMail implements SessionEvents, AutoCloseable {
   @Override
   public Optional<Hello> hello() {
     return last.map(Said::hello).orElseGet(link::hello);
+  }
+
+  @Override
+  public NetworkTable heldTable() {
+    return link.heldTable();
   }
 
   @Override

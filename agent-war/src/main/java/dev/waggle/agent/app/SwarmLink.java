@@ -16,6 +16,8 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
 import dev.waggle.node.ToldRole;
@@ -63,6 +65,7 @@ final class SwarmLink implements AutoCloseable {
   private Optional<ToldRole> unwritten = Optional.empty();
   private Optional<String> probe = Optional.empty();
   private StatusReporter reporter = new StatusReporter();
+  private boolean unhurried;
   private volatile Optional<Hello> hello = Optional.empty();
   private volatile OptionalLong follows = OptionalLong.empty();
   private volatile Heartbeat heartbeat =
@@ -86,6 +89,11 @@ final class SwarmLink implements AutoCloseable {
     void acknowledged(List<TaskStatusUpdate> statuses);
 
     long nowMillis();
+
+    /** The network table that the node has; any thread. */
+    default NetworkTable heldTable() {
+      return NetworkTable.EMPTY;
+    }
   }
 
   SwarmLink(LocalTaskStore store, Executor loop, Listener listener, RandomGenerator random) {
@@ -240,7 +248,7 @@ final class SwarmLink implements AutoCloseable {
   void publish(Optional<Hello> introduction, Heartbeat beat) {
     hello = introduction;
     boolean awaited =
-        !beat.network().equals(heartbeat.network()) || !beat.faults().equals(heartbeat.faults());
+        !urgent(beat).equals(urgent(heartbeat)) || !beat.faults().equals(heartbeat.faults());
     heartbeat = beat;
     if (awaited) {
       session.ifPresent(ManagerSession::hurry); // a task elsewhere may wait for it to stop
@@ -248,6 +256,11 @@ final class SwarmLink implements AutoCloseable {
     if (current.isPresent() && !introduction.equals(introduced)) {
       resync(); // what is described has changed: the managers are told by a new session
     }
+  }
+
+  /** In a large swarm a change of the table must not cost the leader a heartbeat of each node. */
+  private Optional<NetworkReport> urgent(Heartbeat beat) {
+    return beat.network().map(report -> unhurried ? report.withApplied(0) : report);
   }
 
   /** The only epoch of the swarm whose managers are asked from now on; empty if any is. */
@@ -286,6 +299,11 @@ final class SwarmLink implements AutoCloseable {
   /** How this node introduces itself now; any thread. */
   Optional<Hello> hello() {
     return hello.map(said -> said.following(follows));
+  }
+
+  /** Any thread. */
+  NetworkTable heldTable() {
+    return listener.heldTable();
   }
 
   /** What the next heartbeat says; any thread. */
@@ -340,6 +358,9 @@ final class SwarmLink implements AutoCloseable {
     }
     if (unwritten.isPresent()) {
       remember(unwritten); // the leader says it once in a session
+    }
+    if (message instanceof ManagerMessage.Networks table) {
+      unhurried = table.unhurried();
     }
     if (message instanceof ManagerMessage.ManagersChanged changed) {
       remember(changed.managers());

@@ -18,6 +18,8 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.Role;
@@ -26,6 +28,7 @@ import dev.waggle.model.task.TaskStatus;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.RestoredManager;
 import dev.waggle.node.ToldRole;
+import dev.waggle.testing.NetworkFixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +129,54 @@ class SwarmLinkTest {
     assertThat(told).containsExactly("opened");
     assertThat(ToldRole.read(data).map(ToldRole.Read::role)).contains(Role.MANAGER);
     assertThat(ToldRole.read(data).flatMap(ToldRole.Read::trust)).contains("mark");
+  }
+
+  @Test
+  void an_unhurried_table_waits_for_the_regular_heartbeat_and_other_news_does_not()
+      throws InterruptedException {
+    BlockingQueue<Heartbeat> beats = new LinkedBlockingQueue<>();
+    SwarmLink following =
+        following(
+            new OneSession() {
+              @Override
+              public ManagerMessage.SessionStarted open(Door door, Hello hello) {
+                return new ManagerMessage.SessionStarted(
+                    1, new SessionId("s".repeat(25)), Duration.ofHours(1), List.of(MANAGER));
+              }
+
+              @Override
+              public void assignments(Session session, Consumer<ManagerMessage> sink) {
+                Fence fence = new Fence(TestTasks.SWARM, 1, 1, 9);
+                sink.accept(
+                    new ManagerMessage.Networks(
+                        fence, true, NetworkTable.EMPTY, List.of(), List.of(), true));
+                super.assignments(session, sink);
+              }
+
+              @Override
+              public void heartbeat(Session session, Heartbeat beat) {
+                beats.add(beat);
+              }
+            });
+    onItsWay().run();
+    onItsWay().run();
+    beats.take();
+    Consumer<NetworkReport> reports =
+        report ->
+            following.publish(
+                following.hello(),
+                new Heartbeat(
+                    0,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.of(report)));
+
+    reports.accept(NetworkFixtures.report("n1"));
+    assertThat(beats.poll(60, TimeUnit.SECONDS)).isNotNull();
+    reports.accept(NetworkFixtures.report("n1").withApplied(9));
+    assertThat(beats.poll(200, TimeUnit.MILLISECONDS)).isNull();
   }
 
   @Test

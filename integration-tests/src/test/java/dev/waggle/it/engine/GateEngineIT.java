@@ -68,6 +68,7 @@ class GateEngineIT {
                 new Alone(),
                 id -> true,
                 (node, session, beat, answer) -> {},
+                (node, session, stream, answer) -> {},
                 new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
                 Optional::empty,
                 Optional::empty,

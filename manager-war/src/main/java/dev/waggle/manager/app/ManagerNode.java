@@ -109,6 +109,7 @@ final class ManagerNode implements AutoCloseable {
                 membership.current(),
                 membership.current(),
                 membership.current()::heartbeat,
+                membership.current()::stream,
                 new EventSources(membership.events(), new HistoryFollowing(this.history)),
                 membership::serverTls,
                 membership::clientTls,

@@ -12,6 +12,7 @@ import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.manager.core.backup.RestoredState;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
@@ -80,6 +81,7 @@ public final class NetworkedSwarm {
   private Leader leader;
   private long term;
   private long turnBytes;
+  private long againAtMillis;
   private int entriesLeft = Integer.MAX_VALUE;
 
   /** An agent, as far as networks go. */
@@ -94,6 +96,13 @@ public final class NetworkedSwarm {
     public Optional<String> source = Optional.empty();
 
     public boolean keepsTable = true;
+
+    /** Whether it opens a session with the digest of its table. */
+    public boolean offers;
+
+    /** Of the last assignments that it has taken. */
+    public long sequence = Long.MAX_VALUE;
+
     public boolean applies = true;
     public boolean runs = true;
     public boolean kernelAnswers = true;
@@ -108,7 +117,8 @@ public final class NetworkedSwarm {
     public boolean offer(ManagerMessage message) {
       if (keepsTable && message instanceof ManagerMessage.Networks news) {
         told.add(news);
-        table = (news.whole() ? NetworkTable.EMPTY : table).changed(news.put(), news.removed());
+        NetworkTable put = news.kept().isEmpty() ? news.put() : news.completedFrom(table).put();
+        table = (news.whole() ? NetworkTable.EMPTY : table).changed(put, news.removed());
         received = news.fence().index();
       }
       return true;
@@ -208,27 +218,28 @@ public final class NetworkedSwarm {
 
   /** Each agent that runs sends a heartbeat, in a new session if need be. */
   public void beat() {
-    agents.forEach(
-        (name, agent) -> {
-          if (agent.runs) {
-            if (agent.session.isEmpty()) {
-              open(name, agent);
-            }
-            agent.applied = agent.applies ? agent.received : agent.applied;
-            Heartbeat beat =
-                new Heartbeat(
-                        Long.MAX_VALUE,
-                        Optional.empty(),
-                        agent.notReady,
-                        List.of(),
-                        Optional.empty(),
-                        agent.report.map(report -> report.withApplied(agent.applied)))
-                    .with(agent.faults);
-            agent.session.ifPresent(
-                id -> leader.heartbeat(Clusters.nodeId(name), id, beat, context.clusterMillis()));
-          }
-        });
+    agents.forEach(this::heartbeat);
     settle();
+  }
+
+  private void heartbeat(String name, PlayedAgent agent) {
+    if (agent.runs) {
+      if (agent.session.isEmpty()) {
+        open(name, agent);
+      }
+      agent.applied = agent.applies ? agent.received : agent.applied;
+      Heartbeat beat =
+          new Heartbeat(
+                  agent.sequence,
+                  Optional.empty(),
+                  agent.notReady,
+                  List.of(),
+                  Optional.empty(),
+                  agent.report.map(report -> report.withApplied(agent.applied)))
+              .with(agent.faults);
+      agent.session.ifPresent(
+          id -> leader.heartbeat(Clusters.nodeId(name), id, beat, context.clusterMillis()));
+    }
   }
 
   private void open(String name, PlayedAgent agent) {
@@ -242,7 +253,7 @@ public final class NetworkedSwarm {
             Optional.of(name + ":3"),
             NodeDescription.EMPTY.withHostname(Optional.of(name)));
     leader.open(
-        hello,
+        hello.withTable(Optional.of(agent.table).filter(any -> agent.offers).map(TableDigest::of)),
         agent.source.orElse(name),
         verdict -> {
           if (verdict instanceof Verdict.Accepted<ManagerMessage> accepted
@@ -254,6 +265,22 @@ public final class NetworkedSwarm {
     settle();
     agent.session.ifPresent(
         session -> leader.stream(id, session, agent, known -> {}, context.clusterMillis()));
+  }
+
+  /** No agent beats meanwhile, and the leader takes only the turns that it has asked for. */
+  public void passQuietly(long millis) {
+    long end = context.clusterMillis() + millis;
+    while (againAtMillis <= end) {
+      context.advanceTo(Math.max(againAtMillis, context.clusterMillis() + 1));
+      settle();
+    }
+    context.advanceTo(Math.max(end, context.clusterMillis()));
+  }
+
+  /** One heartbeat of one agent, and the turn that follows it. */
+  public void beat(String name) {
+    heartbeat(name, agent(name));
+    settle();
   }
 
   public void pass(int seconds) {
@@ -369,6 +396,7 @@ public final class NetworkedSwarm {
       long before = THREADS.getCurrentThreadAllocatedBytes();
       Leader.Turn turn = leader.turn(context, proposed::add);
       List<ProbeRequest> probes = turn.probes();
+      againAtMillis = turn.againAtMillis();
       turnBytes += THREADS.getCurrentThreadAllocatedBytes() - before;
       for (ProbeRequest probe : probes) {
         PlayedAgent agent = agent(probe.address().replace(":3", ""));

@@ -14,6 +14,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.Packing;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -120,7 +121,7 @@ public final class HttpManagers implements ManagerClient {
   @Override
   public void assignments(Session session, Consumer<ManagerMessage> sink) {
     HttpRequest request =
-        request(session.door(), path(session, Paths.ASSIGNMENTS))
+        request(session.door(), path(session, Paths.ASSIGNMENTS + "?" + Packing.PARAMETER + "=1"))
             .header("Accept", "text/event-stream")
             .GET()
             .build();
@@ -211,7 +212,7 @@ public final class HttpManagers implements ManagerClient {
 
   private static ManagerMessage decoded(EventData event) {
     try {
-      return EngineJson.log().fromJson(event, ManagerMessage.class);
+      return Packing.unpack(EngineJson.log().fromJson(event, ManagerMessage.class));
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       throw unreadable(e);
     }

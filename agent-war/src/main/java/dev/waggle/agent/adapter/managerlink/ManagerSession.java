@@ -48,6 +48,7 @@ public final class ManagerSession implements AutoCloseable {
   private final ExecutorService reporter =
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-agent-report", work));
   private volatile Optional<Open> open = Optional.empty();
+  private final OfferedTable table = new OfferedTable();
   private final Quiet complaints = new Quiet(QUIET);
 
   private record Open(Session session, Thread reader) {}
@@ -219,7 +220,8 @@ public final class ManagerSession implements AutoCloseable {
       return Ending.NO_SESSION;
     }
     try {
-      ManagerMessage.SessionStarted started = managers.open(door.get(), hello.get());
+      AgentMessage.Hello said = hello.get().withTable(table.offer(events.heldTable()));
+      ManagerMessage.SessionStarted started = managers.open(door.get(), said);
       return live(new Session(door.get(), started.sessionId()), started);
     } catch (ManagerFailure.NotLeader elsewhere) {
       throw elsewhere;
@@ -296,7 +298,7 @@ public final class ManagerSession implements AutoCloseable {
     if (message instanceof ManagerMessage.NodeRemoved removed) {
       throw new ManagerFailure.Removed(removed.fence());
     }
-    events.told(session, message);
+    events.told(session, table.complete(message));
   }
 
   private void beat(Session session) {

@@ -4,6 +4,7 @@ import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.network.NetworkTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,11 @@ import java.util.Optional;
 public interface SessionEvents {
   /** How this node introduces itself now; empty while it cannot. */
   Optional<AgentMessage.Hello> hello();
+
+  /** The network table that this node has, however old. */
+  default NetworkTable heldTable() {
+    return NetworkTable.EMPTY;
+  }
 
   /** What the next heartbeat says. */
   AgentMessage.Heartbeat heartbeat();

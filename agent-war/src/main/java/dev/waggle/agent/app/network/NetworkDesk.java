@@ -248,6 +248,11 @@ public final class NetworkDesk {
     return wish.told().or(() -> kept).filter(site -> !wish.ends(site.self()));
   }
 
+  /** The rows of {@link #known}; none if there is no table. */
+  public NetworkTable heldTable() {
+    return known().map(Site::table).orElse(NetworkTable.EMPTY);
+  }
+
   /** The leader's table, if one has come to this process for this membership. */
   synchronized Optional<Site> told() {
     return wish.told().filter(site -> !wish.ends(site.self()));

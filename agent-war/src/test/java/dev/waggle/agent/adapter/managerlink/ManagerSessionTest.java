@@ -14,8 +14,15 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.node.Packing;
+import dev.waggle.testing.NetworkFixtures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +96,37 @@ class ManagerSessionTest {
     eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(2));
     assertThat(manager.hellos.get(0).processId()).isEqualTo("p1");
     assertThat(manager.heartbeats.get(0)).isEqualTo(events.heartbeat());
+  }
+
+  @Test
+  void what_a_packed_table_leaves_out_comes_from_the_offered_one_and_only_once() throws Exception {
+    List<MemberRow> rows =
+        IntStream.range(0, OfferedTable.LEAST_ROWS)
+            .mapToObj(i -> NetworkFixtures.guest(i, new NetworkId("n".repeat(25)), "10.0.0." + i))
+            .toList();
+    NetworkTable offered =
+        NetworkTable.EMPTY.changed(NetworkTable.EMPTY.withMembers(rows), List.of());
+    NetworkTable wanted = offered.changed(NetworkTable.EMPTY, List.of(rows.get(7).id()));
+    List<Integer> kept = TableDigest.of(wanted).sameBuckets(TableDigest.of(offered));
+    NetworkTable rest = TableDigest.rowsIn(wanted, List.of(TableDigest.bucket(rows.get(7).id())));
+    ManagerMessage partial =
+        new ManagerMessage.Networks(fence(1, 2), true, rest, List.of(), kept, false);
+    events.table = offered;
+    TestManager manager = manager('a');
+    sessionWith(manager.address());
+    eventually(() -> assertThat(events.opened).hasSize(1));
+    events.table = NetworkTable.EMPTY;
+
+    manager.say(Packing.pack(EngineJson.log().toJsonBytes(partial, ManagerMessage.class)));
+    manager.say(partial);
+
+    eventually(() -> assertThat(events.opened).hasSize(2));
+    assertThat(manager.hellos)
+        .map(AgentMessage.Hello::table)
+        .containsExactly(Optional.of(TableDigest.of(offered)), Optional.empty());
+    assertThat(events.told)
+        .filteredOn(ManagerMessage.Networks.class::isInstance)
+        .containsExactly(new ManagerMessage.Networks(fence(1, 2), true, wanted, List.of()));
   }
 
   @Test
@@ -393,6 +432,12 @@ class ManagerSessionTest {
     private final AtomicBoolean removed = new AtomicBoolean();
     private final AtomicInteger refusals = new AtomicInteger();
     private final AtomicInteger faults = new AtomicInteger();
+    private volatile NetworkTable table = NetworkTable.EMPTY;
+
+    @Override
+    public NetworkTable heldTable() {
+      return table;
+    }
 
     @Override
     public Optional<AgentMessage.Hello> hello() {

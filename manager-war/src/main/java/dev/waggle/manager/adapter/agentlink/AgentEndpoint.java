@@ -14,22 +14,18 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import jakarta.inject.Inject;
-import jakarta.servlet.AsyncContext;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.Optional;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * The agents' sessions over HTTP: opening one, its assignment stream, statuses; heartbeats are
- * taken by the gate. Requests wait without a thread; answers are written by a few threads of this
+ * The agents' sessions over HTTP: opening one, and statuses; heartbeats and the assignment stream
+ * are the gate's. Requests wait without a thread; answers are written by a few threads of this
  * class.
  */
 @WebServlet(urlPatterns = Paths.AGENT + "/*", asyncSupported = true)
@@ -44,7 +40,6 @@ public final class AgentEndpoint extends HttpServlet {
 
   private final transient AgentDesk desk;
   private final transient Writers writers;
-  private final transient Set<EventStream> streams = Collections.newSetFromMap(new WeakHashMap<>());
 
   @Inject
   public AgentEndpoint(AgentDesk desk) {
@@ -52,14 +47,8 @@ public final class AgentEndpoint extends HttpServlet {
     this.writers = new Writers(System::nanoTime);
   }
 
-  /**
-   * A server that lives on would keep an open stream's connection, and this application with it.
-   */
   @Override
   public void destroy() {
-    synchronized (streams) {
-      streams.forEach(EventStream::close);
-    }
     writers.end();
   }
 
@@ -141,41 +130,10 @@ public final class AgentEndpoint extends HttpServlet {
   @Override
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
-    Optional<NodeId> node = caller(request);
-    String[] path = path(request);
-    if (node.isEmpty()) {
+    if (caller(request).isEmpty()) {
       Answers.fail(response, 403, NOT_A_NODE);
-      return;
-    }
-    Optional<SessionId> session = session(path);
-    if (session.isEmpty() || !path[2].equals(Paths.ASSIGNMENTS)) {
+    } else {
       Answers.fail(response, 404, "page not found");
-      return;
-    }
-    AsyncContext async = request.startAsync();
-    async.setTimeout(0);
-    EventStream stream = new EventStream(async, writers);
-    synchronized (streams) {
-      streams.add(stream);
-    }
-    desk.stream(
-        node.get(), session.get(), stream, known -> soon(() -> began(async, stream, known)));
-  }
-
-  private static void began(AsyncContext async, EventStream stream, boolean known) {
-    HttpServletResponse response = (HttpServletResponse) async.getResponse();
-    if (known) {
-      response.setContentType("text/event-stream");
-      response.setHeader("Cache-Control", "no-store");
-      stream.begin();
-      return;
-    }
-    try {
-      Answers.noSession(response);
-    } catch (IOException e) {
-      // The agent has gone.
-    } finally {
-      async.complete();
     }
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.access.Trust;
+import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
@@ -66,6 +67,7 @@ public final class Gate implements AutoCloseable {
   private final NodeCalls calls;
   private final KnownNetworks networks = new KnownNetworks();
   private final ViewStreams views = new ViewStreams();
+  private final AssignmentStreams assignments;
   private volatile Optional<SharedSocket> socketForContainers = Optional.empty();
   private Optional<SocketListener> localListener = Optional.empty();
   private Optional<SocketListener> containersListener = Optional.empty();
@@ -96,6 +98,7 @@ public final class Gate implements AutoCloseable {
     enginePing = new EnginePing(config.engine(), io.next(), ENGINE_PERIOD);
     calls = new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL);
     Dialer dialer = new Dialer(config.server(), config.clientTls());
+    assignments = new AssignmentStreams(config.assignments());
     Backends backends =
         new Backends(
             config.server()::port,
@@ -123,6 +126,7 @@ public final class Gate implements AutoCloseable {
                 config.events(),
                 views,
                 config.heartbeats(),
+                assignments,
                 limits,
                 calls,
                 networks,
@@ -331,6 +335,7 @@ public final class Gate implements AutoCloseable {
     closeConsole();
     closeCluster();
     views.close();
+    assignments.close();
     enginePing.close();
     context.backends().leaderChanges().close();
     accepting.shutdownGracefully(0, 2, TimeUnit.SECONDS);

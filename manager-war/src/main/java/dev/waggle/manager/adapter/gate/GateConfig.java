@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.gate.access.Managers;
 import dev.waggle.manager.adapter.gate.access.People;
+import dev.waggle.manager.adapter.gate.agents.Assignments;
 import dev.waggle.manager.adapter.gate.agents.Heartbeats;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.EngineAddress;
@@ -23,6 +24,7 @@ import javax.net.ssl.SSLContext;
  * @param leaders who leads
  * @param managers whose manager's certificate still counts, asked for each request
  * @param heartbeats who takes those of the nodes
+ * @param assignments who writes to the nodes' streams
  * @param events what the streams of events read
  * @param serverTls the node's certificate, and the CA that clients' certificates are checked
  *     against; empty before the node has one
@@ -39,6 +41,7 @@ public record GateConfig(
     LeaderView leaders,
     Managers managers,
     Heartbeats heartbeats,
+    Assignments assignments,
     EventSources events,
     Supplier<Optional<SSLContext>> serverTls,
     Supplier<Optional<SSLContext>> clientTls,

@@ -4,6 +4,7 @@ import static dev.waggle.manager.adapter.gate.handler.HandlerTable.Row.engine;
 import static dev.waggle.manager.adapter.gate.handler.HandlerTable.Row.swarm;
 
 import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
 import dev.waggle.manager.adapter.gate.agents.CallOffer;
 import dev.waggle.manager.adapter.gate.agents.ContainerSearch;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatHandler;
@@ -65,6 +66,7 @@ final class Handlers {
       EventSources events,
       ViewStreams views,
       Heartbeats heartbeats,
+      AssignmentStreams assignments,
       GateLimits limits,
       NodeCalls calls,
       KnownNetworks networks,
@@ -77,6 +79,7 @@ final class Handlers {
             swarm(
                 "POST " + Paths.SESSION + "/*/" + Paths.HEARTBEAT,
                 new HeartbeatHandler(heartbeats)),
+            swarm("GET " + Paths.SESSION + "/*/" + Paths.ASSIGNMENTS, assignments),
             swarm("GET " + Paths.CALL, new CallOffer(calls)),
             swarm("GET /services/*/logs", new LogRequest(calls)),
             swarm("GET /tasks/*/logs", new LogRequest(calls)),

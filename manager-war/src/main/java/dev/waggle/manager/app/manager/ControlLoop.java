@@ -22,6 +22,7 @@ import dev.waggle.manager.core.engine.ControlLimits;
 import dev.waggle.manager.core.engine.Leader;
 import dev.waggle.manager.core.engine.Proposal;
 import dev.waggle.manager.core.monitor.Durations;
+import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
@@ -52,6 +53,7 @@ final class ControlLoop implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ControlLoop.class.getName());
   private static final long MAX_WAIT_MILLIS = 1_000;
   private static final int BATCH = 1_024;
+  private static final int MOST_UNAWAITED = 16_384;
 
   /** What failed may fail again until another manager leads: not thousands of times a second. */
   private static final long AFTER_FAULT_MILLIS = 100;
@@ -81,6 +83,7 @@ final class ControlLoop implements AutoCloseable {
   private volatile long lastTurnNanos;
   private volatile Durations commits = Durations.NONE;
   private final AtomicLong failedProposals = new AtomicLong();
+  private volatile boolean isLarge;
   private volatile boolean closed;
 
   /**
@@ -209,9 +212,18 @@ final class ControlLoop implements AutoCloseable {
     return answer;
   }
 
+  /**
+   * In a large swarm it is answered at once. A round may take seconds there, and each agent whose
+   * heartbeat timed out would dial anew. An agent without a session learns that from its stream.
+   */
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
-    post(() -> answer.accept(leader.heartbeat(node, session, beat, clock.millis())));
+    if (isLarge && events.size() < MOST_UNAWAITED) {
+      post(() -> leader.heartbeat(node, session, beat, clock.millis()));
+      answer.accept(Dispatcher.Heard.GOES_ON);
+    } else {
+      post(() -> answer.accept(leader.heartbeat(node, session, beat, clock.millis())));
+    }
   }
 
   void stream(NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer) {
@@ -252,6 +264,7 @@ final class ControlLoop implements AutoCloseable {
       leader.heardByLog(peers.heardByLog(), processMillis, clock.millis());
     }
     shown = leader.shown();
+    isLarge = leader.state().nodes().size() > Pace.FEW_NODES;
     highestEpoch = leader.highestEpoch();
     lastTurnMillis = clock.millis();
     lastTurnNanos = nanoTime.getAsLong();

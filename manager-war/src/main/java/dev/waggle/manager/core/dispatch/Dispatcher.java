@@ -8,6 +8,7 @@ import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
@@ -15,6 +16,7 @@ import dev.waggle.manager.core.decision.SoftState;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.nettable.Lapses;
 import dev.waggle.manager.core.nettable.NodeReports;
+import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -26,11 +28,13 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.spec.Availability;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The leader's side of all sessions, and the decider that writes which nodes are Down. Touched by
@@ -41,6 +45,8 @@ import java.util.SortedMap;
  * and only what they change is ever written.
  */
 public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience {
+  private static final int SHOWN_PER_MILLI = 2;
+
   private final NodeId me;
   private final Sessions sessions = new Sessions();
   private final NodeLiveness liveness = new NodeLiveness();
@@ -48,6 +54,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private final WriteBudget budget = new WriteBudget();
   private final HalfAlive halfAlive = new HalfAlive(sessions, liveness);
   private final RejoinBarrier barrier = new RejoinBarrier();
+  private final Map<NodeId, TableDigest> heldTables = new HashMap<>();
+  private final Pace showing = new Pace();
+  private SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
   private long term;
   private long termSinceMillis;
   private long nowMillis;
@@ -107,6 +116,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       NodeRegistration.register(draft, node.get(), hello, address, context);
       SessionId id = new SessionId(context.freshId());
       reports.forget(hello.nodeId());
+      heldTables.remove(hello.nodeId());
+      hello.table().ifPresent(held -> heldTables.put(hello.nodeId(), held));
       halfAlive.opened(draft.state(), node.get(), context.clusterMillis());
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
       liveness.heard(hello.nodeId(), context.clusterMillis());
@@ -210,6 +221,11 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return goesOn ? Heard.GOES_ON : Heard.TOO_FAR_BEHIND;
   }
 
+  /** The digest that opened the node's session. Only the session's first table may rely on it. */
+  Optional<TableDigest> takeHeldTable(NodeId node) {
+    return Optional.ofNullable(heldTables.remove(node));
+  }
+
   /** The agent hung up; that alone says nothing about the node. */
   public void closed(NodeId node, SessionId session) {
     sessions.close(node, session);
@@ -300,6 +316,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   public void newTerm(ClusterState state, long clusterMillis) {
     sessions.clear();
     reports.clear();
+    heldTables.clear();
+    showing.clear();
     liveness.clear();
     halfAlive.newTerm(state, clusterMillis);
     termSinceMillis = clusterMillis;
@@ -386,7 +404,13 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    * term, or not ready by their own word.
    */
   public SortedMap<NodeId, ShownStatus> shown(ClusterState state) {
-    return new ShownNodes(sessions, liveness, reports, halfAlive, termSinceMillis, nowMillis)
-        .of(state);
+    if (showing.allows(nowMillis)) {
+      shown =
+          new ShownNodes(sessions, liveness, reports, halfAlive, termSinceMillis, nowMillis)
+              .of(state);
+      int nodes = state.nodes().size();
+      showing.rest(nodes, nodes / SHOWN_PER_MILLI, nowMillis);
+    }
+    return shown;
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -42,12 +43,14 @@ final class NodeLiveness {
   private static final long LEARNING_EVERY = 15_000;
   // Steps come by the thousand under load; nobody's silence is measured that finely.
   private static final long JUDGED_EVERY = 50;
+  private static final int JUDGED_PER_MILLI = 4;
 
   private final SortedMap<NodeId, Watch> watches = new TreeMap<>();
   private final List<ProbeRequest> requests = new ArrayList<>();
   private final SortedMap<NodeId, String> gone = new TreeMap<>();
   private final SortedSet<NodeId> learned = new TreeSet<>();
   private final SortedSet<NodeId> starting = new TreeSet<>();
+  private final Pace pace = new Pace();
   private Optional<NodeId> me = Optional.empty();
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
@@ -58,6 +61,7 @@ final class NodeLiveness {
 
   void clear() {
     watches.clear();
+    pace.clear();
     requests.clear();
     gone.clear();
     learned.clear();
@@ -92,6 +96,9 @@ final class NodeLiveness {
         && nowMillis - judgedMillis.getAsLong() < JUDGED_EVERY) {
       return false;
     }
+    if (!pace.allows(nowMillis)) {
+      return false;
+    }
     heardOfProbe = false;
     judgedMillis = OptionalLong.of(nowMillis);
     me = Optional.of(leader);
@@ -105,6 +112,8 @@ final class NodeLiveness {
     }
     watchAll(state, nowMillis);
     judge(state, nowMillis);
+    long rest = Math.min(watches.size() / JUDGED_PER_MILLI, timeouts.beat() / 2);
+    pace.rest(watches.size(), rest, nowMillis);
     return late;
   }
 
@@ -304,6 +313,8 @@ final class NodeLiveness {
 
   /** When to look again: every beat while there is anybody to look at. */
   long nextTickMillis() {
-    return watches.isEmpty() ? Long.MAX_VALUE : expectedMillis.orElse(Long.MAX_VALUE);
+    return watches.isEmpty()
+        ? Long.MAX_VALUE
+        : Math.min(pace.nextMillis(), expectedMillis.orElse(Long.MAX_VALUE));
   }
 }

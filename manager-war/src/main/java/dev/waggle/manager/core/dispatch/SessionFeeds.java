@@ -4,6 +4,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
@@ -22,6 +23,7 @@ import java.util.TreeSet;
 /**
  * The open assignment streams of one manager. Confined to the control thread. Between two sends it
  * collects whom the applied entries concern, so that an entry costs nothing for all other nodes.
+ * What has to visit every stream is done in sweeps, at a {@link Pace}.
  */
 public final class SessionFeeds {
   private static final long KEEP_ALIVE_MILLIS = 1_000;
@@ -31,12 +33,21 @@ public final class SessionFeeds {
    */
   private static final int RENEWING = 30;
 
+  private static final int SWEPT_PER_MILLI = 10;
+
+  /** A table of so many rows may take seconds to reach all nodes. */
+  private static final int LARGE_TABLE = 1_000;
+
+  private static final long LARGE_TABLE_MILLIS = 20_000;
+
+  private final Pace sweeps = new Pace();
   private final Dispatcher dispatcher;
   private final TableFeeds tables;
   private final SortedMap<NodeId, Open> open = new TreeMap<>();
   private final SortedSet<NodeId> concerned = new TreeSet<>();
   private boolean nodesMayDiffer;
   private long term;
+  private long keepAliveMillis = Long.MAX_VALUE;
 
   /** One session's stream, and what it has been told. */
   private static final class Open {
@@ -48,6 +59,11 @@ public final class SessionFeeds {
     private Optional<Role> role = Optional.empty();
     private Optional<String> trust = Optional.empty();
     private long sentMillis;
+
+    /** Of the last assignments before a large table, which holds up the later ones until then. */
+    private long sequenceBeforeTable;
+
+    private long heldUpUntilMillis = Long.MIN_VALUE;
 
     Open(SessionId session, Stream stream, AssignmentFeed feed) {
       this.session = session;
@@ -72,8 +88,7 @@ public final class SessionFeeds {
   public void applied(Applied entry) {
     tables.applied(entry);
     List<ClusterEvent> events = entry.events();
-    concerned.addAll(AssignmentPlanner.concerned(events));
-    concerned.retainAll(open.keySet());
+    AssignmentPlanner.concerned(events).stream().filter(open::containsKey).forEach(concerned::add);
     if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
       concerned.addAll(open.keySet()); // it may be in a new life
       nodesMayDiffer = true; // or at another step of a root rotation
@@ -94,16 +109,19 @@ public final class SessionFeeds {
     close(node);
     Open opened = new Open(session, stream, new AssignmentFeed(node, term));
     open.put(node, opened);
-    tables.opened(node);
+    tables.opened(node, dispatcher.takeHeldTable(node));
     nodesMayDiffer = true;
     concerned.add(node);
     deliver(node, opened, opened.feed.first(state), nowMillis);
   }
 
-  /** Sequence of the last message to the node; 0 without a stream. */
-  public long sequence(NodeId node) {
+  /** Sequence of the last message that should have reached the node; 0 without a stream. */
+  public long sequence(NodeId node, long nowMillis) {
     Open found = open.get(node);
-    return found == null ? 0 : found.feed.sequence();
+    if (found == null) {
+      return 0;
+    }
+    return nowMillis < found.heldUpUntilMillis ? found.sequenceBeforeTable : found.feed.sequence();
   }
 
   /** The agent names other nodes of which its engine has containers. */
@@ -117,11 +135,23 @@ public final class SessionFeeds {
 
   /** Tells each session what is new in the state, or that the stream lives. */
   public void send(ClusterState state, long nowMillis) {
-    endStreamsWithoutSession();
+    boolean isSweepDue = sweeps.allows(nowMillis);
+    if (isSweepDue) {
+      endStreamsWithoutSession();
+    }
     for (NodeId node : concerned) {
-      Optional.ofNullable(open.get(node)).ifPresent(stream -> news(node, stream, state, nowMillis));
+      Optional.ofNullable(open.get(node))
+          .filter(stream -> dispatcher.isCurrent(node, stream.session))
+          .ifPresent(stream -> news(node, stream, state, nowMillis));
     }
     concerned.clear();
+    if (isSweepDue) {
+      sweep(state, nowMillis);
+      sweeps.rest(open.size(), open.size() / SWEPT_PER_MILLI, nowMillis);
+    }
+  }
+
+  private void sweep(ClusterState state, long nowMillis) {
     if (nodesMayDiffer) {
       nodesMayDiffer = false;
       managers(AssignmentPlanner.managers(state), nowMillis);
@@ -139,8 +169,16 @@ public final class SessionFeeds {
   private void networks(ClusterState state, long nowMillis) {
     for (TableFeeds.Delivery news :
         tables.news(state, AssignmentPlanner.fence(state, term), nowMillis)) {
-      Optional.ofNullable(open.get(news.node()))
-          .ifPresent(stream -> deliver(news.node(), stream, news.message(), nowMillis));
+      for (NodeId node : news.nodes()) {
+        Open stream = open.get(node);
+        if (stream != null) {
+          if (news.rows() >= LARGE_TABLE) {
+            stream.sequenceBeforeTable = sequence(node, nowMillis);
+            stream.heldUpUntilMillis = nowMillis + LARGE_TABLE_MILLIS;
+          }
+          deliver(node, stream, news.message(), nowMillis);
+        }
+      }
     }
   }
 
@@ -213,14 +251,17 @@ public final class SessionFeeds {
       Optional.ofNullable(open.get(node))
           .ifPresent(stream -> deliver(node, stream, stream.feed.keepAlive(), nowMillis));
     }
+    keepAliveMillis =
+        open.values().stream()
+            .mapToLong(stream -> stream.sentMillis + KEEP_ALIVE_MILLIS)
+            .min()
+            .orElse(Long.MAX_VALUE);
   }
 
-  /** When the next stream has had nothing for a second; {@link Long#MAX_VALUE} without streams. */
-  public long nextKeepAliveMillis() {
-    return open.values().stream()
-        .mapToLong(stream -> stream.sentMillis + KEEP_ALIVE_MILLIS)
-        .min()
-        .orElse(Long.MAX_VALUE);
+  /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} without streams. */
+  public long nextMillis() {
+    long owed = sweeps.nextMillis();
+    return owed < Long.MAX_VALUE ? owed : Math.min(keepAliveMillis, tables.nextMillis());
   }
 
   private void deliver(NodeId node, Open stream, ManagerMessage message, long nowMillis) {
@@ -241,6 +282,8 @@ public final class SessionFeeds {
     open.values().forEach(stream -> stream.stream.close());
     open.keySet().forEach(tables::closed);
     open.clear();
+    sweeps.clear();
+    keepAliveMillis = Long.MAX_VALUE;
     concerned.clear();
   }
 }

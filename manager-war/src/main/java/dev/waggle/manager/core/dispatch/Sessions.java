@@ -4,6 +4,8 @@ import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.model.id.NodeId;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,9 @@ final class Sessions {
    */
   private static final long ONE_BEAT_MILLIS = 900;
 
-  private final SortedMap<NodeId, Session> byNode = new TreeMap<>();
+  /** In the order in which they were last heard. */
+  private final Map<NodeId, Session> byNode = new LinkedHashMap<>();
+
   private final SortedMap<NodeId, Long> claimed = new TreeMap<>();
   private long highestEpoch;
 
@@ -71,6 +75,7 @@ final class Sessions {
   }
 
   void open(NodeId node, SessionId id, String processId, long nowMillis) {
+    byNode.remove(node);
     byNode.put(
         node,
         new Session(
@@ -97,12 +102,12 @@ final class Sessions {
     int behind = isBehind ? session.behind() + (counts ? 1 : 0) : 0;
     Optional<String> reason =
         beat.refused().map(Sessions::ahead).or(() -> beat.notReady().map(Brief::text));
-    byNode.put(node, session.heard(nowMillis, behind, reason, beat));
-    if (behind < (beat.sequence() == 0 ? BEATS_BEFORE_THE_FIRST : BEATS_BEHIND)) {
-      return true;
-    }
     byNode.remove(node);
-    return false;
+    if (behind >= (beat.sequence() == 0 ? BEATS_BEFORE_THE_FIRST : BEATS_BEHIND)) {
+      return false;
+    }
+    byNode.put(node, session.heard(nowMillis, behind, reason, beat));
+    return true;
   }
 
   private static String ahead(Object fence) {
@@ -122,7 +127,10 @@ final class Sessions {
 
   /** Ends the sessions that were not heard of since {@code sinceMillis}. */
   void expire(long sinceMillis) {
-    byNode.values().removeIf(session -> session.heardMillis() <= sinceMillis);
+    Iterator<Session> oldest = byNode.values().iterator();
+    while (oldest.hasNext() && oldest.next().heardMillis() <= sinceMillis) {
+      oldest.remove();
+    }
   }
 
   /** After a pause of this process nobody is blamed for what it did not hear. */
@@ -151,10 +159,9 @@ final class Sessions {
 
   /** When the next session would end. */
   long nextExpiry(long lateMillis) {
-    return byNode.values().stream().mapToLong(Session::heardMillis).min().stream()
-        .map(heard -> heard + lateMillis)
-        .findFirst()
-        .orElse(Long.MAX_VALUE);
+    return byNode.isEmpty()
+        ? Long.MAX_VALUE
+        : byNode.values().iterator().next().heardMillis() + lateMillis;
   }
 
   Map<NodeId, SessionId> open() {

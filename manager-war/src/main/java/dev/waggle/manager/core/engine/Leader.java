@@ -103,8 +103,7 @@ public final class Leader {
         dispatcher.takeProbes(),
         plane.reasonToStepDown(now),
         listens,
-        Math.min(
-            plane.nextDeadlineMillis(), Math.min(nextListenMillis, feeds.nextKeepAliveMillis())));
+        Math.min(plane.nextDeadlineMillis(), Math.min(nextListenMillis, feeds.nextMillis())));
   }
 
   // --- the log
@@ -219,7 +218,7 @@ public final class Leader {
       return Dispatcher.Heard.NO_SESSION;
     }
     feeds.beside(node, beat.beside());
-    return dispatcher.heartbeat(node, session, beat, feeds.sequence(node), nowMillis);
+    return dispatcher.heartbeat(node, session, beat, feeds.sequence(node, nowMillis), nowMillis);
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +49,7 @@ final class SwarmTable {
   private final Map<NodeId, Map<NetworkId, Integer>> present = new HashMap<>();
 
   private final Map<String, List<NodeId>> machines = new HashMap<>();
+  private final SortedMap<NodeId, SortedMap<String, Leaving>> leaving = new TreeMap<>();
 
   private final Set<TaskId> dueTasks = new HashSet<>();
   private final Set<ServiceId> dueServices = new HashSet<>();
@@ -57,6 +61,14 @@ final class SwarmTable {
   private Set<NodeId> silent = Set.of();
   private boolean guestsDue;
   private int linkMtu;
+  private long index;
+
+  /**
+   * A member that is to stop.
+   *
+   * @param since the index of the first table that says so
+   */
+  record Leaving(MemberRow row, long since) {}
 
   /** Has its rows after the first {@link #follow}. */
   SwarmTable(ClusterState state) {
@@ -95,6 +107,7 @@ final class SwarmTable {
    * @param nowSilent the nodes whose machines do not answer
    */
   boolean follow(ClusterState state, Set<NodeId> nowSilent) {
+    index = state.appliedIndex();
     if (!silent.equals(nowSilent)) {
       dueNodes.addAll(silent);
       dueNodes.addAll(nowSilent);
@@ -172,7 +185,27 @@ final class SwarmTable {
 
   private void member(String id, Optional<MemberRow> row) {
     row.ifPresent(now -> count(now, 1));
-    members.set(id, row).ifPresent(before -> count(before, -1));
+    Optional<MemberRow> before = members.set(id, row);
+    before.ifPresent(was -> count(was, -1));
+    long since = before.flatMap(this::forgetLeaving).map(Leaving::since).orElse(index);
+    row.filter(now -> now.duty() == MemberRow.Duty.LEAVING)
+        .ifPresent(
+            now ->
+                leaving
+                    .computeIfAbsent(now.node(), node -> new TreeMap<>())
+                    .put(id, new Leaving(now, since)));
+  }
+
+  private Optional<Leaving> forgetLeaving(MemberRow member) {
+    SortedMap<String, Leaving> ofNode = leaving.get(member.node());
+    if (ofNode == null) {
+      return Optional.empty();
+    }
+    Optional<Leaving> known = Optional.ofNullable(ofNode.remove(member.id()));
+    if (ofNode.isEmpty()) {
+      leaving.remove(member.node());
+    }
+    return known;
   }
 
   private void count(MemberRow member, int more) {
@@ -196,8 +229,30 @@ final class SwarmTable {
     return all;
   }
 
+  /** By node and by their ids, the members that leave. */
+  SortedMap<NodeId, SortedMap<String, Leaving>> leaving() {
+    return leaving;
+  }
+
+  /** See {@link RowSet#whole}. */
+  NetworkTable whole(Set<NetworkId> has, Set<Integer> leftOut) {
+    return new NetworkTable(
+        nodes.whole(has, leftOut),
+        networks.whole(has, leftOut),
+        services.whole(has, leftOut),
+        members.whole(has, leftOut),
+        localNetworks.whole(has, leftOut));
+  }
+
+  /** Of the table of a node with these networks. */
+  TableDigest digest(Set<NetworkId> has) {
+    long[] sums = new long[TableDigest.BUCKETS];
+    kinds.forEach(kind -> kind.addHashes(has, sums));
+    return TableDigest.of(sums);
+  }
+
   /** See {@link RowSet#news}. */
-  NetworkTable news(Optional<Set<NetworkId>> had, Set<NetworkId> has, List<String> removed) {
+  NetworkTable news(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
     return new NetworkTable(
         nodes.news(had, has, removed),
         networks.news(had, has, removed),

@@ -1,54 +1,78 @@
 package dev.waggle.manager.core.nettable;
 
 import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.ManagerMessage.Networks;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.manager.core.nettable.SwarmTable.Leaving;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.id.NodeId;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** What one stream has been told of the network table. */
 final class TableFeed {
-  private final NodeId node;
+  private final Optional<TableDigest> held;
 
-  /** For each member that leaves, the index of the message that told it. */
-  private final Map<String, Long> leavingSince = new HashMap<>();
+  /** The node's own leaving members of which it was told that they are drained. */
+  private final Set<String> drained = new HashSet<>();
 
-  private final SortedMap<String, MemberRow> undrained = new TreeMap<>();
   private Optional<Set<NetworkId>> networks = Optional.empty();
   private long wholeIndex = Long.MAX_VALUE;
   private long sentIndex;
 
-  TableFeed(NodeId node) {
-    this.node = node;
+  /**
+   * @param held the digest of the table that the node has
+   */
+  TableFeed(Optional<TableDigest> held) {
+    this.held = held;
   }
 
-  /** The whole at first, then what has changed; empty if nothing has. */
-  Optional<ManagerMessage> next(SwarmTable table, Fence fence) {
-    boolean whole = networks.isEmpty();
-    Set<NetworkId> now = table.networksOf(node);
-    List<String> removed = new ArrayList<>();
-    NetworkTable put = table.news(networks, now, removed);
+  /**
+   * The whole at first, then what has changed; empty if nothing has.
+   *
+   * @param now the node's networks
+   * @param leaving its own leaving members, by their ids
+   */
+  Optional<Networks> next(TableNews news, Set<NetworkId> now, Map<String, Leaving> leaving) {
+    Optional<Networks> message =
+        networks.isEmpty() ? Optional.of(news.whole(now, held)) : news.change(networks.get(), now);
     networks = Optional.of(now);
-    removed.forEach(leavingSince::remove);
-    removed.forEach(undrained::remove);
-    List<MemberRow> members = put.members().stream().map(row -> noted(row, fence.index())).toList();
-    if (!whole && removed.isEmpty() && put.equals(NetworkTable.EMPTY)) {
-      return Optional.empty();
+    drained.retainAll(leaving.keySet());
+    if (message.isPresent()) {
+      sentIndex = message.get().fence().index();
+      wholeIndex = Math.min(wholeIndex, sentIndex);
     }
-    wholeIndex = Math.min(wholeIndex, fence.index());
-    sentIndex = fence.index();
-    return Optional.of(
-        new ManagerMessage.Networks(fence, whole, put.withMembers(members), removed));
+    return message.map(this::withDrained);
+  }
+
+  /** A member stays drained when its row changes. Only then a node gets a message of its own. */
+  private Networks withDrained(Networks shared) {
+    List<MemberRow> rows = shared.put().members();
+    if (drained.isEmpty() || rows.stream().noneMatch(row -> drained.contains(row.id()))) {
+      return shared;
+    }
+    List<MemberRow> own =
+        rows.stream()
+            .map(row -> drained.contains(row.id()) ? row.withDuty(MemberRow.Duty.DRAINED) : row)
+            .toList();
+    return new Networks(
+        shared.fence(),
+        shared.whole(),
+        shared.put().withMembers(own),
+        shared.removed(),
+        shared.kept(),
+        shared.unhurried());
+  }
+
+  /** Those that the node was last told. */
+  Set<NetworkId> networks() {
+    return networks.orElse(Set.of());
   }
 
   /** Whether the table of that index is one of this stream. */
@@ -61,46 +85,17 @@ final class TableFeed {
     return applied >= sentIndex;
   }
 
-  private MemberRow noted(MemberRow row, long index) {
-    if (row.duty() != MemberRow.Duty.LEAVING) {
-      leavingSince.remove(row.id());
-      undrained.remove(row.id());
-      return row;
-    }
-    boolean isNews = leavingSince.putIfAbsent(row.id(), index) == null;
-    if (row.node().equals(node)) {
-      if (!isNews && !undrained.containsKey(row.id())) {
-        return row.withDuty(MemberRow.Duty.DRAINED);
-      }
-      undrained.put(row.id(), row);
-    }
-    return row;
-  }
-
-  /**
-   * Whether the node, with the table of that index in effect, may still send the member new
-   * traffic.
-   */
-  boolean mayBalanceTo(String member, long applied) {
-    return leavingSince.getOrDefault(member, Long.MIN_VALUE) > applied;
-  }
-
-  boolean hasUndrained() {
-    return !undrained.isEmpty();
-  }
-
-  /** Tells of the node's own members that are drained now, each once. */
-  Optional<ManagerMessage> drained(Predicate<String> isDrained, Fence fence) {
+  /** Tells of the node's own leaving members that are drained now, each once. */
+  Optional<Networks> drained(
+      Collection<Leaving> leaving, Predicate<Leaving> isDrained, Fence fence) {
     List<MemberRow> rows =
-        undrained.values().stream()
-            .filter(row -> isDrained.test(row.id()))
-            .map(row -> row.withDuty(MemberRow.Duty.DRAINED))
+        leaving.stream()
+            .filter(one -> !drained.contains(one.row().id()) && isDrained.test(one))
+            .map(one -> one.row().withDuty(MemberRow.Duty.DRAINED))
             .toList();
-    rows.forEach(row -> undrained.remove(row.id()));
+    rows.forEach(row -> drained.add(row.id()));
     return rows.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new ManagerMessage.Networks(
-                fence, false, NetworkTable.EMPTY.withMembers(rows), List.of()));
+        : Optional.of(new Networks(fence, false, NetworkTable.EMPTY.withMembers(rows), List.of()));
   }
 }

@@ -1,32 +1,54 @@
 package dev.waggle.manager.core.nettable;
 
 import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.manager.core.nettable.SwarmTable.Leaving;
 import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Tells the network table to each stream whose node reports on networks. Confined to the control
  * thread.
+ *
+ * <p>The table advances in steps. In a large swarm a step is followed by a rest that grows with
+ * what it has sent, and what changes meanwhile goes into one message. Nothing is sent or confirmed
+ * between steps, because a message says that the node has all changes up to its index.
  */
 public final class TableFeeds {
+  private static final int MESSAGES_PER_MILLI = 5;
+  private static final int ROWS_PER_MILLI = 10_000;
+
+  /** A task starts only when its node has its row, and a drain waits five seconds at most. */
+  private static final long LONGEST_REST_MILLIS = 2_000;
+
+  private static final SortedMap<String, Leaving> NONE_LEAVES = Collections.emptySortedMap();
+
+  private final Pace pace = new Pace();
   private final NodeReports reports;
   private final Lapses lapses;
   private final Audience audience;
   private final SortedMap<NodeId, TableFeed> feeds = new TreeMap<>();
-  private final SortedSet<NodeId> unfed = new TreeSet<>();
+
+  /** Streams that have been told nothing, with the digests of the tables that their nodes hold. */
+  private final SortedMap<NodeId, Optional<TableDigest>> unfed = new TreeMap<>();
+
   private Optional<SwarmTable> table = Optional.empty();
   private long epoch;
 
@@ -42,7 +64,16 @@ public final class TableFeeds {
   }
 
   /** A message and whom it is for. */
-  public record Delivery(NodeId node, ManagerMessage message) {}
+  public record Delivery(List<NodeId> nodes, Networks message) {
+    /** How many rows it puts or removes. */
+    public int rows() {
+      NetworkTable put = message.put();
+      return put.nodes().size()
+          + put.services().size()
+          + put.members().size()
+          + message.removed().size();
+    }
+  }
 
   public TableFeeds(NodeReports reports, Lapses lapses, Audience audience) {
     this.reports = reports;
@@ -50,10 +81,14 @@ public final class TableFeeds {
     this.audience = audience;
   }
 
-  /** The node has a new stream, which has been told nothing. */
-  public void opened(NodeId node) {
+  /**
+   * The node has a new stream, which has been told nothing.
+   *
+   * @param held the digest of the table that it has
+   */
+  public void opened(NodeId node, Optional<TableDigest> held) {
     feeds.remove(node);
-    unfed.add(node);
+    unfed.put(node, held);
   }
 
   public void closed(NodeId node) {
@@ -61,6 +96,7 @@ public final class TableFeeds {
     unfed.remove(node);
     if (feeds.isEmpty()) {
       table = Optional.empty();
+      pace.clear();
     }
   }
 
@@ -71,7 +107,7 @@ public final class TableFeeds {
   }
 
   private void beginAnew() {
-    unfed.addAll(feeds.keySet());
+    feeds.keySet().forEach(node -> unfed.put(node, Optional.empty()));
     feeds.clear();
     table = Optional.empty();
   }
@@ -83,15 +119,31 @@ public final class TableFeeds {
 
   /** What is to be sent now, in this order. */
   public List<Delivery> news(ClusterState state, Fence fence, long nowMillis) {
+    if (!pace.allows(nowMillis)) {
+      return List.of();
+    }
+    List<Delivery> news = step(state, fence, nowMillis);
+    long messages = news.stream().mapToLong(one -> one.nodes().size()).sum();
+    long rows = news.stream().mapToLong(one -> (long) one.rows() * one.nodes().size()).sum();
+    long rest = messages / MESSAGES_PER_MILLI + rows / ROWS_PER_MILLI;
+    pace.rest(feeds.size(), Math.min(rest, LONGEST_REST_MILLIS), nowMillis);
+    return news;
+  }
+
+  /** When a step that was put off is due; {@link Long#MAX_VALUE} if none was. */
+  public long nextMillis() {
+    return pace.nextMillis();
+  }
+
+  private List<Delivery> step(ClusterState state, Fence fence, long nowMillis) {
     if (epoch != fence.epoch()) {
       epoch = fence.epoch();
       beginAnew(); // an agent may have refused the table of the swarm's earlier life
     }
-    List<NodeId> fresh = unfed.stream().filter(node -> canBegin(state, node)).toList();
-    for (NodeId node : fresh) {
-      unfed.remove(node);
-      feeds.put(node, new TableFeed(node));
-    }
+    List<NodeId> fresh = unfed.keySet().stream().filter(node -> canBegin(state, node)).toList();
+    fresh.forEach(
+        node -> feeds.put(node, new TableFeed(unfed.getOrDefault(node, Optional.empty()))));
+    fresh.forEach(unfed::remove);
     List<Delivery> news = new ArrayList<>();
     if (feeds.isEmpty()) {
       return news;
@@ -99,19 +151,13 @@ public final class TableFeeds {
     SwarmTable rows = table.orElseGet(() -> new SwarmTable(state));
     table = Optional.of(rows);
     if (rows.follow(state, audience.silent()) || !fresh.isEmpty()) {
-      tell(state, feed -> feed.next(rows, fence), news);
+      tell(state, rows, fence, news);
       rows.told();
     }
     feeds.forEach((node, feed) -> confirm(node, feed, fence, nowMillis));
     lapses.confirmedAll(state, nowMillis);
-    if (feeds.values().stream().anyMatch(TableFeed::hasUndrained) && audience.isSettled(state)) {
-      List<NodeId> balancers = balancers(state);
-      tell(
-          state,
-          feed ->
-              feed.drained(
-                  member -> balancers.stream().allMatch(node -> hasDropped(node, member)), fence),
-          news);
+    if (!rows.leaving().isEmpty() && audience.isSettled(state)) {
+      droppedUpTo(state).ifPresent(dropped -> tellDrained(state, rows, dropped, fence, news));
     }
     return news;
   }
@@ -124,14 +170,44 @@ public final class TableFeeds {
     }
   }
 
-  private void tell(
-      ClusterState state, Function<TableFeed, Optional<ManagerMessage>> what, List<Delivery> news) {
+  private void tell(ClusterState state, SwarmTable rows, Fence fence, List<Delivery> news) {
+    TableNews messages = new TableNews(rows, fence, feeds.size() > Pace.FEW_NODES);
+    IdentityHashMap<Networks, Delivery> shared = new IdentityHashMap<>();
     feeds.forEach(
         (node, feed) -> {
           if (state.nodes().contains(node)) {
-            what.apply(feed).ifPresent(message -> news.add(new Delivery(node, message)));
+            Map<String, Leaving> own = rows.leaving().getOrDefault(node, NONE_LEAVES);
+            feed.next(messages, rows.networksOf(node), own)
+                .map(message -> shared.computeIfAbsent(message, first -> begun(first, news)))
+                .ifPresent(delivery -> delivery.nodes().add(node));
           }
         });
+  }
+
+  private static Delivery begun(Networks message, List<Delivery> news) {
+    Delivery delivery = new Delivery(new ArrayList<>(), message);
+    news.add(delivery);
+    return delivery;
+  }
+
+  private void tellDrained(
+      ClusterState state,
+      SwarmTable rows,
+      Map<NetworkId, Long> dropped,
+      Fence fence,
+      List<Delivery> news) {
+    Predicate<Leaving> isDrained =
+        member ->
+            member.row().addresses().stream()
+                .allMatch(
+                    at -> dropped.getOrDefault(at.network(), Long.MAX_VALUE) >= member.since());
+    rows.leaving()
+        .forEach(
+            (node, own) ->
+                Optional.ofNullable(feeds.get(node))
+                    .filter(feed -> state.nodes().contains(node))
+                    .flatMap(feed -> feed.drained(own.values(), isDrained, fence))
+                    .ifPresent(message -> news.add(new Delivery(List.of(node), message))));
   }
 
   /** A node's very first report is written before, so that it finds itself in its table. */
@@ -156,8 +232,20 @@ public final class TableFeeds {
         .toList();
   }
 
-  private boolean hasDropped(NodeId node, String member) {
-    TableFeed feed = feeds.get(node);
-    return feed != null && !feed.mayBalanceTo(member, reports.applied(node).orElse(0L));
+  /**
+   * For each network, the oldest table in effect on a node that balances on it. Empty while such a
+   * node has been told nothing: it may have any network.
+   */
+  private Optional<Map<NetworkId, Long>> droppedUpTo(ClusterState state) {
+    Map<NetworkId, Long> oldest = new HashMap<>();
+    for (NodeId node : balancers(state)) {
+      TableFeed feed = feeds.get(node);
+      if (feed == null) {
+        return Optional.empty();
+      }
+      long applied = reports.applied(node).orElse(0L);
+      feed.networks().forEach(network -> oldest.merge(network, applied, Math::min));
+    }
+    return Optional.of(oldest);
   }
 }

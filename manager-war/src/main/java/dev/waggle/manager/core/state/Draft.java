@@ -111,8 +111,7 @@ public final class Draft {
   }
 
   private void put(StateBuilder next, Optional<StoredObject> before, StoredObject after) {
-    touch(before);
-    touch(Optional.of(after));
+    touch(before, Optional.of(after));
     next.change(before, Optional.of(after));
     changes.compute(
         ObjectRef.of(after),
@@ -188,8 +187,7 @@ public final class Draft {
 
   /** Mark what an event of an earlier round concerns. */
   public void markDirty(ClusterEvent event) {
-    touch(event.before());
-    touch(event.after());
+    touch(event.before(), event.after());
     events.add(event);
   }
 
@@ -209,6 +207,13 @@ public final class Draft {
   /** Whether more may have changed than the draft can name. */
   public boolean isAboutEverything() {
     return everything;
+  }
+
+  private void touch(Optional<StoredObject> before, Optional<StoredObject> after) {
+    if (!Progress.concernsNobody(working, before, after)) {
+      touch(before);
+      touch(after);
+    }
   }
 
   private void touch(Optional<StoredObject> touched) {

@@ -1,7 +1,6 @@
 package dev.waggle.manager.adapter.agentlink;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
@@ -9,7 +8,6 @@ import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.ManagerMessage.KeepAlive;
 import dev.waggle.dispatch.ManagerMessage.NotLeader;
 import dev.waggle.dispatch.ManagerMessage.SessionStarted;
 import dev.waggle.dispatch.SessionId;
@@ -173,31 +171,6 @@ class AgentEndpointTest {
     assertThat(post("/session", CALLER, new byte[(8 << 20) + 1])).isEqualTo(413);
   }
 
-  @Test
-  void the_stream_of_a_session_carries_what_the_desk_says() throws Exception {
-    desk.streams = true;
-    endpoint.doGet(
-        exchange.request("/session/" + SESSION + "/assignments", CALLER, new byte[0]),
-        exchange.response());
-    await().atMost(Duration.ofSeconds(30)).until(() -> exchange.out().isWanted());
-    exchange.out().becomeReady();
-    await().atMost(Duration.ofSeconds(30)).until(() -> exchange.out().flushed().endsWith("\n\n"));
-
-    assertThat(exchange.status()).isEqualTo(200);
-    assertThat(exchange.out().flushed()).startsWith("data: {");
-    assertThat(exchange.completions()).isZero();
-  }
-
-  @Test
-  void there_is_no_stream_without_a_session() throws Exception {
-    endpoint.doGet(
-        exchange.request("/session/" + SESSION + "/assignments", CALLER, new byte[0]),
-        exchange.response());
-    exchange.completed().get(30, TimeUnit.SECONDS);
-
-    assertThat(exchange.status()).isEqualTo(404);
-  }
-
   /** A desk that answers what it is told to; at first nobody leads. */
   private static final class Desk implements AgentDesk {
     private static final Rejection NO_LEADER =
@@ -206,7 +179,6 @@ class AgentEndpointTest {
     private Optional<ManagerAddress> elsewhere = Optional.empty();
     private CompletableFuture<Verdict<ManagerMessage>> opened = now(Verdict.refused(NO_LEADER));
     private CompletableFuture<Verdict<Integer>> reported = now(Verdict.refused(NO_LEADER));
-    private boolean streams;
 
     @Override
     public Optional<ManagerAddress> elsewhere() {
@@ -226,10 +198,7 @@ class AgentEndpointTest {
 
     @Override
     public void stream(NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer) {
-      answer.accept(streams);
-      if (streams) {
-        stream.offer(new KeepAlive(1));
-      }
+      answer.accept(false);
     }
   }
 }

@@ -80,10 +80,6 @@ final class FakeExchange {
     return response;
   }
 
-  AsyncContext async() {
-    return async;
-  }
-
   Out out() {
     return out;
   }
@@ -110,72 +106,27 @@ final class FakeExchange {
     return status;
   }
 
-  /** An answer's body that takes bytes when it is told to. */
+  /** An answer's body. */
   static final class Out extends ServletOutputStream {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private volatile @Nullable WriteListener listener;
-    private volatile boolean ready;
-    private volatile boolean broken;
-    private volatile String flushed = "";
-
-    void becomeReady() {
-      ready = true;
-      WriteListener told = listener;
-      if (told == null) {
-        throw new AssertionError("nobody wants to write");
-      }
-      try {
-        told.onWritePossible();
-      } catch (IOException e) {
-        throw new AssertionError(e);
-      }
-    }
-
-    void takesNothing() {
-      ready = false;
-    }
-
-    void breaks() {
-      broken = true;
-    }
-
-    /** Whether somebody waits to be told that it takes bytes. */
-    boolean isWanted() {
-      return listener != null;
-    }
 
     String written() {
       return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    String flushed() {
-      return flushed;
-    }
-
     @Override
     public boolean isReady() {
-      return ready;
+      return true;
     }
 
     @Override
     public void setWriteListener(WriteListener wanted) {
-      listener = wanted;
+      throw new AssertionError("an answer is written at once");
     }
 
     @Override
-    public void write(int b) throws IOException {
-      if (broken) {
-        throw new IOException("broken pipe");
-      }
-      if (listener != null && !ready) {
-        throw new AssertionError("written though it was not ready");
-      }
+    public void write(int b) {
       bytes.write(b);
-    }
-
-    @Override
-    public void flush() {
-      flushed = written();
     }
   }
 

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.Routes;
+import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
@@ -35,6 +36,7 @@ public final class TestHandlers {
             new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
             new ViewStreams(),
             (node, session, beat, answer) -> {},
+            new AssignmentStreams((node, session, stream, answer) -> {}),
             GateLimits.DEFAULTS,
             new NodeCalls(1),
             new KnownNetworks(),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.access.People;
+import dev.waggle.manager.adapter.gate.agents.Assignments;
 import dev.waggle.manager.adapter.gate.agents.Heartbeats;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
@@ -80,6 +81,7 @@ public final class TestNode implements AutoCloseable {
   public volatile Optional<String> swarm = Optional.empty();
   public volatile Heartbeats heartbeats =
       (node, session, beat, answer) -> answer.accept(NO_SESSION);
+  public volatile Assignments assignments = (node, session, stream, answer) -> answer.accept(false);
   public volatile Optional<Path> engineSocket;
   public volatile Optional<SSLContext> tls = Optional.empty();
   public volatile Certificates.Worth worth = Certificates.Worth.VALID;
@@ -105,6 +107,7 @@ public final class TestNode implements AutoCloseable {
                 leaders,
                 id -> !formerManagers.contains(id),
                 (node, session, beat, answer) -> heartbeats.take(node, session, beat, answer),
+                (node, session, to, answer) -> assignments.stream(node, session, to, answer),
                 new EventSources(journal, (wanted, answer) -> history.read(wanted, answer)),
                 () -> tls,
                 () -> tls,

@@ -21,9 +21,11 @@ import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.manager.app.manager.LeadingControl.Told;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.id.NodeId;
@@ -44,6 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +58,26 @@ class ControlLoopTest {
   @AfterEach
   void end() {
     leader.close();
+  }
+
+  @Test
+  void in_a_large_swarm_a_heartbeat_does_not_wait_for_a_busy_leader() {
+    SessionId session = leader.session(LeadingControl.W1);
+    leader.run(
+        (draft, context) -> {
+          Node model = draft.state().nodes().get(LeadingControl.W2).orElseThrow();
+          IntStream.range(0, Pace.FEW_NODES)
+              .forEach(i -> draft.put(model.withId(Clusters.nodeId("x" + i + "x"))));
+          return Verdict.accepted("");
+        });
+    leader.run((draft, context) -> Verdict.accepted("a turn later"));
+    CompletableFuture<Void> busy = new CompletableFuture<>();
+    leader.control().post(busy::join);
+    try {
+      assertThat(leader.beat(LeadingControl.W1, session)).isEqualTo(Heard.GOES_ON);
+    } finally {
+      busy.complete(null);
+    }
   }
 
   private TaskId assigned(Told told) {

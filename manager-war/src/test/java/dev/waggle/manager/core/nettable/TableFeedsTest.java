@@ -29,11 +29,13 @@ import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.NetworkSpec;
 import dev.waggle.model.spec.PortProtocol;
 import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.Collections;
 import java.util.List;
@@ -162,6 +164,32 @@ class TableFeedsTest {
   }
 
   @Test
+  void a_start_in_a_large_service_costs_the_leader_no_visit_of_its_tasks_but_an_end_does() {
+    swarm.create(on("web", 1_000));
+    List<Task> tasks = swarm.tasks("web");
+    swarm.observes(tasks.get(0), TaskState.RUNNING);
+
+    long start = swarm.costOf(() -> swarm.observes(tasks.get(1), TaskState.RUNNING));
+    long end = swarm.costOf(() -> swarm.observes(tasks.get(1), TaskState.FAILED));
+
+    assertThat(10 * start).isLessThan(end);
+    assertThat(swarm.tasks("web")).hasSize(1_001);
+  }
+
+  @Test
+  void assignments_behind_a_large_table_may_be_late_but_not_for_ever() {
+    swarm.create(on("web", 1_000, swarm.create(overlay("app", "10.8.0.0/16")).value()));
+    swarm.agent("n2").sequence = 2;
+    swarm.create(on("other", 3));
+    swarm.agent("n2").told.clear();
+
+    swarm.pass(10);
+    assertThat(swarm.agent("n2").told).as("tables of new sessions").isEmpty();
+    swarm.pass(15);
+    assertThat(swarm.agent("n2").told).isNotEmpty();
+  }
+
+  @Test
   void a_member_is_drained_when_the_last_node_has_applied_that_it_leaves() {
     serve();
     swarm.agent("n3").applies = false;
@@ -172,6 +200,44 @@ class TableFeedsTest {
     swarm.agent("n3").applies = true;
     swarm.beat();
     assertThat(List.of(duty("n1"), duty("n2"))).containsExactly(Duty.DRAINED, Duty.LEAVING);
+  }
+
+  @Test
+  void a_drained_member_stays_so_on_its_node_when_its_row_changes() {
+    serve();
+    String member = table("n1").members().get(0).id();
+    swarm.reports("n1", said -> said.withStopping(List.of(member)));
+    swarm.beat();
+    swarm.agent("n1").told.clear();
+    swarm.done(swarm.updateTo(publishing(on("web", 1), 8081, 80)));
+
+    assertThat(swarm.agent("n1").told.stream().flatMap(message -> message.put().members().stream()))
+        .filteredOn(row -> row.id().equals(member))
+        .map(MemberRow::duty)
+        .containsExactly(Duty.DRAINED);
+  }
+
+  @Test
+  void a_new_leader_sends_a_node_only_what_its_digest_lacks_however_old_its_table_is() {
+    swarm.create(publishing(on("web", 40), 8080, 80));
+    swarm.create(publishing(on("old", 2), 8081, 80));
+    swarm.agent("n2").offers = true;
+    swarm.agent("n2").runs = false;
+    swarm.agent("n2").close();
+    swarm.agent("n2").keepsTable = false;
+    swarm.write(draft -> swarm.tasks("old").forEach(draft::remove));
+    swarm.done(ServiceCommands.remove("old"));
+    swarm.create(publishing(on("new", 0), 8082, 80));
+    swarm.newLeader();
+    swarm.agent("n2").told.clear();
+    swarm.agent("n2").keepsTable = true;
+    swarm.agent("n2").runs = true;
+    swarm.beat();
+
+    assertThat(swarm.agent("n2").told.get(0).put().members()).hasSizeLessThan(10);
+    assertThat(WholeTables.undrained(table("n2")))
+        .isEqualTo(WholeTables.of(swarm.state(), Clusters.nodeId("n2")));
+    assertThat(table("n2").services()).map(ServiceRow::name).containsOnly("web", "new");
   }
 
   @Test

@@ -4,8 +4,6 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
-import java.util.ArrayList;
-import java.util.Optional;
 import java.util.Set;
 
 /** Tables made from a state alone, to compare with what a node has gathered change by change. */
@@ -16,7 +14,7 @@ public final class WholeTables {
   public static NetworkTable of(ClusterState state, NodeId node) {
     SwarmTable table = new SwarmTable(state);
     table.follow(state, Set.of());
-    return table.news(Optional.empty(), table.networksOf(node), new ArrayList<>());
+    return table.whole(table.networksOf(node), Set.of());
   }
 
   /** Without what only a session knows. */

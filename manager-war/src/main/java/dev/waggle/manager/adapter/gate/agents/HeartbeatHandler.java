@@ -16,6 +16,7 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,26 +29,34 @@ public record HeartbeatHandler(Heartbeats heartbeats) implements Handler {
   private static final int MOST_BYTES = 256 << 10;
 
   private static final DockerAnswer TAKEN = new DockerAnswer(204, "");
-  private static final DockerAnswer OVER =
-      DockerAnswer.error(404, "the session is over: open a new one");
+  static final DockerAnswer OVER = DockerAnswer.error(404, "the session is over: open a new one");
 
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
+    Optional<NodeId> node = servedNode(request);
+    if (node.isEmpty()) {
+      return NextHop.unchanged();
+    }
+    CompletableFuture<NextHop> answer = new CompletableFuture<>();
+    heartbeats.take(
+        node.get(),
+        new SessionId(request.name()),
+        parse(request.body()),
+        heard -> answer.complete(new NextHop.Answered(heard == Heard.GOES_ON ? TAKEN : OVER)));
+    return answer;
+  }
+
+  /** The node that makes this request in a session; empty if the request is not for this gate. */
+  static Optional<NodeId> servedNode(ApiRequest request) {
     Caller origin =
         request.caller().onBehalfOf(request.head().headers().get(Headers.FORWARDED_FOR));
     if (request.route() instanceof Route.AtLeader && request.upstreams().isFollower()
         || !(origin instanceof Caller.Node node)
         || !Ids.isWellFormed(node.id())
         || !Ids.isWellFormed(request.name())) {
-      return NextHop.unchanged();
+      return Optional.empty();
     }
-    CompletableFuture<NextHop> answer = new CompletableFuture<>();
-    heartbeats.take(
-        new NodeId(node.id()),
-        new SessionId(request.name()),
-        parse(request.body()),
-        heard -> answer.complete(new NextHop.Answered(heard == Heard.GOES_ON ? TAKEN : OVER)));
-    return answer;
+    return Optional.of(new NodeId(node.id()));
   }
 
   private static Heartbeat parse(byte[] body) {

@@ -1,0 +1,99 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.JsonParts;
+import dev.waggle.node.Packing;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message as a server-sent event, encoded when the first stream comes to it. The streams that
+ * carry the same table share its bytes. Thread-safe.
+ */
+final class AssignmentEvent {
+  /** A shorter text fits into a few packets as it is. */
+  static final int LEAST_PACKED = 4 << 10;
+
+  /** Its base64 text must stay below what an agent reads as one string. */
+  private static final int MOST_PACKED = 8 << 20;
+
+  private static final byte[] BEGIN = "data: ".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] END = "\n\n".getBytes(StandardCharsets.US_ASCII);
+
+  private final ManagerMessage message;
+  private final Executor encoders;
+  private @Nullable CompletableFuture<byte[]> plain;
+  private @Nullable CompletableFuture<byte[]> packed;
+
+  AssignmentEvent(ManagerMessage message, Executor encoders) {
+    this.message = message;
+    this.encoders = encoders;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // to compare two tables costs as much as to encode one
+  boolean isOf(ManagerMessage other) {
+    return message == other;
+  }
+
+  /**
+   * Its bytes for one stream; nobody may change them.
+   *
+   * @param mayPack whether the agent reads packed messages
+   */
+  CompletableFuture<Iterator<byte[]>> parts(boolean mayPack) {
+    if (message instanceof ManagerMessage.KeepAlive) {
+      return CompletableFuture.completedFuture(List.of(framed(json(message))).iterator());
+    }
+    if (message instanceof ManagerMessage.Networks) {
+      return table(mayPack).thenApply(bytes -> List.of(bytes).iterator());
+    }
+    return CompletableFuture.supplyAsync(this::withPayloads, encoders);
+  }
+
+  private synchronized CompletableFuture<byte[]> table(boolean mayPack) {
+    if (mayPack) {
+      if (packed == null) {
+        packed = CompletableFuture.supplyAsync(() -> framed(packed(json(message))), encoders);
+      }
+      return packed;
+    }
+    if (plain == null) {
+      plain = CompletableFuture.supplyAsync(() -> framed(json(message)), encoders);
+    }
+    return plain;
+  }
+
+  private static byte[] packed(byte[] json) {
+    if (json.length < LEAST_PACKED) {
+      return json;
+    }
+    ManagerMessage.Packed smaller = Packing.pack(json);
+    return smaller.deflated().size() > MOST_PACKED ? json : json(smaller);
+  }
+
+  private static byte[] json(ManagerMessage message) {
+    return EngineJson.log().toJsonBytes(message, ManagerMessage.class);
+  }
+
+  private static byte[] framed(byte[] json) {
+    byte[] event = Arrays.copyOf(BEGIN, BEGIN.length + json.length + END.length);
+    System.arraycopy(json, 0, event, BEGIN.length, json.length);
+    System.arraycopy(END, 0, event, BEGIN.length + json.length, END.length);
+    return event;
+  }
+
+  /** Secrets and configs become text only as the connection takes them. */
+  private Iterator<byte[]> withPayloads() {
+    JsonParts event = new JsonParts();
+    event.write(BEGIN, 0, BEGIN.length);
+    EngineJson.log().writeJson(message, ManagerMessage.class, event);
+    event.write(END, 0, END.length);
+    return event;
+  }
+}

@@ -1,0 +1,74 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.Packing;
+import dev.waggle.node.Threads;
+import java.lang.ref.WeakReference;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The agents' assignment streams, which the gate writes itself: through the server each stream
+ * would take a second connection, and a copy of each table. Thread-safe.
+ */
+public final class AssignmentStreams implements Handler, AutoCloseable {
+  private static final int ENCODERS = 4;
+
+  private final Assignments source;
+  private final ThreadPoolExecutor encoders =
+      new ThreadPoolExecutor(
+          ENCODERS,
+          ENCODERS,
+          30,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          work -> Threads.daemon("waggle-assignments", work),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  /** The leader offers a message to all its streams before the next one. */
+  private WeakReference<AssignmentEvent> last = new WeakReference<>(null);
+
+  public AssignmentStreams(Assignments source) {
+    this.source = source;
+    encoders.allowCoreThreadTimeOut(true);
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    Optional<NodeId> node = HeartbeatHandler.servedNode(request);
+    if (node.isEmpty()) {
+      return NextHop.unchanged();
+    }
+    boolean packed = !request.value(Packing.PARAMETER).isEmpty();
+    SessionId session = new SessionId(request.name());
+    return NextHop.takenOver(
+        client ->
+            new AssignmentStream(
+                client,
+                packed,
+                this::event,
+                stream -> source.stream(node.get(), session, stream, stream::known)));
+  }
+
+  private synchronized AssignmentEvent event(ManagerMessage message) {
+    AssignmentEvent event = last.get();
+    if (event == null || !event.isOf(message)) {
+      event = new AssignmentEvent(message, encoders);
+      last = new WeakReference<>(event);
+    }
+    return event;
+  }
+
+  @Override
+  public void close() {
+    encoders.shutdownNow();
+  }
+}

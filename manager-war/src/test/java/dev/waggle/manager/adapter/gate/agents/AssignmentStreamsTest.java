@@ -1,0 +1,160 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.ManagerMessage.KeepAlive;
+import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.Answer;
+import dev.waggle.manager.adapter.gate.TestCa;
+import dev.waggle.manager.adapter.gate.TestNode;
+import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.Packing;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The stream of a session, from a real gate. */
+@Timeout(60)
+class AssignmentStreamsTest {
+  private static final NodeId NODE = new NodeId("n1" + "0".repeat(23));
+  private static final String PATH = "/waggle/v1/agent/session/s" + "0".repeat(24) + "/assignments";
+  private static final Networks TABLE =
+      new Networks(
+          new Fence(new ClusterId("c".repeat(25)), 1, 1, 1),
+          false,
+          NetworkTable.EMPTY,
+          IntStream.range(0, 10_000).mapToObj(number -> "member" + number).toList());
+
+  private final TestCa ca = new TestCa();
+  private final BlockingQueue<Stream> streams = new LinkedBlockingQueue<>();
+  private TestNode node;
+  private InetSocketAddress address;
+
+  @BeforeEach
+  void open() throws IOException {
+    node = new TestNode();
+    node.tls = Optional.of(ca.manager("m".repeat(25)));
+    address = node.openCluster();
+    node.assignments =
+        (from, session, stream, known) -> {
+          known.accept(from.equals(NODE));
+          streams.add(stream);
+        };
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    node.close();
+  }
+
+  private Wire asking(String target) throws IOException {
+    return Wire.tls(address, ca.worker(NODE.value())).request("GET", target);
+  }
+
+  /** Reads so many events, of a body whose head and chunks are taken apart here. */
+  private static List<ManagerMessage> events(Wire wire, int count) throws IOException {
+    assertThat(line(wire)).startsWith("HTTP/1.1 200");
+    while (!line(wire).isEmpty()) {
+      // a header
+    }
+    StringBuilder body = new StringBuilder();
+    while (body.toString().split("\n\n", -1).length <= count) {
+      byte[] chunk = wire.in.readNBytes(Integer.parseInt(line(wire), 16));
+      body.append(new String(chunk, StandardCharsets.UTF_8));
+      line(wire);
+    }
+    List<ManagerMessage> events = new ArrayList<>();
+    body.toString()
+        .lines()
+        .filter(line -> line.startsWith("data: "))
+        .forEach(
+            line -> events.add(EngineJson.log().fromJson(line.substring(6), ManagerMessage.class)));
+    return events;
+  }
+
+  private static String line(Wire wire) throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    for (int next = wire.in.read(); next != '\n' && next >= 0; next = wire.in.read()) {
+      line.write(next);
+    }
+    return line.toString(StandardCharsets.UTF_8).strip();
+  }
+
+  @Test
+  void messages_keep_their_order_and_a_table_is_packed_only_for_who_asks() throws Exception {
+    try (Wire older = asking(PATH);
+        Wire newer = asking(PATH + "?packed=1")) {
+      List<Stream> both = List.of(streams.take(), streams.take());
+      ManagerMessage managers = new ManagerMessage.ManagersChanged(List.of());
+      List<ManagerMessage> all = List.of(new KeepAlive(1), TABLE, new KeepAlive(2), managers);
+      all.forEach(message -> both.forEach(stream -> stream.offer(message)));
+
+      assertThat(events(older, 4)).isEqualTo(all);
+      List<ManagerMessage> packed = events(newer, 4);
+      assertThat(packed.get(1)).isInstanceOf(ManagerMessage.Packed.class);
+      packed.set(1, Packing.unpack(packed.get(1)));
+      assertThat(packed).isEqualTo(all);
+
+      both.forEach(Stream::close);
+      assertThat(line(older)).isEqualTo("0");
+      assertThat(both).noneMatch(stream -> stream.offer(new KeepAlive(3)));
+    }
+  }
+
+  @Test
+  void a_reader_that_takes_nothing_is_refused_more_and_one_that_left_at_once() throws Exception {
+    try (Wire stalled = asking(PATH)) {
+      Stream stream = streams.take();
+      int taken = 0;
+      while (stream.offer(TABLE)) {
+        taken++;
+      }
+      assertThat(taken).isBetween(AssignmentStream.MOST_WAITING, 2 * AssignmentStream.MOST_WAITING);
+      assertThat(line(stalled)).startsWith("HTTP/1.1 200");
+    }
+    Wire leaving = asking(PATH);
+    Stream stream = streams.take();
+    leaving.close();
+    await()
+        .atMost(Duration.ofSeconds(50))
+        .pollInterval(Duration.ofMillis(60))
+        .until(() -> !stream.offer(new KeepAlive(1)));
+  }
+
+  @Test
+  void a_stream_shows_life_while_the_leader_is_busy() throws IOException {
+    try (Wire wire = asking(PATH)) {
+      assertThat(events(wire, 0)).isEmpty();
+      assertThat(List.of(line(wire), line(wire))).containsExactly("2", ":");
+    }
+  }
+
+  @Test
+  void there_is_no_stream_without_a_session() throws IOException {
+    try (Wire wire = Wire.tls(address, ca.worker("o".repeat(25)))) {
+      Answer answer = wire.get(PATH);
+      assertThat(answer.status()).isEqualTo(404);
+      assertThat(answer.text()).contains("the session is over");
+    }
+  }
+}
