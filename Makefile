@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
 
-.PHONY: help quick verify full sim engine old-engine compat compat-record golden faults chaos networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
+.PHONY: help quick verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -36,6 +36,9 @@ sim: ## run the simulation. SEED=4711 replays one run and writes its trace; SEED
 	  $(if $(SEED),-Dwaggle.sim.seed=$(SEED)) \
 	  $(if $(SEEDS),-Dwaggle.sim.seeds=$(SEEDS) -Draft.runs=$(SEEDS)) \
 	  $(if $(FIRST),-Dwaggle.sim.first=$(FIRST) -Draft.seed=$(FIRST))
+
+large-sim: ## simulate 5,000 nodes with 100,000 tasks, and 70 nodes with networks under faults (needs 6 GB of memory)
+	$(ITS) -Dit.test=LargeSwarmIT
 
 engine: ## run the tests against a real Docker Engine (needs dockerd and root)
 	$(ITS) -Dit.test='*EngineIT'

@@ -7,10 +7,12 @@ import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.RestartPolicy;
 import dev.waggle.model.spec.ServiceMode;
@@ -18,11 +20,13 @@ import dev.waggle.model.spec.UpdateOrder;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.NetworkInvariants;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What must hold after every event, whatever goes wrong. */
@@ -104,12 +108,13 @@ final class Invariants {
                   checkSlot(task);
                 }
               });
-      state.services().forEach(service -> checkReplicas(service));
+      touched(applied, state.services(), Task::serviceId).forEach(this::checkReplicas);
       state.updatingServices().stream()
           .flatMap(id -> state.services().get(id).stream())
           .forEach(service -> updates.checkPace(before, service));
-      state.nodes().forEach(nodes::check);
-      state.nodes().forEach(starts::looksAt);
+      List<Node> due = touched(applied, state.nodes(), Task::nodeId);
+      due.forEach(nodes::check);
+      due.forEach(starts::looksAt);
       if (world.hasNetworks()) {
         List<String> doubles = NetworkInvariants.doubles(state.objects());
         require(doubles.isEmpty(), () -> "held twice: " + doubles);
@@ -118,6 +123,27 @@ final class Invariants {
         }
       }
     }
+  }
+
+  /** All objects of the table; in a large swarm those that the entry changed, or their tasks. */
+  private <K extends Comparable<K>, V extends StoredObject> List<V> touched(
+      Applied entry, Table<K, V> table, Function<Task, Optional<K>> keyOfTask) {
+    if (!world.isLarge()) {
+      return table.stream().toList();
+    }
+    Set<String> keys = new HashSet<>();
+    for (ClusterEvent event : entry.events()) {
+      keys.add(event.ref().key());
+      if (event.after().orElse(null) instanceof Task task) {
+        keyOfTask.apply(task).flatMap(table::get).ifPresent(owner -> keys.add(owner.key()));
+      }
+    }
+    return table.stream().filter(object -> keys.contains(object.key())).toList();
+  }
+
+  /** Whether whole states are compared every few entries, and not only at the end. */
+  boolean comparesWholeStates() {
+    return !world.isLarge();
   }
 
   void installed(SimManager manager) {

@@ -25,7 +25,7 @@ final class ReplicaChecks {
     long index = state.appliedIndex();
     Long hash = hashes.putIfAbsent(index, manager.hash());
     require(hash == null || hash == manager.hash(), manager, index);
-    if (index % WHOLE_EVERY == 0) {
+    if (index % WHOLE_EVERY == 0 && invariants.comparesWholeStates()) {
       String digest = digests.putIfAbsent(index, manager.digest());
       require(digest == null || digest.equals(manager.digest()), manager, index);
       StateHash whole = new StateHash();

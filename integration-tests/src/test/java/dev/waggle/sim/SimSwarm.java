@@ -5,6 +5,7 @@ import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.cluster.RoleCommands;
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
@@ -56,6 +57,26 @@ final class SimSwarm {
     SimHost host = machine(name);
     admit(host, role);
     return host;
+  }
+
+  /** As many workers join at once. */
+  List<SimHost> joinAll(List<String> names) {
+    List<SimHost> hosts = names.stream().map(this::machine).toList();
+    new Operator(world)
+        .achieve(
+            "join of " + names.size(),
+            state -> state.nodes().contains(hosts.get(0).id()),
+            state ->
+                (draft, context) -> {
+                  for (SimHost host : hosts) {
+                    ClusterCommands.admit(joining(host, Role.WORKER))
+                        .decide(draft, context)
+                        .orThrow();
+                  }
+                  return Verdict.accepted(hosts.size());
+                });
+    hosts.forEach(host -> host.join(false));
+    return hosts;
   }
 
   private void admit(SimHost host, Role role) {

@@ -32,6 +32,7 @@ final class Simulation {
   private final Trouble trouble = new Trouble(this);
   private SimLog log;
   private boolean withNetworks;
+  private boolean large;
   private final Invariants invariants;
   private final List<SimHost> hosts = new ArrayList<>();
 
@@ -65,6 +66,17 @@ final class Simulation {
 
   boolean hasNetworks() {
     return withNetworks;
+  }
+
+  /**
+   * From now on each check visits only what an entry has touched: the swarm is too large for all.
+   */
+  void beginLarge() {
+    large = true;
+  }
+
+  boolean isLarge() {
+    return large;
   }
 
   long seed() {

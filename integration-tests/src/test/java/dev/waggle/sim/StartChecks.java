@@ -97,7 +97,7 @@ final class StartChecks {
    */
   private void isAlone(SimHost host, TaskId id) {
     Optional<SimContainers.Slot> slot = host.containers().slotOf(id);
-    for (SimHost other : world.hosts()) {
+    for (SimHost other : world.isLarge() ? hostsOfSlot(id) : world.hosts()) {
       boolean mayDiffer =
           wasDownSince(id, other) || wasDownSince(id, host) || isDown(other) || isGivenUp(host, id);
       List<TaskId> twins =
@@ -120,6 +120,17 @@ final class StartChecks {
                   + " on "
                   + other);
     }
+  }
+
+  private List<SimHost> hostsOfSlot(TaskId id) {
+    ClusterState state = invariants.newest();
+    return state.tasks().get(id).stream()
+        .flatMap(
+            task ->
+                state.tasksOf(task.serviceId().orElseThrow()).stream()
+                    .filter(other -> other.slot() == task.slot() && !other.id().equals(id)))
+        .flatMap(other -> other.nodeId().flatMap(world::hostOf).stream())
+        .toList();
   }
 
   private boolean startsFirst(TaskId id) {
