@@ -10,8 +10,9 @@ from machines import machine
 class Results:
     """What was measured: (event, side) -> one value per round. None stands for: not in time."""
 
-    def __init__(self, title):
+    def __init__(self, title, sides=("Waggle", "Docker")):
         self.title = title
+        self.sides = sides
         self.events = {}
         self.goals = {}
         self.units = {}
@@ -22,12 +23,12 @@ class Results:
         self.goals[event] = goal
 
     def table(self):
-        rows = ["| %s | promised | Waggle | Docker | rounds |" % self.title, "|---|---|---|---|---|"]
+        rows = ["| %s | promised | %s | rounds |" % (self.title, " | ".join(self.sides)),
+                "|---" * (len(self.sides) + 3) + "|"]
         for event, sides in self.events.items():
-            rows.append("| %s | %s | %s | %s | %d |" % (
+            rows.append("| %s | %s | %s | %d |" % (
                 event, self.goals[event],
-                _cell(sides.get("Waggle", []), self.units[event]),
-                _cell(sides.get("Docker", []), self.units[event]),
+                " | ".join(_cell(sides.get(side, []), self.units[event]) for side in self.sides),
                 max(len(values) for values in sides.values())))
         return "\n".join(rows)
 

@@ -127,6 +127,7 @@ def running(api, identity):
 class WaggleSwarm(Swarm):
     label = "Waggle"
     script = WAGGLE
+    wrapper: tuple[str, ...] = ()
 
     def __init__(self, size=3, managers=None):
         super().__init__(size, managers, Hosts("wbw", "10.63.0"))
@@ -139,24 +140,30 @@ class WaggleSwarm(Swarm):
     def socket(self, host):
         return os.path.join(self.data(host), "waggle.sock")
 
+    def options(self, host: int) -> list[str]:
+        return ["--engine", "unix://" + self.hosts.engine(host),
+                "--cpus", "%.3f" % (os.cpu_count() / self.size)]  # as `waggle up` does
+
     def launch(self, host):
         """Starts the node's process and does not wait for anything."""
         os.makedirs(os.path.join(self.directory, str(host)), exist_ok=True)
-        command = [self.script, "node", "--data-dir", self.data(host), "--hostname",
-                   self.hosts.name(host), "--engine", "unix://" + self.hosts.engine(host),
-                   "--cpus", "%.3f" % (os.cpu_count() / self.size)]  # as `waggle up` does
+        command = [*self.wrapper, self.script, "node", "--data-dir", self.data(host), "--hostname",
+                   self.hosts.name(host), *self.options(host)]
         self.processes[host] = self.hosts.start(
             host, command, dict(os.environ), os.path.join(self.directory, str(host), "out"))
 
     def boot(self, host):
         self.launch(host)
+        self.until_up(host)
+
+    def until_up(self, host: int, seconds: float = 120) -> None:
         def up():
             if self.processes[host].poll() is not None:
                 with open(os.path.join(self.directory, str(host), "out")) as out:
                     lines = out.read().strip().splitlines() or ["no output"]
                 raise CannotRun("the node on host %d exited: %s" % (host, lines[-1]))
             return self.api(host).answers()
-        eventually("the node on host %d answers" % host, up)
+        eventually("the node on host %d answers" % host, up, seconds)
 
     def manager_pid(self, host):
         return self.processes[host].pid

@@ -1,0 +1,213 @@
+package dev.waggle.fleet;
+
+import dev.waggle.agent.core.session.Door;
+import dev.waggle.dispatch.Headers;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One agent's connections to the managers. As in the agent's HTTP client, a request takes an idle
+ * one or dials, and closes it if no answer comes in time. Confined to the event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // each failure closes the channel, which is heard
+final class Connections {
+  /** In place of a status: the connection failed, or the time is over. */
+  static final int NO_ANSWER = 0;
+
+  private static final int CONNECT_MILLIS = 1_500;
+
+  private final EventLoop loop;
+  private final SSLContext tls;
+  private final InetSocketAddress from;
+  private final List<Connection> all = new ArrayList<>();
+
+  Connections(EventLoop loop, SSLContext tls, String address) {
+    this.loop = loop;
+    this.tls = tls;
+    this.from = new InetSocketAddress(address, 0);
+  }
+
+  /** Without a body it is a GET. */
+  static FullHttpRequest request(Door door, String target, Optional<byte[]> body) {
+    FullHttpRequest request =
+        new DefaultFullHttpRequest(
+            HttpVersion.HTTP_1_1,
+            body.isPresent() ? HttpMethod.POST : HttpMethod.GET,
+            target,
+            Unpooled.wrappedBuffer(body.orElse(new byte[0])));
+    request.headers().set("Host", door.manager().addr());
+    body.ifPresent(
+        bytes ->
+            request
+                .headers()
+                .set("Content-Type", "application/json")
+                .set("Content-Length", bytes.length));
+    if (door.relay()) {
+      request.headers().set(Headers.RELAY, "leader");
+    }
+    return request;
+  }
+
+  /**
+   * @param limit zero for none
+   * @param done told once, with the status
+   * @return what gives the request up
+   */
+  Runnable send(FullHttpRequest request, Duration limit, Consumer<ByteBuf> body, IntConsumer done) {
+    String manager = request.headers().get("Host");
+    boolean upgrades = request.headers().contains("Upgrade");
+    Connection connection =
+        all.stream()
+            .filter(one -> !upgrades && one.call == null && one.manager.equals(manager))
+            .findFirst()
+            .orElseGet(() -> new Connection(manager));
+    Call call = new Call(body, done);
+    Runnable giveUp =
+        () -> {
+          if (connection.call == call) {
+            connection.close();
+          }
+        };
+    if (!limit.isZero()) {
+      call.timer = loop.schedule(giveUp, limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    connection.send(request, call);
+    return giveUp;
+  }
+
+  private static final class Call {
+    private final Consumer<ByteBuf> body;
+    private final IntConsumer done;
+    private @Nullable Future<?> timer;
+    private int status;
+
+    Call(Consumer<ByteBuf> body, IntConsumer done) {
+      this.body = body;
+      this.done = done;
+    }
+  }
+
+  private final class Connection extends SimpleChannelInboundHandler<HttpObject> {
+    private final String manager;
+    private @Nullable Channel channel;
+    private @Nullable Call call;
+
+    Connection(String manager) {
+      this.manager = manager;
+      all.add(this);
+    }
+
+    void send(FullHttpRequest request, Call next) {
+      call = next;
+      if (channel != null) {
+        channel.writeAndFlush(request);
+        return;
+      }
+      URI address = URI.create("//" + manager);
+      var connected =
+          new Bootstrap()
+              .group(loop)
+              .channel(NioSocketChannel.class)
+              .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+              .handler(pipeline(address))
+              .connect(new InetSocketAddress(address.getHost(), address.getPort()), from);
+      Channel dialed = connected.channel();
+      channel = dialed;
+      dialed.closeFuture().addListener(closed -> loop.execute(this::close));
+      connected.addListener(result -> dialed.writeAndFlush(request));
+    }
+
+    private ChannelInitializer<Channel> pipeline(URI address) {
+      return new ChannelInitializer<>() {
+        @Override
+        protected void initChannel(Channel fresh) {
+          SSLEngine engine = tls.createSSLEngine(address.getHost(), address.getPort());
+          engine.setUseClientMode(true);
+          engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+          fresh
+              .pipeline()
+              .addLast(
+                  new SslHandler(engine),
+                  new HttpClientCodec(4_096, 8_192, 64 << 10),
+                  Connection.this);
+        }
+      };
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+      Call current = call;
+      if (current == null) {
+        return;
+      }
+      if (part instanceof HttpResponse head) {
+        current.status = head.status().code();
+      }
+      if (part instanceof HttpContent content && current.status != 101) {
+        current.body.accept(content.content());
+        if (part instanceof LastHttpContent) {
+          end(current.status);
+        }
+      }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      if (!(cause instanceof IOException)) {
+        System.err.println("a connection to " + manager + " failed: " + cause);
+      }
+      close();
+    }
+
+    void close() {
+      all.remove(this);
+      if (channel != null) {
+        channel.close();
+      }
+      end(NO_ANSWER);
+    }
+
+    private void end(int status) {
+      Call ended = call;
+      call = null;
+      if (ended != null) {
+        if (ended.timer != null) {
+          ended.timer.cancel(false);
+        }
+        ended.done.accept(status);
+      }
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.waggle.fleet;
+
+import io.netty.buffer.ByteBuf;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The events of one assignment stream, from the chunks of its body. */
+final class EventLines {
+  /** Texts that begin alike for so many bytes are likely to be the same. */
+  private static final int BEGINNING = 400;
+
+  private final Shared shared;
+  private final Consumer<EventText> sink;
+  private EventText text = new EventText();
+  private int at;
+
+  /** The newest texts of tables, by their beginnings. */
+  static final class Shared {
+    private static final int MOST = 64;
+
+    private final Map<String, EventText> texts = new LinkedHashMap<>(MOST, 1, true);
+    private final byte[] piece = new byte[64 << 10];
+
+    private EventText like(EventText begun) {
+      String beginning = begun.beginning();
+      if (!beginning.startsWith("data: {\"Networks\"")
+          && !beginning.startsWith("data: {\"Packed\"")) {
+        return begun;
+      }
+      EventText found = texts.computeIfAbsent(beginning, first -> begun);
+      if (texts.size() > MOST) {
+        texts.remove(texts.keySet().iterator().next());
+      }
+      return found;
+    }
+  }
+
+  EventLines(Shared shared, Consumer<EventText> sink) {
+    this.shared = shared;
+    this.sink = sink;
+  }
+
+  void take(ByteBuf chunk) {
+    while (chunk.isReadable()) {
+      int most = Math.min(chunk.readableBytes(), at < BEGINNING ? BEGINNING - at : 64 << 10);
+      int end = chunk.bytesBefore(most, (byte) '\n');
+      int size = end < 0 ? most : end;
+      chunk.readBytes(shared.piece, 0, size);
+      text = text.with(at, shared.piece, 0, size);
+      boolean wasShort = at < BEGINNING;
+      at += size;
+      if (wasShort && (at == BEGINNING || end >= 0)) {
+        text = shared.like(text);
+      }
+      if (end >= 0) {
+        chunk.skipBytes(1);
+        endLine();
+      }
+    }
+  }
+
+  private void endLine() {
+    if (at > 0) {
+      EventText ended = text.endingAt(at);
+      text = new EventText();
+      at = 0;
+      sink.accept(ended);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.waggle.fleet;
+
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.json.EngineJson;
+import dev.waggle.node.Packing;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The line of one event. A thousand streams carry the same table: the stream that is ahead writes
+ * the text, the others compare theirs with it, and it is parsed once.
+ */
+final class EventText {
+  private static final int DATA = "data: ".length();
+
+  private final Map<PlayedTable, PlayedTable> results = new HashMap<>();
+  private byte[] bytes = new byte[256];
+  private int length;
+  private boolean whole;
+  private @Nullable ManagerMessage message;
+
+  /** The text that has this piece at this place: this one, or a copy that goes on differently. */
+  EventText with(int at, byte[] piece, int from, int to) {
+    int known = Math.min(to - from, length - at);
+    int more = to - from - known;
+    if (!Arrays.equals(bytes, at, at + known, piece, from, from + known) || (whole && more > 0)) {
+      return new EventText().with(0, bytes, 0, at).with(at, piece, from, to);
+    }
+    if (length + more > bytes.length) {
+      bytes = Arrays.copyOf(bytes, 2 * (length + more));
+    }
+    System.arraycopy(piece, from + known, bytes, length, more);
+    length += more;
+    return this;
+  }
+
+  /** The text that ends here. */
+  EventText endingAt(int end) {
+    EventText ended = end == length ? this : new EventText().with(0, bytes, 0, end);
+    ended.whole = true;
+    return ended;
+  }
+
+  String beginning() {
+    return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+  }
+
+  ManagerMessage message() {
+    if (message == null) {
+      try {
+        message =
+            Packing.unpack(
+                EngineJson.log()
+                    .fromJson(
+                        new ByteArrayInputStream(bytes, DATA, length - DATA),
+                        ManagerMessage.class));
+      } catch (IOException e) {
+        throw new UncheckedIOException("reading an event", e);
+      }
+    }
+    return message;
+  }
+
+  /** What this message of networks makes of a table. */
+  PlayedTable appliedTo(PlayedTable held) {
+    return results.computeIfAbsent(held, table -> table.after((Networks) message()));
+  }
+}

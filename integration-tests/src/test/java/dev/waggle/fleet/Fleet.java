@@ -1,0 +1,116 @@
+package dev.waggle.fleet;
+
+import dev.waggle.json.EngineJson;
+import io.netty.channel.EventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The process of the played agents. It reads commands, one a line, answers each with a line of
+ * JSON, and ends with its input.
+ *
+ * <pre>
+ * join MANAGER TOKEN ADDRESS…   a node for each address begins to join
+ * die ADDRESS…                  these fall silent
+ * count                         nothing
+ * </pre>
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+public final class Fleet {
+  private static final int JOINING = 8;
+
+  private final EventLoop loop = new NioEventLoopGroup(1).next();
+  private final ExecutorService joins = Executors.newFixedThreadPool(JOINING);
+  private final EventLines.Shared texts = new EventLines.Shared();
+  private final Tally tally = new Tally();
+  private final Map<String, PlayedAgent> agents = new HashMap<>();
+  private final List<String> failures = new ArrayList<>();
+
+  /**
+   * The answer to each command; the rest is as in {@link Tally}.
+   *
+   * @param tables how many different ones the living agents hold
+   * @param leastServing members, in any of those
+   */
+  record Count(
+      int alive,
+      long inSession,
+      long tables,
+      int leastServing,
+      int mostServing,
+      long assigned,
+      long started,
+      long stopped,
+      long sessions,
+      long heartbeats,
+      long bytes,
+      List<String> failures) {}
+
+  private Fleet() {}
+
+  public static void main(String[] none)
+      throws IOException, InterruptedException, ExecutionException {
+    Fleet fleet = new Fleet();
+    fleet.loop.scheduleWithFixedDelay(
+        () -> fleet.agents.values().forEach(PlayedAgent::tick), 1, 1, TimeUnit.SECONDS);
+    BufferedReader commands =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String line = commands.readLine(); line != null; line = commands.readLine()) {
+      List<String> words = List.of(line.split(" "));
+      System.out.println(EngineJson.log().toJson(fleet.loop.submit(() -> fleet.run(words)).get()));
+    }
+    System.exit(0);
+  }
+
+  private Count run(List<String> words) {
+    if (words.get(0).equals("join")) {
+      words.stream()
+          .skip(3)
+          .forEach(address -> joins.execute(() -> join(words.get(1), words.get(2), address)));
+    } else if (words.get(0).equals("die")) {
+      words.stream().skip(1).map(agents::remove).forEach(PlayedAgent::die);
+    }
+    List<PlayedTable> tables = agents.values().stream().map(PlayedAgent::table).distinct().toList();
+    IntSummaryStatistics serving =
+        tables.stream().mapToInt(PlayedTable::serving).summaryStatistics();
+    return new Count(
+        agents.size(),
+        agents.values().stream().filter(PlayedAgent::isInSession).count(),
+        tables.size(),
+        serving.getMin(),
+        serving.getMax(),
+        tally.assigned,
+        tally.started,
+        tally.stopped,
+        tally.sessions,
+        tally.heartbeats,
+        tally.bytes,
+        List.copyOf(failures));
+  }
+
+  private void join(String manager, String token, String address) {
+    try {
+      PlayedNode node = PlayedNode.join(manager, token, address);
+      loop.execute(
+          () -> {
+            PlayedAgent agent = new PlayedAgent(node, loop, texts, tally);
+            agents.put(address, agent);
+            agent.start();
+          });
+    } catch (InterruptedException | RuntimeException e) {
+      loop.execute(() -> failures.add(e.toString()));
+    }
+  }
+}

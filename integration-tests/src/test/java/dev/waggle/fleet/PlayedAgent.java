@@ -1,0 +1,288 @@
+package dev.waggle.fleet;
+
+import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.SessionAction;
+import dev.waggle.agent.core.session.SessionStepper;
+import dev.waggle.agent.core.session.SessionStepper.Ending;
+import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.AgentMessage.Statuses;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.json.EngineJson;
+import dev.waggle.node.Packing;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.FullHttpRequest;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An agent without threads. The product's {@link SessionStepper} says when it dials and beats, and
+ * its timeouts are the product's. Confined to the event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // timers that nobody cancels
+final class PlayedAgent {
+  private static final Duration OPEN = Duration.ofSeconds(6);
+  private static final Duration REPORT = Duration.ofSeconds(10);
+  private static final long REPORT_AGAIN_MILLIS = 200;
+
+  private final PlayedNode node;
+  private final EventLoop loop;
+  private final EventLines.Shared texts;
+  private final Tally tally;
+  private final Connections connections;
+  private final PlayedTasks tasks;
+  private final SessionStepper stepper =
+      new SessionStepper((from, to) -> ThreadLocalRandom.current().nextLong(from, to));
+  private List<ManagerAddress> managers;
+  private PlayedTable table = PlayedTable.EMPTY;
+  private long applied;
+  private @Nullable Session session;
+  private @Nullable Future<?> alarm;
+
+  private static final class Session {
+    private final Door door;
+    private final String path;
+    private Runnable hangUp = () -> {};
+    private long sequence;
+    private int silentSeconds;
+    private boolean hasTable;
+    private boolean reportedAll;
+    private boolean reporting;
+
+    Session(Door door, ManagerMessage.SessionStarted started) {
+      this.door = door;
+      this.path = Paths.SESSION + "/" + started.sessionId() + "/";
+    }
+  }
+
+  PlayedAgent(PlayedNode node, EventLoop loop, EventLines.Shared texts, Tally tally) {
+    this.node = node;
+    this.loop = loop;
+    this.texts = texts;
+    this.tally = tally;
+    this.connections = new Connections(loop, node.tls(), node.address());
+    this.tasks = new PlayedTasks(tally);
+    this.managers = node.grant().managers();
+  }
+
+  void start() {
+    step();
+    managers.forEach(this::standBy);
+  }
+
+  /** It says nothing more, and closes nothing. */
+  void die() {
+    stepper.close();
+    session = null;
+  }
+
+  /** Whether it has a session that has brought it its tasks and its table. */
+  boolean isInSession() {
+    return session != null && session.sequence > 0 && session.hasTable && session.reportedAll;
+  }
+
+  PlayedTable table() {
+    return table;
+  }
+
+  /** A second has passed. Seconds in which the event loop was busy are nobody's silence. */
+  void tick() {
+    Session current = session;
+    if (current != null && ++current.silentSeconds > SessionStepper.SILENCE.toSeconds()) {
+      end(current, Ending.BROKEN);
+    }
+  }
+
+  private void step() {
+    if (alarm != null) {
+      alarm.cancel(false);
+    }
+    SessionAction next = stepper.next(nowMillis());
+    if (next instanceof SessionAction.Connect) {
+      connect(stepper.pick(managers, node.grant().nodeId()).orElseThrow());
+    } else if (next instanceof SessionAction.Beat && session != null) {
+      beat(session);
+    } else if (next instanceof SessionAction.Await await && await.millis() < Long.MAX_VALUE) {
+      alarm = loop.schedule(this::step, await.millis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void connect(Door door) {
+    AgentMessage hello = node.hello().withTable(Optional.of(table.digest()));
+    post(
+        door,
+        Paths.SESSION,
+        hello,
+        OPEN,
+        (status, body) -> {
+          Object answer =
+              status == 200 || status == 421
+                  ? EngineJson.log().fromJson(body, ManagerMessage.class)
+                  : status;
+          if (answer instanceof ManagerMessage.SessionStarted started && !stepper.isOver()) {
+            opened(new Session(door, started), started);
+          } else if (answer instanceof ManagerMessage.NotLeader elsewhere) {
+            stepper.redirected(elsewhere.leader());
+          } else {
+            stepper.ended(Ending.NO_SESSION, nowMillis());
+          }
+          step();
+        });
+  }
+
+  private void opened(Session opened, ManagerMessage.SessionStarted started) {
+    tally.sessions++;
+    session = opened;
+    managers = started.managers();
+    stepper.opened(started.heartbeatPeriod(), nowMillis());
+    EventLines lines = new EventLines(texts, text -> told(opened, text));
+    opened.hangUp =
+        connections.send(
+            Connections.request(
+                opened.door,
+                opened.path + Paths.ASSIGNMENTS + "?" + Packing.PARAMETER + "=1",
+                Optional.empty()),
+            Duration.ZERO,
+            chunk -> {
+              opened.silentSeconds = 0;
+              tally.bytes += chunk.readableBytes();
+              lines.take(chunk);
+            },
+            status -> end(opened, status == 200 ? Ending.ENDED : Ending.BROKEN));
+    report(opened);
+  }
+
+  private void end(Session ended, Ending how) {
+    if (session == ended) {
+      session = null;
+      ended.hangUp.run();
+      stepper.ended(how, nowMillis());
+      step();
+    }
+  }
+
+  private void told(Session from, EventText text) {
+    if (session != from) {
+      return;
+    }
+    ManagerMessage message = text.message();
+    if (message instanceof ManagerMessage.Complete complete) {
+      from.sequence = complete.set().sequence();
+      tasks.complete(complete.set().tasks());
+    } else if (message instanceof ManagerMessage.Incremental next) {
+      from.sequence = next.change().sequence();
+      tasks.changed(next.change().tasks(), next.change().removedTasks());
+    } else if (message instanceof ManagerMessage.Networks networks) {
+      table = text.appliedTo(table);
+      from.hasTable = true;
+      applied(networks);
+    }
+    tasks.step(table);
+    report(from);
+  }
+
+  private void applied(ManagerMessage.Networks networks) {
+    List<MemberRow> members = networks.put().members();
+    // The leader says it in a message of its own.
+    if (!members.isEmpty() && members.get(0).duty() == MemberRow.Duty.DRAINED) {
+      members.forEach(row -> tasks.drained(row.id()));
+    }
+    if (applied != networks.fence().index() && !networks.unhurried()) {
+      stepper.hurry();
+      loop.execute(this::step);
+    }
+    applied = networks.fence().index();
+  }
+
+  private void beat(Session in) {
+    tally.heartbeats++;
+    post(
+        in.door,
+        in.path + Paths.HEARTBEAT,
+        node.heartbeat(in.sequence, applied),
+        SessionStepper.BEAT_LIMIT,
+        (status, body) -> {
+          stepper.beaten(nowMillis());
+          endIfOver(in, status);
+          step();
+        });
+  }
+
+  private void report(Session in) {
+    if (session != in || in.reporting || (in.reportedAll && !tasks.hasNews())) {
+      return;
+    }
+    in.reporting = true;
+    Statuses said = new Statuses(!in.reportedAll, tasks.report(!in.reportedAll));
+    post(
+        in.door,
+        in.path + Paths.STATUSES,
+        said,
+        REPORT,
+        (status, body) -> {
+          boolean taken = status == 200 || status == 204;
+          if (taken) {
+            in.reportedAll = true;
+            tasks.acknowledged(said.updates());
+          }
+          endIfOver(in, status);
+          Runnable again =
+              () -> {
+                in.reporting = false;
+                report(in);
+              };
+          loop.schedule(again, taken ? 0 : REPORT_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        });
+  }
+
+  private void endIfOver(Session in, int status) {
+    if (status == 404 || status == 421) {
+      end(in, Ending.ENDED);
+    }
+  }
+
+  /** The idle connection on which a manager would call for logs and exec. */
+  private void standBy(ManagerAddress manager) {
+    if (stepper.isOver()) {
+      return;
+    }
+    FullHttpRequest offer =
+        Connections.request(new Door(manager, false), Paths.CALL, Optional.empty());
+    offer.headers().set("Connection", "Upgrade").set("Upgrade", "tcp");
+    long pause = ThreadLocalRandom.current().nextLong(500, 1_000);
+    connections.send(
+        offer,
+        Duration.ZERO,
+        chunk -> {},
+        status -> loop.schedule(() -> standBy(manager), pause, TimeUnit.MILLISECONDS));
+  }
+
+  private void post(
+      Door door,
+      String path,
+      AgentMessage message,
+      Duration limit,
+      BiConsumer<Integer, byte[]> done) {
+    byte[] json = EngineJson.log().toJsonBytes(message, AgentMessage.class);
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    connections.send(
+        Connections.request(door, path, Optional.of(json)),
+        limit,
+        chunk -> body.writeBytes(ByteBufUtil.getBytes(chunk)),
+        status -> done.accept(status, body.toByteArray()));
+  }
+
+  private static long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+}

@@ -1,0 +1,117 @@
+package dev.waggle.fleet;
+
+import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.manager.adapter.security.JoinClient;
+import dev.waggle.manager.adapter.security.JoinOutcome;
+import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.adapter.security.PeerRule;
+import dev.waggle.manager.adapter.security.ReloadableTls;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Platform;
+import dev.waggle.model.spec.Resources;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Who a played node is, and what it says of itself.
+ *
+ * @param address its own, from which it dials and at which the kernel answers probes
+ */
+record PlayedNode(String address, JoinGrant grant, SSLContext tls, Hello hello) {
+  private static final int ATTEMPTS = 10;
+
+  /** Joins as a worker, with the client that a real node uses. Blocks. */
+  static PlayedNode join(String manager, String token, String address) throws InterruptedException {
+    NodeKey key = NodeKey.generate();
+    JoinRequest request =
+        new JoinRequest(
+            token,
+            key.request(),
+            Optional.empty(),
+            Optional.of(address + ":2377"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            OptionalLong.of(Cluster.FORMAT));
+    JoinClient client = new JoinClient(InstantSource.system(), Duration.ofSeconds(20));
+    for (int attempt = 1; ; attempt++) {
+      JoinOutcome<JoinGrant> outcome = client.join(manager, request, key);
+      if (outcome instanceof JoinOutcome.Granted<JoinGrant> granted) {
+        return of(address, granted.grant(), granted.certificate());
+      }
+      if (outcome instanceof JoinOutcome.Refused || attempt == ATTEMPTS) {
+        throw new IllegalStateException(address + " cannot join: " + outcome);
+      }
+      Thread.sleep(500);
+    }
+  }
+
+  private static PlayedNode of(String address, JoinGrant grant, NodeCertificate certificate) {
+    NodeDescription description =
+        NodeDescription.EMPTY
+            .withHostname(Optional.of("played-" + address.replace('.', '-')))
+            .withPlatform(new Platform(Optional.of("x86_64"), Optional.of("linux"), Extra.NONE))
+            .withResources(
+                new Resources(
+                    Optional.of(16_000_000_000L),
+                    Optional.of(64L << 30),
+                    Optional.empty(),
+                    Extra.NONE))
+            .withTlsInfo(certificate.root().tlsInfo());
+    return new PlayedNode(
+        address,
+        grant,
+        new ReloadableTls(certificate, InstantSource.system()).context(PeerRule.MANAGER),
+        new Hello(
+            AgentMessage.FORMAT,
+            grant.nodeId(),
+            UUID.randomUUID().toString(),
+            Optional.of(UUID.randomUUID().toString()),
+            Optional.of(address + ":2377"),
+            description));
+  }
+
+  /**
+   * @param sequence of the last assignments
+   * @param applied index of the last table
+   */
+  Heartbeat heartbeat(long sequence, long applied) {
+    NetworkReport report =
+        new NetworkReport(
+            Optional.of(NetworkForm.MESH),
+            Optional.empty(),
+            address,
+            1_500,
+            List.of("172.17.0.0/16"),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            applied,
+            List.of(),
+            List.of(),
+            Optional.of(LeaseWishes.NONE),
+            List.of());
+    return new Heartbeat(
+        sequence,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.of(report));
+  }
+}

@@ -1,0 +1,114 @@
+package dev.waggle.fleet;
+
+import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A network table that never changes, and shares its buckets with the one that it came from. Of a
+ * row it keeps what a played agent needs. Two are equal if their rows are.
+ */
+final class PlayedTable {
+  static final PlayedTable EMPTY =
+      new PlayedTable(
+          Collections.nCopies(TableDigest.BUCKETS, Map.of()), new long[TableDigest.BUCKETS]);
+
+  private final List<Map<String, Row>> buckets;
+  private final long[] sums;
+  private final BitSet copied = new BitSet();
+  private int serving;
+  private int hash;
+
+  private record Row(long hash, boolean serves) {}
+
+  private PlayedTable(List<Map<String, Row>> buckets, long[] sums) {
+    this.buckets = new ArrayList<>(buckets);
+    this.sums = sums.clone();
+    this.hash = Arrays.hashCode(sums);
+  }
+
+  PlayedTable after(Networks message) {
+    PlayedTable next = new PlayedTable(buckets, sums);
+    next.serving = serving;
+    if (message.whole()) {
+      Set<Integer> kept = Set.copyOf(message.kept());
+      for (int bucket = 0; bucket < TableDigest.BUCKETS; bucket++) {
+        if (!kept.contains(bucket)) {
+          buckets.get(bucket).keySet().forEach(id -> next.set(id, null));
+        }
+      }
+    }
+    message.removed().forEach(id -> next.set(id, null));
+    NetworkTable put = message.put();
+    put.nodes().forEach(row -> next.set(row.id().value(), row(row)));
+    put.networks().forEach(row -> next.set(row.id().value(), row(row)));
+    put.services().forEach(row -> next.set(row.id().value(), row(row)));
+    put.localNetworks().forEach(row -> next.set(row.key(), row(row)));
+    put.members().forEach(row -> next.set(row.id(), member(row)));
+    next.hash = Arrays.hashCode(next.sums);
+    return next;
+  }
+
+  private static Row row(Object row) {
+    return new Row(TableDigest.hash(row), false);
+  }
+
+  /** Only its own node hears that a member is drained: with that word no table would be shared. */
+  private static Row member(MemberRow row) {
+    MemberRow common = row.duty() == Duty.DRAINED ? row.withDuty(Duty.LEAVING) : row;
+    return new Row(TableDigest.hash(common), row.duty() == Duty.SERVING);
+  }
+
+  private void set(String id, @Nullable Row row) {
+    int bucket = TableDigest.bucket(id);
+    if (!copied.get(bucket)) {
+      copied.set(bucket);
+      buckets.set(bucket, new HashMap<>(buckets.get(bucket)));
+    }
+    count(
+        bucket,
+        row == null ? buckets.get(bucket).remove(id) : buckets.get(bucket).put(id, row),
+        -1);
+    count(bucket, row, 1);
+  }
+
+  private void count(int bucket, @Nullable Row row, int sign) {
+    if (row != null) {
+      sums[bucket] += sign * row.hash();
+      serving += row.serves() ? sign : 0;
+    }
+  }
+
+  boolean has(String id) {
+    return buckets.get(TableDigest.bucket(id)).containsKey(id);
+  }
+
+  int serving() {
+    return serving;
+  }
+
+  TableDigest digest() {
+    return TableDigest.of(sums);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other == this || (other instanceof PlayedTable table && Arrays.equals(sums, table.sums));
+  }
+
+  @Override
+  public int hashCode() {
+    return hash;
+  }
+}

@@ -1,0 +1,123 @@
+package dev.waggle.fleet;
+
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The tasks of a played node. One runs as soon as the node's table has its row, and stops as soon
+ * as it is drained. The states between are not reported.
+ */
+final class PlayedTasks {
+  private final Tally tally;
+  private final Map<TaskId, TaskState> desired = new HashMap<>();
+  private final Map<TaskId, TaskStatus> statuses = new HashMap<>();
+  private final Map<TaskId, TaskStatus> unreported = new HashMap<>();
+  private final Set<TaskId> underWay = new HashSet<>();
+  private final Set<String> drained = new HashSet<>();
+
+  PlayedTasks(Tally tally) {
+    this.tally = tally;
+  }
+
+  /** All that the node is to have. */
+  void complete(List<AssignedTask> tasks) {
+    Set<TaskId> withdrawn = new HashSet<>(desired.keySet());
+    tasks.forEach(task -> withdrawn.remove(task.id()));
+    changed(tasks, withdrawn);
+  }
+
+  void changed(List<AssignedTask> tasks, Collection<TaskId> removed) {
+    for (AssignedTask task : tasks) {
+      if (desired.put(task.id(), task.desiredState()) == null) {
+        tally.assigned++;
+      }
+      underWay.add(task.id());
+    }
+    for (TaskId task : removed) {
+      tally.stopped += runs(task) ? 1 : 0;
+      desired.remove(task);
+      statuses.remove(task);
+      unreported.remove(task);
+      underWay.remove(task);
+      drained.remove(task.value());
+    }
+  }
+
+  void drained(String member) {
+    drained.add(member);
+  }
+
+  void step(PlayedTable table) {
+    underWay.removeIf(task -> step(task, desired.getOrDefault(task, TaskState.REMOVE), table));
+  }
+
+  /** Whether the task is where it should be. */
+  private boolean step(TaskId task, TaskState wanted, PlayedTable table) {
+    if (wanted.isAfter(TaskState.COMPLETE)) {
+      if (runs(task) && table.has(task.value()) && !drained.contains(task.value())) {
+        return false;
+      }
+      tally.stopped += runs(task) ? 1 : 0;
+      observe(task, TaskStatus.of(Instant.now(), TaskState.SHUTDOWN, "shutdown"));
+    } else if (wanted == TaskState.READY) {
+      observe(task, TaskStatus.of(Instant.now(), TaskState.READY, "prepared"));
+    } else if (!runs(task)) {
+      if (!table.has(task.value())) {
+        return false;
+      }
+      byte[] container = new byte[32];
+      ThreadLocalRandom.current().nextBytes(container);
+      observe(
+          task,
+          TaskStatus.of(Instant.now(), TaskState.RUNNING, "started")
+              .withContainerStatus(new ContainerStatus(HexFormat.of().formatHex(container), 7, 0)));
+    }
+    return true;
+  }
+
+  private boolean runs(TaskId task) {
+    TaskStatus status = statuses.get(task);
+    return status != null && status.state() == TaskState.RUNNING;
+  }
+
+  private void observe(TaskId task, TaskStatus status) {
+    TaskStatus known = statuses.get(task);
+    if (known == null || status.state().isAfter(known.state())) {
+      statuses.put(task, status);
+      unreported.put(task, status);
+    }
+  }
+
+  boolean hasNews() {
+    return !unreported.isEmpty();
+  }
+
+  List<TaskStatusUpdate> report(boolean all) {
+    return (all ? statuses : unreported)
+        .entrySet().stream()
+            .map(one -> new TaskStatusUpdate(one.getKey(), one.getValue()))
+            .toList();
+  }
+
+  void acknowledged(List<TaskStatusUpdate> updates) {
+    for (TaskStatusUpdate update : updates) {
+      if (unreported.remove(update.taskId(), update.status())
+          && update.status().state() == TaskState.RUNNING) {
+        tally.started++;
+      }
+    }
+  }
+}
