@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.state;
 
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -17,7 +18,7 @@ final class Progress {
 
   /**
    * Whether a wanted task of a large service has only come nearer to running. Only an update waits
-   * for that.
+   * for that, also one that is paused or over: an old task may still serve beside a new one.
    */
   static boolean concernsNobody(
       ClusterState state, Optional<StoredObject> before, Optional<StoredObject> after) {
@@ -30,7 +31,19 @@ final class Progress {
             .filter(service -> service.spec().isReplicated())
             .filter(service -> service.spec().replicas() >= LARGE_SERVICE)
             .filter(service -> service.bookkeeping().updateRun().isEmpty())
+            .filter(service -> !hasSeveralSpecs(state, service.id()))
             .isPresent();
+  }
+
+  private static boolean hasSeveralSpecs(ClusterState state, ServiceId service) {
+    String prefix = service.value() + ".";
+    return state
+            .retainedSpecs()
+            .from(prefix)
+            .limit(2)
+            .filter(row -> row.getKey().startsWith(prefix))
+            .count()
+        == 2;
   }
 
   private static boolean isOnItsWay(Task task) {
