@@ -32,11 +32,13 @@ import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,14 +48,13 @@ import java.util.function.LongSupplier;
 /**
  * The one thread on which a manager decides. Calls come from any thread and become events; after
  * each batch of events the {@link Leader} takes a turn, which this thread carries out. The queue is
- * bounded by its callers: request threads, each with one event, and the log.
+ * bounded by its callers: request threads, each with one event, one heartbeat a node, and the log.
  */
 final class ControlLoop implements AutoCloseable {
 
   private static final Logger LOG = System.getLogger(ControlLoop.class.getName());
   private static final long MAX_WAIT_MILLIS = 1_000;
   private static final int BATCH = 1_024;
-  private static final int MOST_UNAWAITED = 16_384;
 
   /** What failed may fail again until another manager leads: not thousands of times a second. */
   private static final long AFTER_FAULT_MILLIS = 100;
@@ -75,6 +76,10 @@ final class ControlLoop implements AutoCloseable {
   private final ClusterClock clock;
   private final Leader leader;
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
+
+  /** The newest heartbeat of each node that has been answered and not read yet. */
+  private final Map<NodeId, Runnable> unreadBeats = new ConcurrentHashMap<>();
+
   private final Thread thread;
   private long againAtMillis;
   private volatile SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
@@ -215,11 +220,15 @@ final class ControlLoop implements AutoCloseable {
   /**
    * In a large swarm it is answered at once. A round may take seconds there, and each agent whose
    * heartbeat timed out would dial anew. An agent without a session learns that from its stream.
+   * Only a node's newest one waits: they would pile up without a limit, and count as beats of lag.
    */
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
-    if (isLarge && events.size() < MOST_UNAWAITED) {
-      post(() -> leader.heartbeat(node, session, beat, clock.millis()));
+    if (isLarge) {
+      Runnable read = () -> leader.heartbeat(node, session, beat, clock.millis());
+      if (unreadBeats.put(node, read) == null) {
+        post(() -> Optional.ofNullable(unreadBeats.remove(node)).ifPresent(Runnable::run));
+      }
       answer.accept(Dispatcher.Heard.GOES_ON);
     } else {
       post(() -> answer.accept(leader.heartbeat(node, session, beat, clock.millis())));

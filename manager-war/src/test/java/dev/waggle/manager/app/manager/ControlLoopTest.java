@@ -7,6 +7,7 @@ import static dev.waggle.manager.app.manager.LeadingControl.got;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.AssignmentChange;
@@ -62,7 +63,29 @@ class ControlLoopTest {
 
   @Test
   void in_a_large_swarm_a_heartbeat_does_not_wait_for_a_busy_leader() {
-    SessionId session = leader.session(LeadingControl.W1);
+    SessionId session = leader.session(W1);
+    growLarge();
+    whileBusy(() -> assertThat(leader.beat(W1, session)).isEqualTo(Heard.GOES_ON));
+  }
+
+  @Test
+  void of_the_heartbeats_that_pile_up_behind_a_round_only_the_newest_counts() {
+    SessionId session = leader.session(W1);
+    assigned(leader.stream(W1, session));
+    growLarge();
+
+    whileBusy(
+        () -> {
+          for (long sequence : List.of(1L, 1L, 1L, 2L)) {
+            Heartbeat beat = new Heartbeat(sequence, Optional.empty(), Optional.empty(), List.of());
+            leader.control().heartbeat(W1, session, beat, heard -> {});
+          }
+        });
+
+    assertThat(leader.streams(W1, session, new Told())).as("has its session").isTrue();
+  }
+
+  private void growLarge() {
     leader.run(
         (draft, context) -> {
           Node model = draft.state().nodes().get(LeadingControl.W2).orElseThrow();
@@ -71,10 +94,13 @@ class ControlLoopTest {
           return Verdict.accepted("");
         });
     leader.run((draft, context) -> Verdict.accepted("a turn later"));
+  }
+
+  private void whileBusy(Runnable action) {
     CompletableFuture<Void> busy = new CompletableFuture<>();
     leader.control().post(busy::join);
     try {
-      assertThat(leader.beat(LeadingControl.W1, session)).isEqualTo(Heard.GOES_ON);
+      action.run();
     } finally {
       busy.complete(null);
     }
