@@ -69,7 +69,7 @@ final class Writers implements Executor {
     }
     LOG.log(
         Level.ERROR,
-        "assignments have waited over {0} s for a thread; doubling the pool. Stack traces of"
+        "answers to agents have waited over {0} s for a thread; doubling the pool. Stack traces of"
             + " its {1} threads:\n{2}",
         TimeUnit.NANOSECONDS.toSeconds(STUCK_NANOS),
         before,

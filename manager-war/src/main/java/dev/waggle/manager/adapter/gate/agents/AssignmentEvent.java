@@ -28,8 +28,8 @@ final class AssignmentEvent {
 
   private final ManagerMessage message;
   private final Executor encoders;
-  private @Nullable CompletableFuture<byte[]> plain;
-  private @Nullable CompletableFuture<byte[]> packed;
+  private final Shared plain = new Shared(false);
+  private final Shared packed = new Shared(true);
 
   AssignmentEvent(ManagerMessage message, Executor encoders) {
     this.message = message;
@@ -42,7 +42,8 @@ final class AssignmentEvent {
   }
 
   /**
-   * Its bytes for one stream; nobody may change them.
+   * Its bytes for one stream; nobody may change them. A stream that ends cancels the result. Else
+   * agents that give up and dial anew would fill the encoders' queue faster than it drains.
    *
    * @param mayPack whether the agent reads packed messages
    */
@@ -51,22 +52,42 @@ final class AssignmentEvent {
       return CompletableFuture.completedFuture(List.of(framed(json(message))).iterator());
     }
     if (message instanceof ManagerMessage.Networks) {
-      return table(mayPack).thenApply(bytes -> List.of(bytes).iterator());
+      return (mayPack ? packed : plain).read();
     }
     return CompletableFuture.supplyAsync(this::withPayloads, encoders);
   }
 
-  private synchronized CompletableFuture<byte[]> table(boolean mayPack) {
-    if (mayPack) {
-      if (packed == null) {
-        packed = CompletableFuture.supplyAsync(() -> framed(packed(json(message))), encoders);
+  /** One form of a table, for all streams that wait for it. */
+  private final class Shared {
+    private final boolean packs;
+    private @Nullable CompletableFuture<byte[]> bytes;
+    private int readers;
+
+    Shared(boolean packs) {
+      this.packs = packs;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    synchronized CompletableFuture<Iterator<byte[]>> read() {
+      if (bytes == null) {
+        bytes = CompletableFuture.supplyAsync(this::encoded, encoders);
       }
-      return packed;
+      CompletableFuture<Iterator<byte[]>> own = bytes.thenApply(all -> List.of(all).iterator());
+      readers++;
+      own.whenComplete((done, failure) -> leave());
+      return own;
     }
-    if (plain == null) {
-      plain = CompletableFuture.supplyAsync(() -> framed(json(message)), encoders);
+
+    private synchronized void leave() {
+      readers--;
+      if (readers == 0 && bytes != null && bytes.cancel(false)) {
+        bytes = null;
+      }
     }
-    return plain;
+
+    private byte[] encoded() {
+      return framed(packs ? packed(json(message)) : json(message));
+    }
   }
 
   private static byte[] packed(byte[] json) {

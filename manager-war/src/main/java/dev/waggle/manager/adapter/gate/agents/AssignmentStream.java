@@ -134,7 +134,10 @@ final class AssignmentStream implements AgentDesk.Stream, Responder {
     waiting.clear();
     parts = Collections.emptyIterator();
     part = Unpooled.EMPTY_BUFFER;
-    encoding = null;
+    if (encoding != null) {
+      encoding.cancel(false);
+      encoding = null;
+    }
     if (timer != null) {
       timer.cancel(false);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.Headers;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.ManagerMessage.KeepAlive;
 import dev.waggle.dispatch.ManagerMessage.Networks;
@@ -13,6 +14,8 @@ import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.manager.adapter.gate.access.Certificates;
+import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
@@ -38,6 +41,8 @@ import org.junit.jupiter.api.Timeout;
 class AssignmentStreamsTest {
   private static final NodeId NODE = new NodeId("n1" + "0".repeat(23));
   private static final String PATH = "/waggle/v1/agent/session/s" + "0".repeat(24) + "/assignments";
+  private static final String FOR_NODE =
+      Headers.FORWARDED_FOR + ": node " + NODE + " worker cluster1";
   private static final Networks TABLE =
       new Networks(
           new Fence(new ClusterId("c".repeat(25)), 1, 1, 1),
@@ -147,6 +152,44 @@ class AssignmentStreamsTest {
       assertThat(events(wire, 0)).isEmpty();
       assertThat(List.of(line(wire), line(wire))).containsExactly("2", ":");
     }
+  }
+
+  @Test
+  void a_follower_relays_the_stream_as_its_callers_and_ends_it_with_the_leader() throws Exception {
+    try (TestNode follower = new TestNode()) {
+      follower.tls = Optional.of(ca.manager("f".repeat(25)));
+      follower.leaders.other(new LeaderView.Leader(address, "m".repeat(25)));
+      InetSocketAddress door = follower.openCluster();
+      String relay = Headers.RELAY + ": leader";
+      try (Wire wire = Wire.tls(door, ca.worker(NODE.value()))) {
+        wire.request("GET", PATH + "?packed=1", relay);
+        Stream stream = streams.take();
+        stream.offer(TABLE);
+        ManagerMessage packed = events(wire, 1).get(0);
+        assertThat(packed).isInstanceOf(ManagerMessage.Packed.class);
+        assertThat(Packing.unpack(packed)).isEqualTo(TABLE);
+        stream.close();
+        assertThat(line(wire)).isEqualTo("0");
+      }
+      try (Wire other = Wire.tls(door, ca.worker("o".repeat(25)))) {
+        assertThat(other.get(PATH, relay, FOR_NODE).status()).isEqualTo(404);
+      }
+    }
+  }
+
+  @Test
+  void neither_a_removed_node_nor_a_former_manager_in_its_name_gets_the_stream()
+      throws IOException {
+    node.formerManagers.add("f".repeat(25));
+    try (Wire former = Wire.tls(address, ca.manager("f".repeat(25)))) {
+      assertThat(former.get(PATH, FOR_NODE).status()).isEqualTo(404);
+    }
+    streams.clear();
+    node.unlisted.put(NODE.value(), Certificates.Listing.NO_NODE);
+    try (Wire removed = Wire.tls(address, ca.worker(NODE.value()))) {
+      assertThat(removed.get(PATH).text()).startsWith("server one");
+    }
+    assertThat(streams).isEmpty();
   }
 
   @Test
