@@ -40,8 +40,8 @@ public sealed interface ManagerMessage {
    * @param removed ids of rows
    * @param kept buckets that a whole table leaves out, because the digest in the session's {@link
    *     AgentMessage.Hello} shows that the node has them; only in the session's first table
-   * @param unhurried whether the node is to confirm it with its next regular heartbeat, and not at
-   *     once; false from older versions
+   * @param unhurried whether the node is to confirm it within a second, and not at once; false from
+   *     older versions
    */
   record Networks(
       Fence fence,

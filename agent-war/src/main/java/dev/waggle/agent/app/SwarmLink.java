@@ -249,9 +249,12 @@ final class SwarmLink implements AutoCloseable {
     hello = introduction;
     boolean awaited =
         !urgent(beat).equals(urgent(heartbeat)) || !beat.faults().equals(heartbeat.faults());
+    boolean confirms = !applied(beat).equals(applied(heartbeat));
     heartbeat = beat;
     if (awaited) {
       session.ifPresent(ManagerSession::hurry); // a task elsewhere may wait for it to stop
+    } else if (confirms) {
+      session.ifPresent(ManagerSession::confirm);
     }
     if (current.isPresent() && !introduction.equals(introduced)) {
       resync(); // what is described has changed: the managers are told by a new session
@@ -261,6 +264,10 @@ final class SwarmLink implements AutoCloseable {
   /** In a large swarm a change of the table must not cost the leader a heartbeat of each node. */
   private Optional<NetworkReport> urgent(Heartbeat beat) {
     return beat.network().map(report -> unhurried ? report.withApplied(0) : report);
+  }
+
+  private static Optional<Long> applied(Heartbeat beat) {
+    return beat.network().map(NetworkReport::applied);
   }
 
   /** The only epoch of the swarm whose managers are asked from now on; empty if any is. */

@@ -132,9 +132,9 @@ class SwarmLinkTest {
   }
 
   @Test
-  void an_unhurried_table_waits_for_the_regular_heartbeat_and_other_news_does_not()
+  void an_unhurried_table_is_not_confirmed_at_once_but_before_a_long_period_is_over()
       throws InterruptedException {
-    BlockingQueue<Heartbeat> beats = new LinkedBlockingQueue<>();
+    BlockingQueue<Long> beats = new LinkedBlockingQueue<>();
     SwarmLink following =
         following(
             new OneSession() {
@@ -155,7 +155,7 @@ class SwarmLinkTest {
 
               @Override
               public void heartbeat(Session session, Heartbeat beat) {
-                beats.add(beat);
+                beats.add(System.nanoTime());
               }
             });
     onItsWay().run();
@@ -174,9 +174,11 @@ class SwarmLinkTest {
                     Optional.of(report)));
 
     reports.accept(NetworkFixtures.report("n1"));
-    assertThat(beats.poll(60, TimeUnit.SECONDS)).isNotNull();
+    Long hurried = beats.poll(60, TimeUnit.SECONDS);
+    assertThat(hurried).isNotNull();
     reports.accept(NetworkFixtures.report("n1").withApplied(9));
-    assertThat(beats.poll(200, TimeUnit.MILLISECONDS)).isNull();
+    assertThat(beats.poll(60, TimeUnit.SECONDS))
+        .isGreaterThan(hurried + TimeUnit.MILLISECONDS.toNanos(500));
   }
 
   @Test

@@ -87,6 +87,11 @@ public final class ManagerSession implements AutoCloseable {
     tell(SessionStepper::hurry);
   }
 
+  /** Sends the next heartbeat within a second: it confirms a table. */
+  public void confirm() {
+    tell(SessionStepper::confirm);
+  }
+
   /** Ends the session, if it is this one; another is opened. */
   public synchronized void end(Session session) {
     open.filter(o -> o.session().equals(session)).ifPresent(o -> o.reader().interrupt());

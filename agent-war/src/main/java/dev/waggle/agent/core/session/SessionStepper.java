@@ -19,6 +19,7 @@ import java.util.function.LongBinaryOperator;
  * session open                    a beat is under way  Await its answer
  *                                 a period after it    Beat
  *                                 news, 50 ms after it Beat
+ *                                 a table, 1 s after   Beat
  *
  * how the last attempt ended      pause before the next one
  * redirected to the leader        none
@@ -44,6 +45,9 @@ public final class SessionStepper {
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long HURRIED_MILLIS = 50;
 
+  /** The default period. A drain and the leader's patience with a table do not grow with it. */
+  private static final long UNHURRIED_MILLIS = 1_000;
+
   /** After so many attempts in a row without a session all managers are gone: see below. */
   private static final int GONE = 6;
 
@@ -57,7 +61,7 @@ public final class SessionStepper {
   private boolean beating;
   private long beatAtMillis;
   private long periodMillis;
-  private boolean hurried;
+  private long newsWaitMillis = Long.MAX_VALUE;
 
   private enum Phase {
     APART,
@@ -102,7 +106,7 @@ public final class SessionStepper {
       return new SessionAction.Connect();
     }
     if (phase == Phase.OPEN && !beating && nowMillis >= beatDueMillis()) {
-      hurried = false;
+      newsWaitMillis = Long.MAX_VALUE;
       beating = true;
       return new SessionAction.Beat();
     }
@@ -117,12 +121,17 @@ public final class SessionStepper {
   }
 
   private long beatDueMillis() {
-    return hurried ? beatAtMillis - Math.max(0, periodMillis - HURRIED_MILLIS) : beatAtMillis;
+    return beatAtMillis - Math.max(0, periodMillis - newsWaitMillis);
   }
 
   /** The next heartbeat has news; one that is under way does not have it. */
   public void hurry() {
-    hurried = true;
+    newsWaitMillis = HURRIED_MILLIS;
+  }
+
+  /** The next heartbeat confirms a table that may wait, though not for a long period. */
+  public void confirm() {
+    newsWaitMillis = Math.min(newsWaitMillis, UNHURRIED_MILLIS);
   }
 
   /**
