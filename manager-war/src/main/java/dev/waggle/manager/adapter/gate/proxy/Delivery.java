@@ -51,7 +51,6 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   private @Nullable FilteredBody filtered;
   private String connectionId = "";
   private int dials;
-  private boolean wasSent;
 
   Delivery(Exchange exchange, Exchange.Asked asked, IncomingBody body, AnswerRelay answer) {
     this.exchange = exchange;
@@ -128,11 +127,11 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
 
   /**
    * An idle connection to the leader may be dead. A write sent on it would have an unknown outcome,
-   * and a read must not spend all its tries on such connections.
+   * and a read must not spend its tries or the last of its time on such connections.
    */
   private boolean mayUsePool(Target target) {
-    return front.isLocal()
-        && (!(target instanceof Target.Leader) || (isRead() && outgoing.isKept() && !wasSent));
+    boolean freshRead = isRead() && outgoing.isKept() && search != null && search.isFirstLook();
+    return front.isLocal() && (!(target instanceof Target.Leader) || freshRead);
   }
 
   private void dial(Target target) {
@@ -172,9 +171,8 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
 
   private void connected(BackHandler to, boolean pooled) {
     back = to;
-    wasSent = true;
     if (search != null) {
-      search.sent(pooled);
+      search.sent(to, pooled);
     }
     to.begin(this, head(to));
     body.sendTo(to);
@@ -333,11 +331,11 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   }
 
   @Override
-  public void deposed() {
+  public void abandon(Throwable why) {
     BackHandler to = back;
     if (to != null && !answer.isStarted()) {
       to.close();
-      failed(new IllegalStateException("another manager leads"));
+      failed(why);
     }
   }
 

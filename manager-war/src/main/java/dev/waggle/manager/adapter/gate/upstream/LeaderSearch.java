@@ -34,12 +34,13 @@ public final class LeaderSearch {
     /** There is none to ask. */
     void noLeader(int status, String message);
 
-    /** The leader that was asked leads no more and has not begun to answer. */
-    void deposed();
+    /** The leader that was asked has not begun to answer, and is not waited for any longer. */
+    void abandon(Throwable why);
   }
 
   private final LeaderView leaders;
   private final LeaderChanges changes;
+  private final Dialer dialer;
   private final EventLoop loop;
   private final Duration patience;
   private final Asker asker;
@@ -50,7 +51,11 @@ public final class LeaderSearch {
   private @Nullable ScheduledFuture<?> deadline;
   private Optional<Target.Leader> asked = Optional.empty();
   private boolean sent;
-  private long lastWordsMillis;
+  private boolean pastFirstLook;
+
+  /** Set while the request is on a pooled connection and nothing shows that the leader lives. */
+  private @Nullable LeaderProbe probe;
+
   private boolean ended;
   private String lastFailure = "";
 
@@ -62,6 +67,7 @@ public final class LeaderSearch {
       Backends backends, Duration patience, EventLoop loop, Asker asker, boolean hereOnly) {
     this.leaders = backends.leaders();
     this.changes = backends.leaderChanges();
+    this.dialer = backends.dialer();
     this.ownPort = backends.serverPort().get();
     this.patience = patience;
     this.loop = loop;
@@ -76,11 +82,20 @@ public final class LeaderSearch {
     until = System.nanoTime() + patience.toNanos();
     startClock(-changes.leaderless().toNanos());
     look();
+    pastFirstLook = true;
+  }
+
+  /** Whether the request has all its time left, enough to find out that a connection is dead. */
+  public boolean isFirstLook() {
+    return !pastFirstLook;
   }
 
   /** The one that was asked broke off: another may lead now, or it itself again. */
   public void brokeOff() {
-    until = System.nanoTime() + patience.toNanos();
+    // A dead connection from the pool counts as a dial that failed: the time runs on.
+    if (probe == null) {
+      until = System.nanoTime() + patience.toNanos();
+    }
     lookAgain(0);
   }
 
@@ -100,6 +115,7 @@ public final class LeaderSearch {
   }
 
   private void lookAgain(long longerNanos) {
+    stopProbe();
     sent = false;
     lastFailure = "";
     startClock(longerNanos);
@@ -145,10 +161,10 @@ public final class LeaderSearch {
       loop.schedule(
           () -> {
             if (!ended && sent && asked.filter(old::equals).isPresent() && !leads(old)) {
-              asker.deposed();
+              asker.abandon(new IllegalStateException("another manager leads"));
             }
           },
-          lastWordsMillis,
+          probe == null ? LAST_WORDS_MILLIS : 0,
           TimeUnit.MILLISECONDS);
     }
   }
@@ -166,13 +182,22 @@ public final class LeaderSearch {
   /**
    * The request is on its way.
    *
-   * @param pooled on a connection that was idle: no handshake has shown that the leader lives, so
-   *     it is not waited for once another leads
+   * @param pooled whether the connection was idle, so that no handshake has shown that the leader
+   *     lives
    */
-  public void sent(boolean pooled) {
-    lastWordsMillis = pooled ? 0 : LAST_WORDS_MILLIS;
+  public void sent(BackHandler on, boolean pooled) {
     sent = true;
     stopClock();
+    if (pooled && on.target() instanceof Target.Leader) {
+      probe = new LeaderProbe(dialer, on, this::stopProbe, asker::abandon);
+    }
+  }
+
+  private void stopProbe() {
+    if (probe != null) {
+      probe.cancel();
+      probe = null;
+    }
   }
 
   private void giveUp() {
@@ -198,6 +223,7 @@ public final class LeaderSearch {
   public void end() {
     ended = true;
     changes.remove(listener);
+    stopProbe();
     stopClock();
   }
 

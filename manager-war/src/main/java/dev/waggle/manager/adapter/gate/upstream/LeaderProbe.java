@@ -1,0 +1,59 @@
+package dev.waggle.manager.adapter.gate.upstream;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The handshake that a read on a pooled connection has skipped, made up for if no answer begins
+ * soon. It tells a slow leader from one that is frozen or cut off. Sending the read again would not
+ * do: a busy leader would get twice the work. Touched by the connection's event loop only.
+ */
+final class LeaderProbe {
+  private static final long AFTER_MILLIS = 500;
+
+  private final BackHandler pooled;
+  private final Runnable alive;
+  private final Consumer<Throwable> dead;
+  private final Future<?> timer;
+  private boolean cancelled;
+
+  /** Calls one of {@code alive} and {@code dead}, unless it is cancelled before. */
+  LeaderProbe(Dialer dialer, BackHandler pooled, Runnable alive, Consumer<Throwable> dead) {
+    this.pooled = pooled;
+    this.alive = alive;
+    this.dead = dead;
+    EventLoop loop = pooled.channel().eventLoop();
+    Runnable dial = () -> dialer.dial(pooled.target(), loop).addListener(this::dialed);
+    this.timer = loop.schedule(dial, AFTER_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void dialed(Future<?> dial) {
+    if (dial.getNow() instanceof BackHandler fresh) {
+      fresh.close();
+    }
+    if (cancelled) {
+      return;
+    }
+    if (!dial.isSuccess()) {
+      dead.accept(dial.cause());
+    } else if (hasDelivered()) {
+      alive.run();
+    } else {
+      dead.accept(new IOException("the request was not acknowledged"));
+    }
+  }
+
+  /** A firewall may have forgotten this one connection, and let new ones pass. */
+  private boolean hasDelivered() {
+    return pooled.isOpen() && ((EpollSocketChannel) pooled.channel()).tcpInfo().unacked() == 0;
+  }
+
+  void cancel() {
+    cancelled = true;
+    timer.cancel(false);
+  }
+}
