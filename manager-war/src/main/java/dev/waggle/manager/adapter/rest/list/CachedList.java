@@ -51,7 +51,6 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
 
   /** Writes the same bytes as {@link EngineJson#api()} does for this list. */
   public void writeJson(OutputStream out) throws IOException {
-    JsonCache.Entries entries = cache.entries();
     Copying copying = new Copying(out);
     out.write('[');
     for (int i = 0; i < stored.size(); i++) {
@@ -60,7 +59,7 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
       }
       T object = stored.get(i);
       C itsContext = context.apply(object);
-      byte[] json = entries.get(object, itsContext);
+      byte[] json = cache.entries().get(object, itsContext);
       if (json != null) {
         out.write(json, 0, json.length);
         continue;
@@ -68,7 +67,7 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
       copying.begin();
       EngineJson.api().writeJson(shown.apply(object, itsContext), copying);
       if (copying.isWhole()) {
-        entries.put(object, itsContext, copying.copy.toByteArray());
+        cache.entries().put(object, itsContext, copying.copy.toByteArray());
       }
     }
     out.write(']');

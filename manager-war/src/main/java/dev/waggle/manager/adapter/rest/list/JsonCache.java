@@ -43,12 +43,12 @@ public final class JsonCache {
     this.nanoTime = nanoTime;
   }
 
-  /** The entries for one response to use. */
+  /** Not to be held across a write: a slow client would keep them in memory. */
   Entries entries() {
     Entries known = entries.get();
-    long now = nanoTime.getAsLong();
-    if (known == null || (known.full && now - known.sinceNanos >= EMPTIED_AFTER_NANOS)) {
-      known = new Entries(mostBytes, now);
+    if (known == null
+        || (known.full && nanoTime.getAsLong() - known.sinceNanos >= EMPTIED_AFTER_NANOS)) {
+      known = new Entries(mostBytes, nanoTime.getAsLong());
       entries = new SoftReference<>(known);
     }
     return known;

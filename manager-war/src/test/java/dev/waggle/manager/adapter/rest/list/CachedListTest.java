@@ -10,6 +10,7 @@ import dev.waggle.model.object.Service;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -95,6 +96,28 @@ class CachedListTest {
 
     misses(left, "x");
     assertThat(misses(left, "x")).isZero();
+  }
+
+  @Test
+  void a_slow_client_keeps_no_emptied_cache_in_memory() throws IOException {
+    cache = cacheFor(2);
+    misses(services, "x");
+    WeakReference<Object> emptied = new WeakReference<>(cache.entries());
+    OutputStream slow =
+        new OutputStream() {
+          @Override
+          public void write(int b) {
+            if (b == ',' && nanos.compareAndSet(0, JsonCache.EMPTIED_AFTER_NANOS)) {
+              assertThat(cache.entries()).isNotSameAs(emptied.get());
+              System.gc();
+              assertThat(emptied.get()).isNull();
+            }
+          }
+        };
+
+    list(services, "x").writeJson(slow);
+
+    assertThat(nanos).hasPositiveValue();
   }
 
   @Test
