@@ -75,6 +75,7 @@ final class Renewal implements AutoCloseable {
   private final RenewalTiming timing = new RenewalTiming();
   private final Thread thread = Threads.daemon("waggle-renewal", this::run);
   private Optional<NodeCertificate> present = Optional.empty();
+  private Optional<NodeIdentity> lastSelf = Optional.empty();
   private double chance;
   private int vain;
   private boolean manages;
@@ -145,12 +146,15 @@ final class Renewal implements AutoCloseable {
       present = Optional.empty();
       return;
     }
-    if (!timing.isKnown()) {
+    // The node may have left its swarm and entered another since the last look.
+    if (!timing.isKnown() || !self.equals(lastSelf)) {
       runtime
           .home()
           .credentials()
           .map(NodeCertificate::of)
+          .filter(held -> !isTimed(held))
           .ifPresent(held -> holds(held, untilRenewal(held)));
+      lastSelf = self;
     }
     present.flatMap(this::overdue).ifPresent(why -> timing.overdue(nanoTime.getAsLong(), why));
     Optional<String> sign = sign(self.get());
@@ -199,6 +203,10 @@ final class Renewal implements AutoCloseable {
             .filter(held -> !held.trust().equals(next.trust()))
             .filter(held -> NodeCertificate.of(held).isValidAt(runtime.clock().instant()))
             .isPresent();
+  }
+
+  private boolean isTimed(NodeCertificate held) {
+    return present.map(NodeCertificate::validUntil).equals(Optional.of(held.validUntil()));
   }
 
   private void holds(NodeCertificate held, Duration untilRenewal) {

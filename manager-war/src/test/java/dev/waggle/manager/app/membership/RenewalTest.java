@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,13 +73,14 @@ class RenewalTest {
   }
 
   private static NodeCredentials credentials() throws GeneralSecurityException {
+    return credentials(CertificateAuthority.DEFAULT_NODE_LIFETIME);
+  }
+
+  private static NodeCredentials credentials(Duration lifetime) throws GeneralSecurityException {
     CertificateAuthority authority = CertificateAuthority.create(InstantSource.system());
     NodeKey key = NodeKey.generate();
     String signed =
-        authority.sign(
-            key.request(),
-            new Identity(SELF, Role.MANAGER, CLUSTER),
-            CertificateAuthority.DEFAULT_NODE_LIFETIME);
+        authority.sign(key.request(), new Identity(SELF, Role.MANAGER, CLUSTER), lifetime);
     return new NodeCredentials(signed, key.pem(), authority.root().pem());
   }
 
@@ -113,6 +115,34 @@ class RenewalTest {
     Swarm.tell(self.home().directory(), Role.WORKER);
     renewal.look();
     assertThat(renewal.pauseMillis()).as("while it is demoted").isEqualTo(250);
+  }
+
+  /** {@code swarm leave --force; swarm init --cert-expiry 1h} takes less than a second. */
+  @Test
+  void a_swarm_that_is_entered_between_two_polls_is_renewed_by_its_own_certificate()
+      throws Exception {
+    AtomicLong nanos = new AtomicLong();
+    asked.set(1);
+    renewal =
+        new Renewal(
+            self.runtime(),
+            (manager, identity, key) -> refusedAtLast(),
+            (grant, held) -> {},
+            new Random(1),
+            nanos::get);
+    Swarm.tell(self.home().directory(), Role.MANAGER);
+    renewal.look();
+
+    self.home().wipe();
+    self.home()
+        .install(
+            identity().withNodeId(new NodeId("n".repeat(25))), credentials(Duration.ofHours(1)));
+    renewal.look();
+    assertThat(asked).hasValue(1);
+
+    nanos.set(Duration.ofMinutes(50).toNanos());
+    renewal.look();
+    assertThat(asked).hasValue(2);
   }
 
   @Test
