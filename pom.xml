@@ -365,7 +365,7 @@
             <failOnMissingWebXml>false</failOnMissingWebXml>
             <!-- Else the WAR keeps a class whose source is gone, and the server takes it for a bean. -->
             <outdatedCheckPath>WEB-INF/</outdatedCheckPath>
-            <!-- Each start of a node unpacks the WAR: the libraries in it are compressed already. -->
+            <!-- A node unpacks the WAR after each build: the libraries in it are compressed already. -->
             <archive><compress>false</compress></archive>
             <webResources>
               <resource>

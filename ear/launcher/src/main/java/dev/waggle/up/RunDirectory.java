@@ -52,7 +52,11 @@ final class RunDirectory implements AutoCloseable {
       try {
         requireNoOther(data);
         requireThere(own);
-        sweep(all, List.of(own, all.resolve(LOCK), data.resolve(APPLICATIONS)));
+        Path applications = data.resolve(APPLICATIONS);
+        if (!Files.isDirectory(applications, LinkOption.NOFOLLOW_LINKS)) {
+          delete(applications); // the lock does not cover where a link leads
+        }
+        sweep(all, List.of(own, all.resolve(LOCK), applications));
         return new RunDirectory(held, own);
       } catch (IOException | RuntimeException e) {
         held.close();

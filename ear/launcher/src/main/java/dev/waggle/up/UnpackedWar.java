@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -115,8 +116,14 @@ final class UnpackedWar {
       Files.createDirectories(missing);
     }
     for (Map.Entry<Path, ZipEntry> file : files.entrySet()) {
-      try (InputStream in = zip.getInputStream(file.getValue())) {
+      ZipEntry entry = file.getValue();
+      // ZipFile checks no sum, and the WARs are not compressed: any damage would pass.
+      CRC32 sum = new CRC32();
+      try (InputStream in = new CheckedInputStream(zip.getInputStream(entry), sum)) {
         Files.copy(in, file.getKey());
+      }
+      if (sum.getValue() != entry.getCrc()) {
+        throw new ZipException(entry.getName() + " has a wrong checksum");
       }
     }
   }

@@ -54,6 +54,18 @@ class RunDirectoryTest {
     assertThat(own).doesNotExist();
   }
 
+  /** This node's lock does not cover the other directory, from which another node may run. */
+  @Test
+  void a_link_in_place_of_the_applications_is_removed() throws IOException {
+    Path shared = Files.createDirectories(data.resolve("elsewhere/manager"));
+    Path link = Files.createSymbolicLink(data.resolve("tmp/applications"), shared.getParent());
+
+    RunDirectory.take(data, own).close();
+
+    assertThat(link).doesNotExist();
+    assertThat(shared).exists();
+  }
+
   @Test
   void a_garbage_collection_lets_no_second_node_in() throws IOException {
     RunDirectory.take(data, own).holdUntilExit();

@@ -1,5 +1,6 @@
 package dev.waggle.up;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +96,18 @@ class UnpackedWarTest {
     assertThat(content()).isEqualTo(FIRST);
   }
 
+  /** The build does not compress, so nothing but the checksum shows it. */
+  @Test
+  void a_war_with_a_changed_byte_does_not_start() throws IOException {
+    install(Map.of("WEB-INF/classes/A.class", "as built"));
+    String bytes = Files.readString(war, ISO_8859_1);
+    Files.writeString(war, bytes.replace("as built", "as bu1lt"), ISO_8859_1);
+
+    assertThatThrownBy(() -> UnpackedWar.reconcile(war, copy))
+        .isInstanceOf(CannotStart.class)
+        .hasMessageContaining(war + " is damaged (WEB-INF/classes/A.class ");
+  }
+
   @Test
   void the_server_gets_the_copy_by_a_path_without_the_data_directory() {
     Path data = directory.resolve("a:b");
@@ -106,6 +120,7 @@ class UnpackedWarTest {
 
   private void install(Map<String, String> files) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(war))) {
+      zip.setLevel(Deflater.NO_COMPRESSION);
       for (Map.Entry<String, String> file : files.entrySet()) {
         ZipEntry entry = new ZipEntry(file.getKey());
         entry.setTime(0);

@@ -324,7 +324,7 @@ class OutsideScanIT {
     }
   }
 
-  /** The server's libraries and certificates, unpacked; nothing of ours is in there. */
+  /** The unpacked WARs and the server's own certificates; no data of the node is in there. */
   private boolean isServersOwn(Path file) {
     return file.startsWith(node.data().resolve("tmp"));
   }
