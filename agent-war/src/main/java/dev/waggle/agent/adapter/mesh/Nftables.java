@@ -136,7 +136,9 @@ final class Nftables {
                       listing.packets(), table.isSealedIn(found) && !found.equals(intact));
                 });
     earlier.ifPresent(checked -> intake.counted(checked.packets()));
-    return Programs.run("nft --check " + table.probe()).err().contains("busy")
+    String refusal = Programs.run("nft --check " + table.probe()).err();
+    return refusal.contains("busy")
+        && !refusal.contains("No such file")
         && earlier.filter(Checked::damaged).isEmpty();
   }
 

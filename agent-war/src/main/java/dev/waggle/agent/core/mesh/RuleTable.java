@@ -17,10 +17,12 @@ public final class RuleTable {
   public static final String NAME = "waggle";
 
   /**
-   * A chain that no packet passes. It jumps to an empty one, whose name tells this table from an
-   * older one that was saved and loaded.
+   * A chain that no packet passes, and the empty one that it jumps to. Only a whole table has that
+   * rule: a change that wrote it would hide a flush.
    */
   private static final String STAMP = "stamp";
+
+  private static final String STAMPED = "stamped";
 
   private final String family;
   private final List<String> objects = new ArrayList<>();
@@ -101,7 +103,7 @@ public final class RuleTable {
 
   /** What is found of this table while nobody else has touched it. */
   public Found intact() {
-    Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1, seal(), 0));
+    Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1, STAMPED, 0, seal(), 0));
     chains.forEach((name, chain) -> rules.put(name, chain.rules().size()));
     Map<String, Integer> elements = new HashMap<>();
     sets.forEach((name, set) -> elements.put(name, set.byKey().size() + ofTasks(name).count()));
@@ -109,11 +111,12 @@ public final class RuleTable {
   }
 
   /**
-   * A command that nft refuses as busy while this very table is there and has not been flushed.
-   * Unlike any listing it takes no longer in a large table.
+   * Commands that nft refuses as busy unless the table has been flushed, and for a missing chain
+   * unless it is this very table. Unlike any listing they take no longer in a large table.
    */
   public String probe() {
-    return "delete chain %s %s %s".formatted(family, NAME, seal());
+    return "delete chain %1$s %2$s %3$s ; delete chain %1$s %2$s %4$s"
+        .formatted(family, NAME, seal(), STAMPED);
   }
 
   /** Whether the kernel's table is this one, whatever has been done to it. */
@@ -146,10 +149,16 @@ public final class RuleTable {
               say(script, set == null ? "delete set" : "flush " + set.kind(), name);
             });
     found.rules().keySet().stream()
-        .filter(name -> !chains.containsKey(name) && !List.of(STAMP, seal()).contains(name))
+        .filter(
+            name -> !chains.containsKey(name) && !List.of(STAMP, STAMPED, seal()).contains(name))
         .sorted()
         .forEach(emptied::rules);
-    return script + differences(emptied) + sealing();
+    script.append(differences(emptied));
+    say(script, "add chain", seal());
+    say(script, "add chain", STAMPED);
+    say(script, "flush chain", STAMP);
+    say(script, "add rule", STAMP + " jump " + STAMPED);
+    return script.toString();
   }
 
   /** Writes only what differs from the table before; empty if nothing does. */
@@ -158,16 +167,9 @@ public final class RuleTable {
     if (seal().equals(before.seal())) {
       return differences;
     }
-    StringBuilder script = new StringBuilder(differences).append(sealing());
-    say(script, "delete chain", before.seal());
-    return script.toString();
-  }
-
-  private String sealing() {
-    StringBuilder script = new StringBuilder();
+    StringBuilder script = new StringBuilder(differences);
     say(script, "add chain", seal());
-    say(script, "flush chain", STAMP);
-    say(script, "add rule", STAMP + " jump " + seal());
+    say(script, "delete chain", before.seal());
     return script.toString();
   }
 
@@ -244,6 +246,7 @@ public final class RuleTable {
     return value < 0 ? element : element.substring(0, value);
   }
 
+  /** An empty chain, whose name tells this table from an older one that was saved and loaded. */
   private String seal() {
     if (seal.isEmpty()) {
       StringBuilder text = new StringBuilder();

@@ -270,14 +270,16 @@ class KernelHostsIT {
   }
 
   @Test
-  void a_large_table_is_restored_after_a_flush() {
+  void a_large_table_is_restored_after_a_flush_even_if_a_change_comes_first() {
     NetworkTable large = Shop.withServices(400);
     assertThat(machines.apply(1, large, true)).isEmpty();
     assertThat(machines.apply(1, large, true)).isEmpty();
 
     world.sh("host1", "nft flush table ip waggle");
+    NetworkTable less = large.changed(NetworkTable.EMPTY, List.of(Shop.id("many7x")));
+    assertThat(machines.apply(1, less, false)).isEmpty();
 
-    assertThat(machines.apply(1, large, true)).contains("restoring them");
+    assertThat(machines.apply(1, less, true)).contains("restoring them");
     portAnswers("host9", 1);
     assertThat(world.peer("host9", "ask 10.71.0.1 20399")).startsWith("web1");
   }

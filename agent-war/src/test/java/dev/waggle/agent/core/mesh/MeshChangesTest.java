@@ -60,7 +60,7 @@ class MeshChangesTest {
                 .lines()
                 .filter(line -> line.startsWith("flush"))
                 .map(line -> line.replaceFirst(".* ", "")))
-        .containsOnly("v-10.200.1.2", "p-tcp-8080", "p-udp-8080", "stamp");
+        .containsOnly("v-10.200.1.2", "p-tcp-8080", "p-udp-8080");
     assertThat(rewiring(after).ip())
         .containsOnly(
             "neigh del 10.200.0.12 dev wx-ingress00000",
