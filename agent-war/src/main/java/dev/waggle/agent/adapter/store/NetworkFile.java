@@ -150,14 +150,17 @@ public final class NetworkFile {
     NetworkTable old = kept.site().table();
     NetworkTable table = site.table();
     int rows = table.nodes().size() + table.services().size() + table.members().size();
-    if (rows <= FEW_ROWS || !kept.site().with(table).equals(site)) {
+    // The doctor reads the networks from the first file.
+    if (rows <= FEW_ROWS
+        || !old.networks().equals(table.networks())
+        || !kept.site().with(table).equals(site)) {
       return Optional.empty();
     }
     List<String> touched = new ArrayList<>();
     NetworkTable put =
         new NetworkTable(
             come(old.nodes(), table.nodes(), row -> row.id().value(), touched),
-            come(old.networks(), table.networks(), row -> row.id().value(), touched),
+            List.of(),
             come(old.services(), table.services(), row -> row.id().value(), touched),
             come(old.members(), table.members(), MemberRow::id, touched),
             come(old.localNetworks(), table.localNetworks(), Network::key, touched));

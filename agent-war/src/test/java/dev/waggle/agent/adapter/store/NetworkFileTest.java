@@ -57,6 +57,13 @@ class NetworkFileTest {
   }
 
   @Test
+  void the_first_file_always_has_the_networks_which_the_doctor_reads_there() {
+    file.write(FIRST.with(LARGE.changed(NetworkTable.EMPTY, List.of(Shop.BACK.id().value()))));
+
+    assertThat(changes).doesNotExist();
+  }
+
+  @Test
   void changes_that_a_crash_has_left_do_not_count_for_a_newer_table() throws IOException {
     file.write(THIRD);
     byte[] left = Files.readAllBytes(changes);
