@@ -8,7 +8,9 @@ import zipfile
 from machines import ROOT, CannotRun, say
 from report import Results
 
-SOURCE = os.path.join(ROOT, "agent-war/src/test/java/dev/waggle/agent/app/network/TableBenchmark.java")
+MAIN = "dev.waggle.agent.app.network.TableBenchmark"
+SOURCE = os.path.join(ROOT, "agent-war/src/test/java", MAIN.replace(".", "/") + ".java")
+TIMEOUT_SECONDS = 900
 # Nodes with 50 tasks each, and the services that those belong to.
 SIZES = ((100, 100), (100, 1), (300, 300), (300, 1), (1000, 1000), (1000, 1))
 SHOWN = ("first load: agent ms", "first load: programs ms", "first load: dnsmasq ms", "one change: agent ms",
@@ -24,18 +26,28 @@ exec "$@"
 """
 
 
+def class_path(agent: str) -> str:
+    return "%s/WEB-INF/classes:%s/WEB-INF/lib/*" % (agent, agent)
+
+
+def output(command: list[str]) -> str:
+    try:
+        done = subprocess.run(command, text=True, capture_output=True, timeout=TIMEOUT_SECONDS)
+    except subprocess.TimeoutExpired:
+        raise CannotRun("tables: no result after %d s" % TIMEOUT_SECONDS) from None
+    if done.returncode != 0:
+        raise CannotRun("tables: " + done.stderr.strip()[-2000:])
+    return done.stdout
+
+
 def measure(agent: str, nodes: int, services: int) -> dict[str, float]:
     """All that it starts ends with its PID namespace."""
     with tempfile.TemporaryDirectory(dir="/var/tmp") as data:
-        done = subprocess.run(
+        printed = output(
             ["unshare", "--net", "--pid", "--fork", "--mount-proc", "--kill-child", "sh", "-ec", HOST, "sh",
              "java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g",
-             "-cp", "%s/WEB-INF/classes:%s/WEB-INF/lib/*" % (agent, agent),
-             SOURCE, data, str(nodes), str(services)],
-            text=True, capture_output=True)
-    if done.returncode != 0:
-        raise CannotRun("tables: " + done.stderr.strip()[-2000:])
-    return {name: float(value) for name, value in (line.split("\t") for line in done.stdout.splitlines())}
+             "-cp", class_path(agent), MAIN, data, str(nodes), str(services)])
+    return {name: float(value) for name, value in (line.split("\t") for line in printed.splitlines())}
 
 
 def run(rounds: int) -> Results:
@@ -43,6 +55,8 @@ def run(rounds: int) -> Results:
     home = os.environ.get("WAGGLE_HOME") or os.path.join(ROOT, "ear", "target", "node")
     with tempfile.TemporaryDirectory() as agent, zipfile.ZipFile(os.path.join(home, "agent.war")) as war:
         war.extractall(agent)
+        # Run as a source file it would have a class loader of its own, and no access to its package.
+        output(["javac", "-proc:none", "-cp", class_path(agent), "-d", agent + "/WEB-INF/classes", SOURCE])
         for nodes, services in SIZES * rounds:
             size = "{:,} nodes, {:,} service{}".format(nodes, services, "s" if services > 1 else "")
             say("tables: " + size)

@@ -40,8 +40,8 @@ import java.util.stream.Stream;
 
 /**
  * The cost of a large network table for one node, on a real kernel: the first load, one changed
- * task, and an idle second. {@code bench/run tables} runs this file by itself, as the first process
- * of new PID, mount and network namespaces. So all processes that it sees are the node's.
+ * task, and an idle second. {@code bench/run tables} compiles this file and runs it as the first
+ * process of new PID, mount and network namespaces. So all processes that it sees are the node's.
  */
 public final class TableBenchmark {
   private static final int TASKS_OF_A_NODE = 50;
