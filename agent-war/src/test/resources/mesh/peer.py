@@ -10,6 +10,7 @@ KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 TYPES = {"A": 1, "PTR": 12, "MX": 15, "TXT": 16, "AAAA": 28}
 CODES = {0: "NOERROR", 2: "SERVFAIL", 3: "NXDOMAIN", 5: "REFUSED"}
 PATIENCE = 2.5
+WATCH_PORT = 5300
 kept = {}
 
 
@@ -88,11 +89,11 @@ def dotted(data):
     return label + "." + dotted(rest) if rest and rest[0] else label
 
 
-def dig(server, name, kind, protocol="udp"):
+def dig(server, name, kind, protocol="udp", source_port=0):
     labels = b"".join(bytes([len(label)]) + label.encode() for label in name.split("."))
     question = struct.pack("!6H", 1, 0x100, 1, 0, 0, 0) + labels + struct.pack("!BHH", 0, TYPES[kind], 1)
     length = struct.pack("!H", len(question)) if protocol == "tcp" else b""
-    with connect(protocol, server, 53) as connection:
+    with connect(protocol, server, 53, "", source_port) as connection:
         connection.sendall(length + question)
         answer = connection.recv(4096)[len(length):]
     said, rest = [CODES[answer[3] & 15]], answer[len(question):]
@@ -100,6 +101,22 @@ def dig(server, name, kind, protocol="udp"):
         data, rest = rest[12:12 + rest[11]], rest[12 + rest[11]:]
         said.append(socket.inet_ntoa(data) if kind == "A" else dotted(data))
     return " ".join(said)
+
+
+def watch(*query: str) -> None:
+    """Repeats a DNS query until `watched`. From a port of its own: conntrack ties each port to a resolver."""
+    answers = kept["watch"] = {dig(*query, source_port=WATCH_PORT)}
+
+    def repeat() -> None:
+        while kept.get("watch") is answers:
+            answers.add(dig(*query, source_port=WATCH_PORT))
+
+    beside(repeat)
+
+
+def watched() -> str:
+    """The different answers since `watch`."""
+    return ",".join(sorted(kept.pop("watch")))
 
 
 def slow_dns(address: str) -> None:
@@ -119,7 +136,7 @@ def slow_dns(address: str) -> None:
 
 
 COMMANDS = {"ask": lambda *where: keep("", "tcp", *where), "open": keep, "again": again, "dig": dig, "serve": serve,
-            "bound": bound, "send": send,
+            "bound": bound, "send": send, "watch": watch, "watched": watched,
             "slowdns": slow_dns}
 serve(80)
 for order in sys.stdin:

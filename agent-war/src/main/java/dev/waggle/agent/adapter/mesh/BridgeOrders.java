@@ -148,11 +148,6 @@ final class BridgeOrders {
     return restart.poll();
   }
 
-  /** Tells the watcher soon, whatever the runtime says. */
-  void wakeSoon() {
-    restart.wakeSoon();
-  }
-
   /** Another node of this machine gives the orders now. */
   void forget() {
     ordered = Optional.empty();

@@ -49,17 +49,11 @@ final class EngineRestart {
   /** Whether it lasts. If so, the caller is woken soon to ask again. */
   synchronized boolean poll() {
     boolean lasts = breaks > answeredBreaks || overAtNanos - System.nanoTime() > 0;
-    if (lasts) {
-      wakeSoon();
-    }
-    return lasts;
-  }
-
-  synchronized void wakeSoon() {
-    if (!scheduled && !timer.isShutdown()) {
+    if (lasts && !scheduled && !timer.isShutdown()) {
       scheduled = true;
       var unused = timer.schedule(this::ring, POLL.toMillis(), TimeUnit.MILLISECONDS);
     }
+    return lasts;
   }
 
   synchronized void close() {

@@ -33,6 +33,7 @@ public final class MeshPlane implements DataPlane {
   private final KernelLock lock = new KernelLock();
   private final BridgeOrders bridges;
   private final WireGuard tunnel;
+  private final NameService names;
   private final MeshKernel kernel;
 
   /**
@@ -43,7 +44,7 @@ public final class MeshPlane implements DataPlane {
   public MeshPlane(Bridges bridges, Path keyFile) {
     this.bridges = new BridgeOrders(bridges, KernelLock.DIRECTORY);
     this.tunnel = new WireGuard(keyFile);
-    NameService names = new NameService(KernelLock.DIRECTORY, this.bridges);
+    this.names = new NameService(KernelLock.DIRECTORY, this.bridges);
     this.kernel = new MeshKernel(KernelLock.DIRECTORY, tunnel, names, bridges.needsFirewallRules());
   }
 
@@ -121,7 +122,7 @@ public final class MeshPlane implements DataPlane {
     troubles.addAll(delivery.kept().troubles());
     troubles.addAll(delivery.audit().troubles());
     lock.tell(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
-    return new Result(unready, troubles, guests);
+    return new Result(unready, troubles, guests, names.owesNames());
   }
 
   @Override

@@ -33,6 +33,7 @@ final class NameService {
   private Optional<Dnsmasq> program = Optional.empty();
   private List<String> nameservers = List.of();
   private Catalog catalog = Catalog.EMPTY;
+  private boolean owes;
 
   NameService(Path directory, BridgeOrders engine) {
     this.resolvers = new Resolvers(directory);
@@ -86,11 +87,14 @@ final class NameService {
    * @return what does not work
    */
   List<String> publish(boolean repair) {
-    if (resolvers.tell(program.orElseThrow(), catalog, repair)) {
-      engine.wakeSoon();
-    }
+    owes = resolvers.tell(program.orElseThrow(), catalog, repair);
     troubles.addAll(detours.install(answered, repair));
     return List.copyOf(troubles);
+  }
+
+  /** Whether the last {@link #publish} has left out a resolver that was busy. */
+  boolean owesNames() {
+    return owes;
   }
 
   /** The next names are built from the whole table. */

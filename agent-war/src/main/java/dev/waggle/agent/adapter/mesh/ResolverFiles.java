@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +22,12 @@ final class ResolverFiles {
   /** To read so many lines one by one takes dnsmasq as long as to load all, however many. */
   private static final int FEW_LINES = 600;
 
+  /**
+   * With each part that it reads again dnsmasq leaks the entries for the endings of its names, and
+   * gets slower. Only a whole load frees them, so one follows after so many lines.
+   */
+  private static final int LINES_BETWEEN_LOADS = 30_000;
+
   /** dnsmasq skips names with a leading dot. */
   private static final String FRESH = ".new";
 
@@ -30,6 +38,7 @@ final class ResolverFiles {
   private final Path links;
 
   private final Path parts;
+  private long linesSinceLoad;
 
   ResolverFiles(Path directory, String name) {
     hosts = directory.resolve(name + ".hosts");
@@ -56,10 +65,32 @@ final class ResolverFiles {
    * @return whether the resolver must be told
    */
   boolean writeParts(Map<Integer, String> texts, int owner) {
-    boolean few =
-        texts.values().stream().mapToLong(text -> 1 + text.lines().count()).sum() <= FEW_LINES;
+    long lines = texts.values().stream().mapToLong(text -> 1 + text.lines().count()).sum();
+    boolean few = lines <= FEW_LINES && linesSinceLoad < LINES_BETWEEN_LOADS;
+    linesSinceLoad = few ? linesSinceLoad + lines : 0;
+    if (few && texts.size() > 1) {
+      writeParts(additions(texts), owner, true);
+    }
     writeParts(texts, owner, few);
     return !few;
+  }
+
+  /**
+   * The parts that gain a line, with their old lines too. The resolver answers between two parts,
+   * and would not know a name that moves from the first to the second.
+   */
+  private Map<Integer, String> additions(Map<Integer, String> texts) {
+    Map<Integer, String> grown = new TreeMap<>();
+    texts.forEach(
+        (number, text) -> {
+          Set<String> old = new LinkedHashSet<>(HostFiles.read(part(number)).lines().toList());
+          if (!text.lines().allMatch(old::contains)) {
+            text.lines().forEach(old::remove);
+            grown.put(
+                number, text + old.stream().map(line -> line + "\n").collect(Collectors.joining()));
+          }
+        });
+    return grown;
   }
 
   /** Writes these parts and empties all others. The resolver must then be told. */

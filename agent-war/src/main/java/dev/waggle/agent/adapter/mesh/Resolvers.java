@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -110,6 +111,17 @@ final class Resolvers {
    * @return whether one was still loading, and must be told again soon
    */
   boolean tell(Dnsmasq program, Catalog catalog, boolean repair) {
+    // The views first: they keep their stacks' names from the rivals that a shared one learns.
+    boolean postponed = tellEach(program, catalog, role -> !role.shared());
+    postponed |= tellEach(program, catalog, Role::shared);
+    if (repair) {
+      usedBefore.addAll(used.values());
+      endAllBut(usedBefore);
+    }
+    return postponed;
+  }
+
+  private boolean tellEach(Dnsmasq program, Catalog catalog, Predicate<Role> chosen) {
     List<ProcessHandle> outdated = new ArrayList<>();
     Map<Resolver, Content> news = new HashMap<>();
     boolean postponed = false;
@@ -117,7 +129,7 @@ final class Resolvers {
       for (Map.Entry<Role, Resolver> one : used.entrySet()) {
         Resolver resolver = one.getValue();
         Content content = content(one.getKey(), catalog);
-        if (!resolver.lacks(content)) {
+        if (!chosen.test(one.getKey()) || !resolver.lacks(content)) {
           continue;
         }
         if (resolver.isLoading()) {
@@ -133,10 +145,6 @@ final class Resolvers {
       Dnsmasq.reload(outdated);
     }
     news.forEach(Resolver::has);
-    if (repair) {
-      usedBefore.addAll(used.values());
-      endAllBut(usedBefore);
-    }
     return postponed;
   }
 

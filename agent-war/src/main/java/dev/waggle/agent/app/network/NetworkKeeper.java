@@ -125,7 +125,7 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   private Duration pause() {
-    if (fault.isEmpty() && unready.containsValue(DataPlane.UNDER_WAY)) {
+    if (fault.isEmpty() && (result.owesNames() || unready.containsValue(DataPlane.UNDER_WAY))) {
       return SOON;
     }
     boolean behind = fault.isPresent() || !held.equals(written) || awaitsFirstApply();
@@ -228,6 +228,7 @@ public final class NetworkKeeper implements AutoCloseable {
     if (repair
         || fault.isPresent()
         || !result.unready().isEmpty()
+        || result.owesNames()
         || wish.hints() != appliedHints
         || !applied.equals(Optional.of(site))) {
       result = plane.apply(site, repair || applied.isEmpty());
@@ -235,7 +236,9 @@ public final class NetworkKeeper implements AutoCloseable {
     missing.putAll(result.unready());
     unready = missing;
     applied = Optional.of(site);
-    appliedIndex = wish.index();
+    if (!result.owesNames()) {
+      appliedIndex = wish.index(); // which lets a task stop that has left the table
+    }
     appliedHints = wish.hints();
   }
 

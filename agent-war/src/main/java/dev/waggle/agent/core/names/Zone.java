@@ -84,7 +84,8 @@ public final class Zone {
   }
 
   /**
-   * @param earlier saves the search among the names that have not changed since
+   * @param earlier saves the search among the names that have not changed since. Its names stay
+   *     while the stack claims them: the shared resolver may still have a rival that has gone
    */
   public Overrides overrides(Zone shared, Optional<Overrides> earlier) {
     Set<String> names = new TreeSet<>();
@@ -96,10 +97,11 @@ public final class Zone {
               .map(old -> Stream.concat(old.names().stream(), namesSince(old.zone()).stream()))
               .orElseGet(
                   () -> shared.networks.stream().flatMap(on -> on.namesOf(view.stack().get())));
+      Set<String> held = like.map(Overrides::names).orElse(Set.of());
       candidates
           .distinct()
           .filter(name -> shared.claims(name).stream().anyMatch(this::isOwn))
-          .filter(name -> !winners(name).equals(shared.winners(name)))
+          .filter(name -> held.contains(name) || !winners(name).equals(shared.winners(name)))
           .forEach(names::add);
     }
     return new Overrides(this, shared, names);

@@ -21,14 +21,23 @@ public interface DataPlane {
    * @param unready networks that no task can join now, each with the reason
    * @param troubles whatever else does not work, each with what to do about it
    * @param guests containers on its networks that are no tasks
+   * @param owesNames whether a resolver was busy and still has older names: apply the site again
    */
-  record Result(Map<NetworkId, String> unready, List<String> troubles, List<MemberRow> guests) {
+  record Result(
+      Map<NetworkId, String> unready,
+      List<String> troubles,
+      List<MemberRow> guests,
+      boolean owesNames) {
     public static final Result NOTHING = new Result(Map.of(), List.of(), List.of());
 
     public Result {
       unready = Map.copyOf(unready);
       troubles = List.copyOf(troubles);
       guests = List.copyOf(guests);
+    }
+
+    public Result(Map<NetworkId, String> unready, List<String> troubles, List<MemberRow> guests) {
+      this(unready, troubles, guests, false);
     }
   }
 

@@ -103,6 +103,12 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   }
 
   @Test
+  void while_a_large_network_changes_a_name_is_neither_unknown_nor_another_stacks()
+      throws IOException {
+    new NameScenes(machines).namesDuringChanges();
+  }
+
+  @Test
   void a_container_that_was_connected_later_has_the_swarms_names_and_its_engines()
       throws IOException {
     new NameScenes(machines).detour();

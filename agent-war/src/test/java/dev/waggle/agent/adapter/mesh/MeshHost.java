@@ -214,7 +214,9 @@ final class MeshHost implements AutoCloseable {
 
   private static void apply(MeshPlane plane, Asked asked) throws InterruptedException {
     DataPlane.Result result = plane.apply(asked.site(), asked.repair());
-    for (int tries = 0; !result.unready().isEmpty() && tries < 300; tries++) {
+    for (int tries = 0;
+        (result.owesNames() || !result.unready().isEmpty()) && tries < 300;
+        tries++) {
       Thread.sleep(100);
       result = plane.apply(asked.site(), false);
     }

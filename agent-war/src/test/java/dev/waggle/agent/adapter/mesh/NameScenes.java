@@ -9,6 +9,8 @@ import dev.waggle.agent.core.network.DnsClients.Place;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.model.id.ServiceId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,14 +78,54 @@ final class NameScenes {
           assertThat(dig("alias999 A")).isEqualTo("REFUSED");
 
           // A short part is noticed without one.
-          MemberRow.Address far = MemberRow.Address.of(Shop.FRONT.id(), "10.200.1.112");
-          NetworkTable moved =
-              Shop.with(
-                  withAliases(Shop.TABLE, "other"), "web2", row -> row.withAddresses(List.of(far)));
+          NetworkTable moved = withWeb2At(withAliases(Shop.TABLE, "other"), "10.200.1.112");
           awaitAnswer(moved, "web2 A", "NOERROR 10.200.1.112");
           awaitAnswer(
               moved.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))), "web2 A", "REFUSED");
         });
+  }
+
+  void namesDuringChanges() throws IOException {
+    besideEngine(
+        List.of(),
+        () -> {
+          NetworkTable large = withAliases(Shop.TABLE, "alias");
+          ServiceRow rival =
+              new ServiceRow(
+                  new ServiceId(Shop.id("rival")),
+                  "blog_web",
+                  Optional.of("blog"),
+                  true,
+                  List.of(
+                      new ServiceRow.Presence(
+                          Shop.FRONT.id(), Optional.of("10.200.1.100"), List.of("web"))),
+                  List.of());
+          NetworkTable one = withWeb2At(large, "10.200.1.112");
+          NetworkTable other =
+              withWeb2At(large, "10.200.1.200")
+                  .changed(NetworkTable.EMPTY.withServices(List.of(rival)), List.of());
+          awaitAnswer(one, "web2 A", "NOERROR 10.200.1.112");
+          world.peer("web1", "watch 10.200.1.1 web A");
+          world.peer("shopdb", "watch 10.200.1.1 web2 A");
+
+          for (NetworkTable table : List.of(other, one, other, one)) {
+            assertThat(machines.apply(1, table, false)).isEmpty();
+          }
+
+          String ofOwnStack = world.peer("web1", "watched");
+          String ofMoved = world.peer("shopdb", "watched");
+          assertThat(List.of(ofOwnStack, ofMoved.replaceAll("( 10.200.1.(112|200))+", " web2")))
+              .satisfiesExactly(
+                  own -> assertThat(own).isEqualTo("NOERROR 10.200.1.2"),
+                  moved -> assertThat(moved.split(",")).containsOnly("NOERROR web2"));
+        });
+  }
+
+  private static NetworkTable withWeb2At(NetworkTable table, String ip) {
+    return Shop.with(
+        table,
+        "web2",
+        row -> row.withAddresses(List.of(MemberRow.Address.of(Shop.FRONT.id(), ip))));
   }
 
   void detour() throws IOException {
@@ -143,15 +185,9 @@ final class NameScenes {
         .doesNotContain("\"wb-back00000000\" . 10.200.1.11 ");
   }
 
-  /** A resolver that is busy is told with a later pass. */
   private void awaitAnswer(NetworkTable table, String query, String answer) {
-    await()
-        .atMost(BUDGET)
-        .untilAsserted(
-            () -> {
-              assertThat(machines.apply(1, table, false)).isEmpty();
-              assertThat(dig(query)).isEqualTo(answer);
-            });
+    assertThat(machines.apply(1, table, false)).isEmpty();
+    await().atMost(BUDGET).untilAsserted(() -> assertThat(dig(query)).isEqualTo(answer));
   }
 
   private String dig(String query) {

@@ -60,6 +60,7 @@ class NetworkKeeperTest {
   private NetworkKeeper keeper;
   private volatile Optional<NetworkTable> inKernel = Optional.empty();
   private volatile boolean failing;
+  private volatile boolean owesNames;
   private int keysMade;
 
   @BeforeEach
@@ -101,6 +102,19 @@ class NetworkKeeperTest {
     failing = false;
     assertThat(desk.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
     assertThat(desk.report().orElseThrow().applied()).isEqualTo(7);
+  }
+
+  @Test
+  void a_table_is_not_acknowledged_before_the_resolvers_have_its_names()
+      throws InterruptedException {
+    owesNames = true;
+    tell(7, Shop.TABLE);
+
+    assertThat(desk.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
+    assertThat(desk.report().orElseThrow().applied()).isZero();
+
+    owesNames = false;
+    await().atMost(BUDGET).until(() -> desk.report().orElseThrow().applied() == 7);
   }
 
   @Test
@@ -288,7 +302,7 @@ class NetworkKeeperTest {
         throw new NetworkFailure("nft: no");
       }
       inKernel = Optional.of(site.table());
-      return DataPlane.Result.NOTHING;
+      return new DataPlane.Result(Map.of(), List.of(), List.of(), owesNames);
     }
 
     @Override

@@ -50,8 +50,10 @@ class NamesPropertyTest {
       Catalog anew = Catalog.EMPTY.next(tables.table());
       Zone.Overrides overridesAnew = overrides(anew, Optional.empty());
       assertThat(written).as("step %s", step).isEqualTo(anew.zone(SHARED).files().parts());
-      assertThat(overrides.names()).isEqualTo(overridesAnew.names());
-      assertThat(overrides.files().hosts()).isEqualTo(overridesAnew.files().hosts());
+      assertThat(overrides.names()).containsAll(overridesAnew.names());
+      assertThat(overrides.files().hosts().lines().toList())
+          .containsAll(overridesAnew.files().hosts().lines().toList())
+          .isSubsetOf(anew.zone(OF_STACK).files().hosts().lines().toList());
       catalog = next;
     }
   }

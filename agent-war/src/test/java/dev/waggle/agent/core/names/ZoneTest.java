@@ -44,6 +44,17 @@ class ZoneTest {
   }
 
   @Test
+  void an_own_name_is_held_on_when_its_rival_goes_for_the_shared_resolver_may_be_behind() {
+    NameView blog = view("blog", FRONT);
+    NameView shared = view(null, FRONT);
+    Zone.Overrides before = SHOP.zone(blog).overrides(SHOP.zone(shared), Optional.empty());
+    Catalog next = SHOP.next(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("sshop_db"))));
+
+    assertThat(next.zone(blog).overrides(next.zone(shared), Optional.of(before)).files().hosts())
+        .contains("10.200.1.4 db\n");
+  }
+
+  @Test
   void an_own_service_without_a_task_is_not_looked_for_in_the_shared_one() {
     Catalog catalog = Catalog.EMPTY.next(Shop.with("blogdb", Duty.LEAVING));
 
