@@ -60,10 +60,8 @@ public final class SessionFeeds {
     private Optional<String> trust = Optional.empty();
     private long sentMillis;
 
-    /** Of the last assignments before a large table, which holds up the later ones until then. */
-    private long sequenceBeforeTable;
-
-    private long heldUpUntilMillis = Long.MIN_VALUE;
+    /** By the sequence before a large table, until when that holds up the later assignments. */
+    private final SortedMap<Long, Long> heldUp = new TreeMap<>();
 
     Open(SessionId session, Stream stream, AssignmentFeed feed) {
       this.session = session;
@@ -121,7 +119,8 @@ public final class SessionFeeds {
     if (found == null) {
       return 0;
     }
-    return nowMillis < found.heldUpUntilMillis ? found.sequenceBeforeTable : found.feed.sequence();
+    found.heldUp.values().removeIf(untilMillis -> untilMillis <= nowMillis);
+    return found.heldUp.isEmpty() ? found.feed.sequence() : found.heldUp.firstKey();
   }
 
   /** The agent names other nodes of which its engine has containers. */
@@ -173,8 +172,7 @@ public final class SessionFeeds {
         Open stream = open.get(node);
         if (stream != null) {
           if (news.rows() >= LARGE_TABLE) {
-            stream.sequenceBeforeTable = sequence(node, nowMillis);
-            stream.heldUpUntilMillis = nowMillis + LARGE_TABLE_MILLIS;
+            stream.heldUp.put(stream.feed.sequence(), nowMillis + LARGE_TABLE_MILLIS);
           }
           deliver(node, stream, news.message(), nowMillis);
         }

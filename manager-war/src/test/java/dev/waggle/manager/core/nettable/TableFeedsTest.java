@@ -178,15 +178,19 @@ class TableFeedsTest {
 
   @Test
   void assignments_behind_a_large_table_may_be_late_but_not_for_ever() {
-    swarm.create(on("web", 1_000, swarm.create(overlay("app", "10.8.0.0/16")).value()));
+    String app = swarm.create(overlay("app", "10.8.0.0/16")).value();
+    swarm.create(on("web", 1_000, app));
     swarm.agent("n2").sequence = 2;
     swarm.create(on("other", 3));
     swarm.agent("n2").told.clear();
 
     swarm.pass(10);
     assertThat(swarm.agent("n2").told).as("tables of new sessions").isEmpty();
+    swarm.create(on("later", 1_000, app));
     swarm.pass(15);
-    assertThat(swarm.agent("n2").told).isNotEmpty();
+    assertThat(swarm.agent("n2").told.stream().filter(table -> table.whole()).count())
+        .as("a later table excuses nothing that was sent before it")
+        .isPositive();
   }
 
   @Test
