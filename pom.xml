@@ -42,6 +42,7 @@
     <jackson.version>2.21.9</jackson.version>
     <pcollections.version>4.0.2</pcollections.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <docker-java.version>3.7.1</docker-java.version>
     <immutables.version>2.12.2</immutables.version>
     <slf4j.version>2.0.17</slf4j.version>

@@ -193,6 +193,22 @@
                   <outputDirectory>${node.dir}/lib</outputDirectory>
                   <destFileName>jackson-dataformat-cbor.jar</destFileName>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>software.amazon.cryptools</groupId>
+                  <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+                  <version>${corretto-crypto.version}</version>
+                  <classifier>linux-x86_64</classifier>
+                  <outputDirectory>${node.dir}/lib/amd64</outputDirectory>
+                  <destFileName>AmazonCorrettoCryptoProvider-${corretto-crypto.version}.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>software.amazon.cryptools</groupId>
+                  <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+                  <version>${corretto-crypto.version}</version>
+                  <classifier>linux-aarch_64</classifier>
+                  <outputDirectory>${node.dir}/lib/aarch64</outputDirectory>
+                  <destFileName>AmazonCorrettoCryptoProvider-${corretto-crypto.version}.jar</destFileName>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -64,6 +64,7 @@ public final class NodeLauncher {
                 + " prepare for a faster start");
       }
       Path server = Path.of(settings.getOrDefault("server", "."));
+      NativeCrypto.installInBackground(server.resolveSibling("lib"));
       Path root = rootDirectory(server, temporary.resolve("server"));
       String[] ofServer = unpacked(Arrays.copyOfRange(arguments, mark + 1, arguments.length), data);
       StartGuard.watch(data);

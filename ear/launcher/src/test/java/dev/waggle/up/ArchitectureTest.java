@@ -47,6 +47,9 @@ class ArchitectureTest {
     Deque<JavaClass> open = new ArrayDeque<>(Set.of(LAUNCHER.get(main)));
     while (!open.isEmpty()) {
       JavaClass type = open.pop().getBaseComponentType();
+      if (type.isPrimitive()) {
+        continue;
+      }
       if (!LAUNCHER.contain(type.getName())) {
         needed.add(type.getName());
       } else if (seen.add(type)) {

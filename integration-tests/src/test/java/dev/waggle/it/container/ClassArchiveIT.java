@@ -34,6 +34,10 @@ class ClassArchiveIT {
       assertThat(archived(loaded, "org.glassfish.")).isGreaterThan(0.9);
       assertThat(archived(loaded, "dev.waggle.manager.")).isGreaterThan(0.5);
       assertThat(archived(loaded, "dev.waggle.agent.")).isGreaterThan(0.5);
+      assertThat(Path.of("/proc/" + node.pid() + "/maps"))
+          .as("and the native library of TLS from its own jar")
+          .content()
+          .contains("libamazonCorrettoCryptoProvider");
     }
   }
 

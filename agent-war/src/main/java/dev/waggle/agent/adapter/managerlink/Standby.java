@@ -37,9 +37,6 @@ public final class Standby {
 
   private static final int MOST_HEAD_BYTES = 4 << 10;
 
-  /** Calls carry files and logs, and in the JIT's first tier AES is four times slower. */
-  private static final String CIPHER = "TLS_CHACHA20_POLY1305_SHA256";
-
   /** To one manager, which keeps well below that by itself. */
   private static final int MOST_CONNECTIONS = 256;
 
@@ -85,9 +82,6 @@ public final class Standby {
                       .createSocket(
                           plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
           safe.setEnabledProtocols(new String[] {NodeTls.PROTOCOL});
-          if (List.of(safe.getEnabledCipherSuites()).contains(CIPHER)) {
-            safe.setEnabledCipherSuites(new String[] {CIPHER});
-          }
           return safe;
         });
   }

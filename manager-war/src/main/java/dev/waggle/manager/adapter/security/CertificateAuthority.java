@@ -11,7 +11,6 @@ import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -211,8 +210,7 @@ public final class CertificateAuthority {
       throws GeneralSecurityException {
     try {
       PublicKey requested = new JcaPKCS10CertificationRequest(request).getPublicKey();
-      if (!(requested instanceof ECPublicKey ec)
-          || ec.getParams().getCurve().getField().getFieldSize() != 256) {
+      if (!Keys.isP256(requested)) {
         throw new GeneralSecurityException("a node's key must be ECDSA P-256");
       }
       if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(requested))) {

@@ -9,7 +9,6 @@ import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
@@ -36,9 +35,7 @@ public final class ClientCertificates {
       PublicKey key =
           KeyFactory.getInstance("EC")
               .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(text)));
-      return Optional.of(key)
-          .filter(
-              any -> ((ECPublicKey) key).getParams().getCurve().getField().getFieldSize() == 256);
+      return Optional.of(key).filter(Keys::isP256);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return Optional.empty();
     }

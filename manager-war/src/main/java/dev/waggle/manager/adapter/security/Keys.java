@@ -6,12 +6,18 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.util.Set;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Signing with the two kinds of key that a swarm meets: ECDSA, and RSA of a CA brought along. */
 final class Keys {
+  private static final byte UNCOMPRESSED_POINT = 4;
+
   private Keys() {}
 
   static ContentSigner signer(PrivateKey key) {
@@ -20,6 +26,31 @@ final class Keys {
     } catch (OperatorCreationException e) {
       throw new IllegalArgumentException("a key that cannot sign: " + key.getAlgorithm(), e);
     }
+  }
+
+  /** Whether it is an ECDSA P-256 key. */
+  static boolean isP256(PublicKey key) {
+    return isOn(
+        Set.of(SECObjectIdentifiers.secp256r1), SubjectPublicKeyInfo.getInstance(key.getEncoded()));
+  }
+
+  /**
+   * Whether every JDK can use that ECDSA key. The native provider takes more curves and encodings,
+   * and a node in an application server runs without it.
+   */
+  static boolean isCommon(SubjectPublicKeyInfo key) {
+    return isOn(
+        Set.of(
+            SECObjectIdentifiers.secp256r1,
+            SECObjectIdentifiers.secp384r1,
+            SECObjectIdentifiers.secp521r1),
+        key);
+  }
+
+  private static boolean isOn(Set<ASN1ObjectIdentifier> curves, SubjectPublicKeyInfo key) {
+    return key.getAlgorithm().getParameters() instanceof ASN1ObjectIdentifier curve
+        && curves.contains(curve)
+        && key.getPublicKeyData().getBytes()[0] == UNCOMPRESSED_POINT;
   }
 
   /** Whether the private key is the public key's other half. */

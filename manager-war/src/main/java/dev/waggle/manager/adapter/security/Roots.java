@@ -17,6 +17,7 @@ import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 
 /** Makes a swarm's roots, and checks those that an operator brings along. Thread-safe. */
 public final class Roots implements RootMaker {
@@ -137,6 +138,10 @@ public final class Roots implements RootMaker {
         key instanceof ECPublicKey
             || key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() >= LEAST_RSA_BITS,
         "its key must be ECDSA, or RSA of " + LEAST_RSA_BITS + " bits or more");
+    require(
+        !(key instanceof ECPublicKey)
+            || Keys.isCommon(new JcaX509CertificateHolder(certificate).getSubjectPublicKeyInfo()),
+        "its ECDSA key must be on the named curve P-256, P-384 or P-521, and not compressed");
     require(
         certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal()),
         "it is not self-signed");

@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,9 +22,6 @@ public final class ClusterListener {
   /** Those of TLS 1.3, and their equals in 1.2. */
   private static final Pattern CIPHERS =
       Pattern.compile("TLS_(ECDHE_ECDSA_WITH_)?(AES_\\d+_GCM|CHACHA20_POLY1305)_SHA\\d+");
-
-  /** The JIT's first tier has no instructions for AES: 30 ms for a megabyte, 7 ms with this. */
-  private static final String PREFERRED = "CHACHA20";
 
   private final Channel listening;
   private final FrontInitializer front;
@@ -58,7 +54,6 @@ public final class ClusterListener {
     engine.setEnabledCipherSuites(
         Stream.of(engine.getEnabledCipherSuites())
             .filter(CIPHERS.asMatchPredicate())
-            .sorted(Comparator.comparing(suite -> !suite.contains(PREFERRED)))
             .toArray(String[]::new));
     return engine;
   }

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,26 +52,6 @@ class ClusterListenerTest {
 
   private Wire as(SSLContext who) throws IOException {
     return Wire.tls(address, who);
-  }
-
-  @Test
-  void chacha_is_preferred_and_aes_is_accepted() throws IOException {
-    String aes = "TLS_AES_128_GCM_SHA256";
-    String chacha = "TLS_CHACHA20_POLY1305_SHA256";
-
-    assertThat(chosenOf(aes, chacha)).isEqualTo(chacha);
-    assertThat(chosenOf(aes)).isEqualTo(aes);
-  }
-
-  private String chosenOf(String... offered) throws IOException {
-    try (SSLSocket socket =
-        (SSLSocket)
-            ca.worker("node2")
-                .getSocketFactory()
-                .createSocket(address.getAddress(), address.getPort())) {
-      socket.setEnabledCipherSuites(offered);
-      return socket.getSession().getCipherSuite();
-    }
   }
 
   @Test

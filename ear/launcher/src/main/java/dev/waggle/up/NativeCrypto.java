@@ -1,0 +1,66 @@
+package dev.waggle.up;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Provider;
+import java.security.Security;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The native ciphers and signatures (AWS-LC) under the JDK's own TLS. The JIT's first tier, with
+ * which nodes run, does not use the processor's instructions for AES and SHA. Without them a leader
+ * cannot send a large swarm its tables, or take all agents back after an election.
+ */
+public final class NativeCrypto {
+  private static final String PACKAGE = "com.amazon.corretto.crypto.provider.";
+
+  private NativeCrypto() {}
+
+  /**
+   * Makes it the JVM's first security provider.
+   *
+   * @param lib has a directory for each architecture
+   * @return why the JDK's own providers stay; empty on success
+   */
+  public static Optional<String> install(Path lib) {
+    // Keys come from the kernel's generator, which knows when a virtual machine was cloned.
+    System.setProperty(PACKAGE + "registerSecureRandom", "false");
+    try (Stream<Path> jars = Files.list(lib.resolve(System.getProperty("os.arch")))) {
+      List<URL> path = new ArrayList<>();
+      for (Path jar : jars.toList()) {
+        path.add(jar.toUri().toURL());
+      }
+      // Not on the class path: a signed jar has no place in the class archive.
+      ClassLoader loader =
+          new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+      Class<?> type = loader.loadClass(PACKAGE + "AmazonCorrettoCryptoProvider");
+      Provider provider = (Provider) type.getField("INSTANCE").get(null);
+      Object failure = type.getMethod("getLoadingError").invoke(provider);
+      if (failure != null) {
+        return Optional.of(failure.toString());
+      }
+      Security.insertProviderAt(provider, 1);
+      return Optional.empty();
+    } catch (IOException | ReflectiveOperationException | LinkageError | SecurityException e) {
+      return Optional.of(e.toString());
+    }
+  }
+
+  /** While the server starts, which needs no TLS for some seconds. */
+  static void installInBackground(Path lib) {
+    Thread thread =
+        new Thread(
+            () ->
+                install(lib)
+                    .ifPresent(why -> Console.say("TLS runs without its native library: " + why)),
+            "waggle-crypto");
+    thread.setDaemon(true);
+    thread.start();
+  }
+}
