@@ -23,6 +23,7 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.DatagramChannel;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,16 @@ class ForwarderTest {
         new Forwarding("web", targets, tasks.length > 0));
   }
 
-  private ServerSocket served() throws IOException {
+  private ServerSocket wanted() throws IOException {
     ServerSocket task = net.listen(0);
     forwarder.serve(to(TCP, task.getLocalPort()));
+    return task;
+  }
+
+  private ServerSocket served() throws IOException {
+    ServerSocket task = wanted();
+    // A process that is just being spawned may still hold the socket that found the port free.
+    await().pollDelay(Duration.ZERO).until(() -> forwarder.troubles().isEmpty());
     return task;
   }
 
@@ -133,7 +141,7 @@ class ForwarderTest {
   @Test
   void a_port_of_another_program_is_told_and_taken_once_it_is_free() throws IOException {
     ServerSocket program = net.listen(port);
-    ServerSocket task = served();
+    ServerSocket task = wanted();
     assertThat(forwarder.troubles())
         .singleElement()
         .asString()
