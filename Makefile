@@ -38,7 +38,7 @@ sim: ## run the simulation. SEED=4711 replays one run and writes its trace; SEED
 	  $(if $(FIRST),-Dwaggle.sim.first=$(FIRST) -Draft.seed=$(FIRST))
 
 large-sim: ## simulate 5,000 nodes with 100,000 tasks, and 70 nodes with networks under faults (needs 6 GB of memory)
-	$(ITS) -Dit.test=LargeSwarmIT
+	$(ITS) -Dit.test=LargeSwarmIT '-Dsurefire.jvm.options=-Xms4g -Xmx6g -XX:TieredStopAtLevel=4'
 
 engine: ## run the tests against a real Docker Engine (needs dockerd and root)
 	$(ITS) -Dit.test='*EngineIT'

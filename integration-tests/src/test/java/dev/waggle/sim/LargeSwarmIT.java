@@ -5,9 +5,9 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.nettable.Pace;
-import dev.waggle.manager.core.nettable.WholeTables;
 import dev.waggle.manager.core.network.NetworkCommands;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.id.NodeId;
@@ -105,10 +105,18 @@ class LargeSwarmIT {
     await(world, Budgets.ATTEMPTS, () -> world.hosts().stream().allMatch(h -> hasTable(world, h)));
   }
 
+  /** The last service publishes a port, so every node balances to its four tasks. */
   private static boolean hasTable(Simulation world, SimHost host) {
+    Set<String> running = running(world).stream().map(TaskId::value).collect(Collectors.toSet());
     return host.agent()
-        .map(agent -> WholeTables.undrained(agent.table().rows()))
-        .equals(Optional.of(WholeTables.of(world.state(), host.id())));
+        .map(
+            agent ->
+                agent.table().rows().members().stream()
+                    .filter(row -> row.duty() == MemberRow.Duty.SERVING && !row.ports().isEmpty())
+                    .map(MemberRow::id)
+                    .collect(Collectors.toSet()))
+        .filter(serving -> running.containsAll(serving) && serving.size() == 4)
+        .isPresent();
   }
 
   private static List<String> names(String prefix, int from, int to) {

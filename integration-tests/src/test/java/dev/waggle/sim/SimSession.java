@@ -224,6 +224,7 @@ final class SimSession {
   private void ended(int which, Ending how) {
     if (which == attempt) {
       over();
+      stepper.swarmHas(agent.table().nodes());
       stepper.ended(how, host.millis());
       step();
     }

@@ -71,6 +71,10 @@ final class SimTable {
     return Optional.of(rows).filter(held -> !held.equals(NetworkTable.EMPTY)).map(TableDigest::of);
   }
 
+  int nodes() {
+    return rows.nodes().size();
+  }
+
   void sessionStarted() {
     hasWhole = false;
   }

@@ -208,7 +208,12 @@ public final class ManagerSession implements AutoCloseable {
       complaints.say("not connected to a manager yet: " + fault, Level.ERROR);
     }
     Ending ending = how;
-    tell(step -> step.ended(ending, nowMillis()));
+    int nodes = events.heldTable().nodes().size();
+    tell(
+        step -> {
+          step.swarmHas(nodes);
+          step.ended(ending, nowMillis());
+        });
     if (ending == Ending.REMOVED) {
       events.removed();
     }

@@ -27,7 +27,9 @@ import java.util.function.LongBinaryOperator;
  * there was none                  twice as long each time, 0.5 to 1 s at most; half of it by chance
  * </pre>
  *
- * {@link ManagerPicker} says whom to ask. Confined to the thread of its owner, or guarded by it.
+ * In a swarm of more than 200 nodes a pause is up to 5 ms for each node, by chance, and 8 s at
+ * most. {@link ManagerPicker} says whom to ask. Confined to the thread of its owner, or guarded by
+ * it.
  */
 public final class SessionStepper {
   /** The stream of a session carries something each second: after this silence it is broken. */
@@ -39,10 +41,15 @@ public final class SessionStepper {
   /** The last word of an agent is told again after this time, until a leader has written it. */
   public static final long FAREWELL_AGAIN_MILLIS = 50;
 
-  /** The next manager is asked after this time at the latest. */
+  /** The next manager of a small swarm is asked after this time at the latest. */
   public static final long LONGEST_PAUSE_MILLIS = 1_000;
 
   private static final long FIRST_PAUSE_MILLIS = 100;
+
+  /** What a session's handshakes cost a leader. Sooner ones would time out, and be repeated. */
+  private static final long MILLIS_PER_NODE = 5;
+
+  private static final long LONGEST_SPREAD_MILLIS = 8_000;
   private static final long HURRIED_MILLIS = 50;
 
   /** The default period. A drain and the leader's patience with a table do not grow with it. */
@@ -57,6 +64,7 @@ public final class SessionStepper {
   private Optional<Door> asked = Optional.empty();
   private long connectAtMillis = Long.MIN_VALUE;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private long spreadMillis;
   private int failures;
   private boolean beating;
   private long beatAtMillis;
@@ -165,13 +173,19 @@ public final class SessionStepper {
     connectAtMillis = Long.MIN_VALUE;
   }
 
+  /** So many nodes may be looking for the same leader. */
+  public void swarmHas(int nodes) {
+    spreadMillis = Math.min(nodes * MILLIS_PER_NODE, LONGEST_SPREAD_MILLIS);
+  }
+
   /** The session has ended, or none came about. */
   public void ended(Ending how, long nowMillis) {
     if (how == Ending.BROKEN) {
       asked.ifPresent(picker::broken);
     }
     apart(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
-    connectAtMillis = nowMillis + random.applyAsLong(pauseMillis / 2, pauseMillis + 1);
+    long longest = spreadMillis > LONGEST_PAUSE_MILLIS ? spreadMillis : pauseMillis;
+    connectAtMillis = nowMillis + random.applyAsLong(pauseMillis / 2, longest + 1);
     if (how == Ending.REMOVED) {
       close();
     }

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each row of the table above {@link SessionStepper}. Chance always gives the longest pause. */
 class SessionStepperTest {
@@ -45,6 +47,16 @@ class SessionStepperTest {
       return pause.millis();
     }
     throw new AssertionError("no pause");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 100", "1000, 5000", "5000, 8000"})
+  void the_agents_of_a_large_swarm_spread_their_attempts(int nodes, long longest) {
+    open();
+    stepper.swarmHas(nodes);
+    stepper.ended(Ending.BROKEN, now);
+
+    assertThat(pause()).isEqualTo(longest);
   }
 
   @Test

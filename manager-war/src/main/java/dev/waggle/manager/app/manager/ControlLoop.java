@@ -48,13 +48,16 @@ import java.util.function.LongSupplier;
 /**
  * The one thread on which a manager decides. Calls come from any thread and become events; after
  * each batch of events the {@link Leader} takes a turn, which this thread carries out. The queue is
- * bounded by its callers: request threads, each with one event, one heartbeat a node, and the log.
+ * bounded by its callers: request threads, each with one event, and the log.
  */
 final class ControlLoop implements AutoCloseable {
 
   private static final Logger LOG = System.getLogger(ControlLoop.class.getName());
   private static final long MAX_WAIT_MILLIS = 1_000;
   private static final int BATCH = 1_024;
+
+  /** In a large swarm, where waking up for each heartbeat would cost more than reading it. */
+  private static final long BEATS_READ_EVERY_MILLIS = 50;
 
   /** What failed may fail again until another manager leads: not thousands of times a second. */
   private static final long AFTER_FAULT_MILLIS = 100;
@@ -225,10 +228,7 @@ final class ControlLoop implements AutoCloseable {
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
     if (isLarge) {
-      Runnable read = () -> leader.heartbeat(node, session, beat, clock.millis());
-      if (unreadBeats.put(node, read) == null) {
-        post(() -> Optional.ofNullable(unreadBeats.remove(node)).ifPresent(Runnable::run));
-      }
+      unreadBeats.put(node, () -> leader.heartbeat(node, session, beat, clock.millis()));
       answer.accept(Dispatcher.Heard.GOES_ON);
     } else {
       post(() -> answer.accept(leader.heartbeat(node, session, beat, clock.millis())));
@@ -256,11 +256,16 @@ final class ControlLoop implements AutoCloseable {
   }
 
   private void takeEvents() throws InterruptedException {
-    long wait = Math.min(againAtMillis - clock.millis(), MAX_WAIT_MILLIS);
+    long longest = isLarge ? BEATS_READ_EVERY_MILLIS : MAX_WAIT_MILLIS;
+    long wait = Math.min(againAtMillis - clock.millis(), longest);
     Runnable event = wait <= 0 ? events.poll() : events.poll(wait, TimeUnit.MILLISECONDS);
     for (int taken = 0; event != null && taken < BATCH; taken++) {
       event.run();
       event = taken + 1 < BATCH ? events.poll() : null;
+    }
+    // All of them: a node whose heartbeat waited for another turn might be late.
+    for (NodeId node : unreadBeats.keySet()) {
+      Optional.ofNullable(unreadBeats.remove(node)).ifPresent(Runnable::run);
     }
   }
 

@@ -64,7 +64,7 @@ public final class MachineProbes implements AutoCloseable {
   public void probe(NodeIdentity self, ProbeRequest request, Consumer<ProbeResult> result) {
     threads.execute(() -> askHere(self.nodeId(), request, result));
     self.otherManagers().stream()
-        .filter(manager -> !manager.nodeId().equals(request.node()))
+        .filter(manager -> !request.alone() && !manager.nodeId().equals(request.node()))
         .forEach(manager -> threads.execute(() -> ask(manager, request, result)));
   }
 
@@ -75,15 +75,18 @@ public final class MachineProbes implements AutoCloseable {
           .whenComplete((answered, notSent) -> connects.release())
           .thenApply(
               answered -> new ProbeResult(request.node(), self, answered, request.sentAtMillis()))
-          .thenAccept(found -> tell(found, request.address(), result));
+          .thenAccept(found -> tell(found, request, result));
     }
   }
 
-  private void tell(ProbeResult found, String address, Consumer<ProbeResult> result) {
+  private void tell(ProbeResult found, ProbeRequest request, Consumer<ProbeResult> result) {
     result.accept(found);
-    if (found.answered()) {
+    if (found.answered() && !request.alone()) {
       threads.execute(
-          () -> Greetings.starting(found.node(), address).map(found::starting).ifPresent(result));
+          () ->
+              Greetings.starting(found.node(), request.address())
+                  .map(found::starting)
+                  .ifPresent(result));
     }
   }
 

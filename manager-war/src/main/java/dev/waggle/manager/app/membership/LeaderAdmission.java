@@ -37,9 +37,11 @@ import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeCredentials;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -153,15 +155,11 @@ final class LeaderAdmission implements Admission {
   }
 
   /** The node that the same machine was admitted as, when it did not hear the answer. */
-  private static Optional<NodeId> askedBefore(ClusterState state, JoinRequest request, Role role) {
+  private Optional<NodeId> askedBefore(ClusterState state, JoinRequest request, Role role) {
+    Predicate<X509Certificate> hasItsKey = SameKey.as(request.certificateRequest());
     return state.nodes().stream()
         .filter(node -> node.bookkeeping().observedRole() == role)
-        .filter(
-            node ->
-                node.bookkeeping()
-                    .certificatePem()
-                    .filter(pem -> SameKey.isOf(request.certificateRequest(), pem))
-                    .isPresent())
+        .filter(node -> runtime.issued(node).newest().filter(hasItsKey).isPresent())
         .map(Node::id)
         .findFirst();
   }

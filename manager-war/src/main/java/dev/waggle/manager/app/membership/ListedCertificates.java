@@ -13,8 +13,10 @@ import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
@@ -30,6 +32,10 @@ final class ListedCertificates {
 
   /** Each heartbeat is checked, so a node's text is parsed only when it has changed. */
   private final Map<NodeId, IssuedCertificates> parsed = new ConcurrentHashMap<>();
+
+  /** The same for the subject of a certificate, as long as a connection shows it. */
+  private final Map<X509Certificate, Optional<NodeId>> subjects =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   /** The newest state; an empty one on a worker. */
   void told(ClusterState state) {
@@ -110,15 +116,19 @@ final class ListedCertificates {
         : epoch <= 1 && issued.haveFormerKey();
   }
 
-  private static Optional<Node> node(ClusterState state, X509Certificate shown) {
+  private Optional<Node> node(ClusterState state, X509Certificate shown) {
+    return subjects.computeIfAbsent(shown, ListedCertificates::subject).flatMap(state.nodes()::get);
+  }
+
+  private static Optional<NodeId> subject(X509Certificate shown) {
     try {
-      return state.nodes().get(Identity.of(shown).nodeId());
+      return Optional.of(Identity.of(shown).nodeId());
     } catch (CertificateException e) {
       return Optional.empty();
     }
   }
 
-  private IssuedCertificates issued(Node node) {
+  IssuedCertificates issued(Node node) {
     String text = node.bookkeeping().certificatePem().orElse("");
     return parsed.compute(
         node.id(),

@@ -12,6 +12,7 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.raft.RaftConfig;
 import dev.waggle.manager.adapter.security.EndedRule;
+import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
@@ -29,6 +30,7 @@ import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.object.Node;
 import dev.waggle.node.NodeCredentials;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -151,6 +153,10 @@ final class NodeRuntime implements AutoCloseable {
   /** Another one of this node. */
   ReloadableTls tls(NodeCertificate shown) {
     return new ReloadableTls(shown, clock, known::areOfManager);
+  }
+
+  IssuedCertificates issued(Node node) {
+    return known.issued(node);
   }
 
   /** The other managers' cluster doors. */

@@ -162,7 +162,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
                   + ", not "
                   + hello.format()));
     }
-    if (sessions.isHeldByAnother(hello.nodeId(), hello.processId())) {
+    long late = context.clusterMillis() - liveness.timeouts().late();
+    if (sessions.isHeldByAnother(hello.nodeId(), hello.processId(), late)) {
       sessions.claimed(hello.nodeId(), context.clusterMillis());
       return Optional.of(
           Rejection.failedPrecondition(
@@ -257,8 +258,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
 
   /**
    * Whether every node that is to take tasks has a session, or has had the time to open one since
-   * this leader was elected: one heartbeat period, 5 s at most. It stays so when a session is lost
-   * later.
+   * this leader was elected: see {@link HeartbeatTimeouts#settling}. It stays so when a session is
+   * lost later.
    */
   @Override
   public boolean isSettled(ClusterState state) {
@@ -294,7 +295,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   private long settledAtMillis() {
-    return termSinceMillis + liveness.timeouts().settling();
+    return termSinceMillis + liveness.timeouts().settling(liveness.watched());
   }
 
   /** Whether it is the node's session in this term. */
@@ -337,12 +338,29 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       sessions.forgive(clusterMillis);
       lapses().forgive(clusterMillis);
     }
-    sessions.expire(clusterMillis - liveness.timeouts().late());
+    sessions.expire(clusterMillis - sessionMillis());
+    if (isLarge()) {
+      liveness.gone().keySet().forEach(sessions::close);
+      liveness.unanswering().stream().filter(liveness::isSilent).forEach(sessions::close);
+    }
     if (settling && isSettled(state)) {
       settling = false;
       readinessChanged = true;
     }
     halfAlive.tick(state, settling, clusterMillis);
+  }
+
+  /**
+   * How long a session lasts without a heartbeat. In a large swarm that is longer while the machine
+   * answers: the heartbeats of a busy leader are late together, and new sessions would keep it
+   * busy.
+   */
+  private long sessionMillis() {
+    return isLarge() ? liveness.timeouts().blind() : liveness.timeouts().late();
+  }
+
+  private boolean isLarge() {
+    return liveness.watched() > Pace.FEW_NODES;
   }
 
   @Override
@@ -357,8 +375,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
 
   @Override
   public long nextDeadlineMillis() {
-    long clocks =
-        Math.min(liveness.nextTickMillis(), sessions.nextExpiry(liveness.timeouts().late()));
+    long clocks = Math.min(liveness.nextTickMillis(), sessions.nextExpiry(sessionMillis()));
     return settling ? Math.min(clocks, settledAtMillis()) : clocks;
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.ClusterSpec;
@@ -26,6 +27,7 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   private static final int STOPPED_GRACES = 10;
 
   private static final long LONGEST_SETTLING = 5_000;
+  private static final long SETTLING_PER_NODE = 20;
   private static final int BEATS = 5;
   private static final int LATE_BEATS = 3;
 
@@ -70,11 +72,12 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   }
 
   /**
-   * So long placing waits for agents to open their sessions: 5 s. They dial as fast with any
-   * period.
+   * So long placing waits for agents to open their sessions: 5 s, and in a large swarm 20 ms for
+   * each node, a minute at most. They dial as fast with any period.
    */
-  long settling() {
-    return Math.min(periodMillis, LONGEST_SETTLING);
+  long settling(int nodes) {
+    long crowd = nodes > Pace.FEW_NODES ? Math.min(nodes * SETTLING_PER_NODE, 60_000) : 0;
+    return Math.max(Math.min(periodMillis, LONGEST_SETTLING), crowd);
   }
 
   /** Without probes that mean anything, heartbeats alone decide: 15 s. */

@@ -36,7 +36,8 @@ import java.util.TreeSet;
  * </ul>
  *
  * The judge doubts itself first: after a pause of its own all clocks start again, and when more
- * than half of the others fall silent at once it needs a second opinion.
+ * than half of the others fall silent at once it needs a second opinion. In a large swarm it does
+ * not blame a {@link LateCrowd}.
  */
 final class NodeLiveness {
   // How often a node is asked that has never answered, to learn whether probes mean anything.
@@ -51,6 +52,7 @@ final class NodeLiveness {
   private final SortedSet<NodeId> learned = new TreeSet<>();
   private final SortedSet<NodeId> starting = new TreeSet<>();
   private final Pace pace = new Pace();
+
   private Optional<NodeId> me = Optional.empty();
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
@@ -62,6 +64,7 @@ final class NodeLiveness {
   void clear() {
     watches.clear();
     pace.clear();
+
     requests.clear();
     gone.clear();
     learned.clear();
@@ -100,6 +103,7 @@ final class NodeLiveness {
       return false;
     }
     heardOfProbe = false;
+    long sinceJudged = nowMillis - judgedMillis.orElse(nowMillis);
     judgedMillis = OptionalLong.of(nowMillis);
     me = Optional.of(leader);
     timeouts = HeartbeatTimeouts.of(state);
@@ -111,6 +115,7 @@ final class NodeLiveness {
       watches.values().forEach(watch -> watch.forgive(nowMillis));
     }
     watchAll(state, nowMillis);
+    LateCrowd.excuse(lateWithoutReason(state, nowMillis), watches.size(), sinceJudged, timeouts);
     judge(state, nowMillis);
     long rest = Math.min(watches.size() / JUDGED_PER_MILLI, timeouts.beat() / 2);
     pace.rest(watches.size(), rest, nowMillis);
@@ -131,15 +136,31 @@ final class NodeLiveness {
     return node.status().state() != NodeState.DOWN;
   }
 
+  private List<Watch> lateWithoutReason(ClusterState state, long nowMillis) {
+    List<Watch> late = new ArrayList<>();
+    watches.forEach(
+        (id, watch) -> {
+          if (nowMillis - watch.beatMillis() >= timeouts.late()) {
+            state
+                .nodes()
+                .get(id)
+                .filter(node -> stoppedMillis(node).isEmpty() && !isOff(node, watch))
+                .ifPresent(node -> late.add(watch));
+          }
+        });
+    return late;
+  }
+
   private void judge(ClusterState state, long nowMillis) {
     ProbeQuorum quorum = ProbeQuorum.of(state, me.orElseThrow());
     boolean suspicious = suspectsItself(quorum, nowMillis);
+
     Set<NodeId> found = new HashSet<>();
     for (Node node : state.nodes()) {
       Watch watch = watches.get(node.id());
       if (watch != null) {
         ask(node, watch, nowMillis);
-        if (watch.isSilent() && probesTell(node, watch)) {
+        if (isOff(node, watch)) {
           found.add(node.id());
         }
         boolean isLate = nowMillis - watch.beatMillis() >= timeouts.late();
@@ -164,6 +185,10 @@ final class NodeLiveness {
         && (!NodeStanding.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
   }
 
+  private static boolean isOff(Node node, Watch watch) {
+    return watch.isSilent() && probesTell(node, watch);
+  }
+
   private static boolean probesTell(Node node, Watch watch) {
     return watch.hasAnswered()
         || node.bookkeeping().probe().filter(ProbeTarget::answers).isPresent();
@@ -180,7 +205,12 @@ final class NodeLiveness {
     long every = late ? timeouts.beat() : LEARNING_EVERY;
     if (target.isPresent() && (late || learning) && watch.isProbeDue(nowMillis, every)) {
       watch.probed(nowMillis);
-      requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis));
+      // Hundreds are late when the leader is busy. Only about a silent one it needs other opinions.
+      boolean alone =
+          watches.size() > Pace.FEW_NODES
+              && !watch.missedAnyProbe()
+              && nowMillis - watch.beatMillis() - watch.excusedMillis() < timeouts.hungMillis() / 2;
+      requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis, alone));
     }
   }
 
@@ -197,11 +227,13 @@ final class NodeLiveness {
     long silence = nowMillis - watch.signMillis();
 
     // Probes that were not sent, or whose results are late, say nothing against the machine.
-    if (silence >= timeouts.blind() && (watch.isSilent() || !probesTell(node, watch))) {
+    if (isOff(node, watch)
+        ? silence >= timeouts.blind()
+        : !probesTell(node, watch) && silence >= patience(watch, timeouts.blind())) {
       return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
     }
     long unheard = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
-    if (unheard >= timeouts.hungMillis()) {
+    if (unheard >= patience(watch, timeouts.hungMillis())) {
       OptionalLong stopped = stoppedMillis(node);
       long away = nowMillis - stopped.orElse(nowMillis);
       if (stopped.isEmpty()) {
@@ -222,6 +254,16 @@ final class NodeLiveness {
     return agreed
         ? Optional.of("heartbeat failure: the machine has not answered for " + seconds(silence))
         : Optional.empty();
+  }
+
+  /** That limit, but in a large swarm at least the time that an agent takes to find the leader. */
+  private long patience(Watch watch, long limitMillis) {
+    return Math.max(limitMillis, timeouts.settling(watches.size())) + watch.excusedMillis();
+  }
+
+  /** How many nodes are not Down. */
+  int watched() {
+    return watches.size();
   }
 
   /**
@@ -265,6 +307,12 @@ final class NodeLiveness {
   /** Nodes that are not Down yet, and whose kernel has stopped answering. */
   Set<NodeId> unanswering() {
     return unanswering;
+  }
+
+  /** Whether it is so at this instant: a heartbeat may have come since they were judged. */
+  boolean isSilent(NodeId node) {
+    Watch watch = watches.get(node);
+    return watch != null && watch.isSilent();
   }
 
   /** Nodes to be written as Down, with the reason. */

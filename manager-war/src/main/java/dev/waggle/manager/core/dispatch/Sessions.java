@@ -24,6 +24,9 @@ final class Sessions {
    */
   private static final long ONE_BEAT_MILLIS = 900;
 
+  /** As a sequence: the first beat shows no progress. */
+  private static final long NO_BEAT_YET = Long.MAX_VALUE;
+
   /** In the order in which they were last heard. */
   private final Map<NodeId, Session> byNode = new LinkedHashMap<>();
 
@@ -34,13 +37,15 @@ final class Sessions {
       SessionId id,
       String processId,
       long heardMillis,
+      long sequence,
       int behind,
       long behindMillis,
       Optional<String> notReady,
       Optional<String> remark,
       List<NodeId> beside) {
     Session heard(long nowMillis) {
-      return new Session(id, processId, nowMillis, behind, behindMillis, notReady, remark, beside);
+      return new Session(
+          id, processId, nowMillis, sequence, behind, behindMillis, notReady, remark, beside);
     }
 
     Session heard(long nowMillis, int behind, Optional<String> notReady, Heartbeat beat) {
@@ -48,6 +53,7 @@ final class Sessions {
           id,
           processId,
           nowMillis,
+          beat.sequence(),
           behind,
           behind == this.behind ? behindMillis : nowMillis,
           notReady,
@@ -61,9 +67,12 @@ final class Sessions {
     claimed.clear();
   }
 
-  /** Whether another process of the same node has a session: the disk was cloned. */
-  boolean isHeldByAnother(NodeId node, String processId) {
-    return held(node).filter(session -> !session.processId().equals(processId)).isPresent();
+  /** Whether another process of the node was heard in a session since then: its disk was cloned. */
+  boolean isHeldByAnother(NodeId node, String processId, long sinceMillis) {
+    return held(node)
+        .filter(session -> !session.processId().equals(processId))
+        .filter(session -> session.heardMillis() > sinceMillis)
+        .isPresent();
   }
 
   void claimed(NodeId node, long nowMillis) {
@@ -79,7 +88,15 @@ final class Sessions {
     byNode.put(
         node,
         new Session(
-            id, processId, nowMillis, 0, nowMillis, Optional.empty(), Optional.empty(), List.of()));
+            id,
+            processId,
+            nowMillis,
+            NO_BEAT_YET,
+            0,
+            nowMillis,
+            Optional.empty(),
+            Optional.empty(),
+            List.of()));
   }
 
   boolean isCurrent(NodeId node, SessionId id) {
@@ -90,13 +107,15 @@ final class Sessions {
    * Takes a heartbeat of the current session.
    *
    * @param sent sequence of the last assignment message that was sent in the session
-   * @return whether the session goes on: an agent that is behind for three beats opens a new one,
-   *     unless it refuses what it is sent, or still reads the first message
+   * @return whether the session goes on: an agent that takes nothing new for three beats opens a
+   *     new one, unless it refuses what it is sent, or still reads the first message
    */
   boolean beat(NodeId node, Heartbeat beat, long sent, long nowMillis) {
     Session session = held(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
     beat.refused().ifPresent(held -> highestEpoch = Math.max(highestEpoch, held.epoch()));
-    boolean isBehind = beat.sequence() < sent && beat.refused().isEmpty();
+    // While a large service starts, some message is on its way at every beat.
+    boolean isBehind =
+        beat.sequence() < sent && beat.sequence() <= session.sequence() && beat.refused().isEmpty();
     boolean counts =
         beat.network().isEmpty() || nowMillis - session.behindMillis() >= ONE_BEAT_MILLIS;
     int behind = isBehind ? session.behind() + (counts ? 1 : 0) : 0;
@@ -123,6 +142,10 @@ final class Sessions {
     if (isCurrent(node, id)) {
       byNode.remove(node);
     }
+  }
+
+  void close(NodeId node) {
+    byNode.remove(node);
   }
 
   /** Ends the sessions that were not heard of since {@code sinceMillis}. */

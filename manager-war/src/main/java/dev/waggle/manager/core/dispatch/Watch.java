@@ -25,6 +25,7 @@ final class Watch {
   private boolean answersNew;
   private int probesNeeded = PROBES;
   private int unanswered;
+  private long excusedMillis;
 
   /** As if it had been heard at {@code sinceMillis}: silence is counted from then. */
   Watch(long sinceMillis) {
@@ -34,6 +35,7 @@ final class Watch {
   void beat(long nowMillis) {
     beatMillis = Math.max(beatMillis, nowMillis);
     heard = true;
+    excusedMillis = 0;
     probesNeeded = PROBES;
     vain.clear();
   }
@@ -76,6 +78,15 @@ final class Watch {
     probesNeeded = PROBES_AFTER_PAUSE;
     beatMillis = Math.max(beatMillis, nowMillis);
     vain.clear();
+  }
+
+  /** So much more of its present silence is not its fault. */
+  void excuse(long millis, long mostMillis) {
+    excusedMillis = Math.min(excusedMillis + millis, mostMillis);
+  }
+
+  long excusedMillis() {
+    return excusedMillis;
   }
 
   /** When it last said that it is locked. */
@@ -132,6 +143,10 @@ final class Watch {
   /** Whether the leader has asked in vain more than once, between heartbeats too. */
   boolean missedProbes() {
     return unanswered == PROBES;
+  }
+
+  boolean missedAnyProbe() {
+    return unanswered > 0;
   }
 
   boolean hasAnswered() {

@@ -156,7 +156,7 @@ public final class Lapses {
       judgedMillis = nowMillis;
       standings.keySet().removeIf(id -> !state.nodes().contains(id));
       state.nodes().stream()
-          .filter(node -> !wanted(state, node, nowMillis, false).equals(Lapse.of(node)))
+          .filter(node -> !wanted(state, node, nowMillis, Optional.empty()).equals(Lapse.of(node)))
           .forEach(node -> due.add(node.id()));
     }
     if (nowMillis - missedMillis >= MISSED_EVERY) {
@@ -171,11 +171,13 @@ public final class Lapses {
 
   /** Writes what differs from the state; the allocator comes after it in the round. */
   public void write(Draft draft, long nowMillis) {
+    // A lapse changes nothing of what these read.
+    Optional<LastTables> tables = Optional.of(new LastTables(draft.state(), releases));
     for (NodeId id : due) {
       Optional<Node> node = draft.state().nodes().get(id);
       if (node.isPresent()) {
         Optional<Lapse> lapse =
-            Optional.of(wanted(draft.state(), node.get(), nowMillis, true))
+            Optional.of(wanted(draft.state(), node.get(), nowMillis, tables))
                 .filter(found -> !found.equals(Lapse.NONE));
         draft.put(node.get().withBookkeeping(node.get().bookkeeping().withLapse(lapse)));
       }
@@ -190,9 +192,9 @@ public final class Lapses {
   }
 
   /**
-   * @param inFull false to learn only whether it differs from what is stored
+   * @param tables empty to learn only whether it differs from what is stored
    */
-  private Lapse wanted(ClusterState state, Node node, long nowMillis, boolean inFull) {
+  private Lapse wanted(ClusterState state, Node node, long nowMillis, Optional<LastTables> tables) {
     Standing standing = standing(state, node.id(), nowMillis);
     boolean hasSession = presence.hasSession(node.id());
     if (!hasNetworks(node) || isGivenUp(state, node, nowMillis)) {
@@ -213,10 +215,9 @@ public final class Lapses {
       return isSealed(node)
           ? said
           : said.withLastTable(
-              Optional.of(
-                  inFull
-                      ? new LastTables(state, releases).seal(node, standing.knownIndex, since)
-                      : new Lapse.LastTable(0, since, true, Map.of())));
+              tables
+                  .map(all -> all.seal(node, standing.knownIndex, since))
+                  .or(() -> Optional.of(new Lapse.LastTable(0, since, true, Map.of()))));
     }
     if (!hasSession) {
       return said;
@@ -247,6 +248,7 @@ public final class Lapses {
   private void findMissed(ClusterState state, long nowMillis) {
     Map<NodeId, Missed> before = Map.copyOf(missed);
     missed.clear();
+    LastTables tables = new LastTables(state, releases);
     for (Node node : state.nodes()) {
       Optional<Missed> known = Optional.ofNullable(before.get(node.id()));
       Lapse.of(node)
@@ -254,7 +256,7 @@ public final class Lapses {
           .filter(last -> node.status().state() != NodeState.DOWN)
           .flatMap(
               last ->
-                  new LastTables(state, releases)
+                  tables
                       .missed(node, last)
                       .map(
                           text ->

@@ -2,7 +2,6 @@ package dev.waggle.manager.core.nettable;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
-import dev.waggle.manager.core.state.Holdings;
 import dev.waggle.manager.core.state.NumberRuns;
 import dev.waggle.manager.core.state.Releases;
 import dev.waggle.model.id.NetworkId;
@@ -15,20 +14,36 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the table of a node that is behind may have, and which changes its tasks miss. */
-record LastTables(ClusterState state, Releases releases) {
+/**
+ * What the table of a node that is behind may have, and which changes its tasks miss, in one state.
+ * Hundreds of nodes fall behind together, so each network's tasks are visited once for all of them.
+ */
+final class LastTables {
   private static final int MOST_NAMES = 3;
+
+  private final ClusterState state;
+  private final Releases releases;
+  private final Map<String, NumberRuns> held = new HashMap<>();
+  private final Map<NetworkId, List<Running>> running = new HashMap<>();
+
+  /** The running tasks of one service on one network. */
+  private record Running(ServiceId service, long newestMillis, NumberRuns addresses) {}
+
+  LastTables(ClusterState state, Releases releases) {
+    this.state = state;
+    this.releases = releases;
+  }
 
   /**
    * All that is in use on the node's networks, what was freed without its knowledge, and what its
@@ -37,31 +52,38 @@ record LastTables(ClusterState state, Releases releases) {
    * @param knownIndex up to which it is known to have applied all changes
    */
   Lapse.LastTable seal(Node node, long knownIndex, long sinceMillis) {
-    Map<String, List<Long>> numbers = new TreeMap<>();
-    Function<String, List<Long>> of =
-        space -> numbers.computeIfAbsent(space, key -> new ArrayList<>());
-    Holdings holdings = state.holdings();
+    Map<String, NumberRuns> numbers = new TreeMap<>();
+    BiConsumer<String, NumberRuns> add =
+        (space, runs) -> numbers.merge(space, runs, NumberRuns::union);
     for (NetworkId network : networks(node)) {
-      String space = Holding.addresses(network);
-      Stream.concat(holdings.held(space), holdings.held(Holding.guests(network)))
-          .forEach(of.apply(space)::add);
+      add.accept(Holding.addresses(network), held(Holding.addresses(network)));
+      add.accept(Holding.addresses(network), held(Holding.guests(network)));
     }
-    holdings.held(Holding.VNIS).forEach(of.apply(Holding.VNIS)::add);
+    add.accept(Holding.VNIS, held(Holding.VNIS));
     // On any network: its last task there may have ended since.
-    releases.after(knownIndex).forEach(held -> of.apply(held.space()).add(held.number()));
+    releases
+        .after(knownIndex)
+        .collect(Collectors.groupingBy(Holding::space))
+        .forEach(
+            (space, all) ->
+                add.accept(space, NumberRuns.of(all.stream().mapToLong(Holding::number))));
     Optional<Lapse.LastTable> before = Lapse.of(node).lastTable();
     before
         .map(Lapse.LastTable::numbers)
         .orElse(Map.of())
-        .forEach((space, runs) -> NumberRuns.parse(runs).stream().forEach(of.apply(space)::add));
+        .forEach((space, runs) -> add.accept(space, NumberRuns.parse(runs)));
     Map<String, String> texts = new TreeMap<>();
-    numbers.forEach(
-        (space, all) -> texts.put(space, NumberRuns.of(all.stream().mapToLong(n -> n)).text()));
+    numbers.forEach((space, runs) -> texts.put(space, runs.text()));
     return new Lapse.LastTable(
         before.map(Lapse.LastTable::index).orElse(state.appliedIndex()),
         before.map(Lapse.LastTable::sinceMillis).orElse(sinceMillis),
         true,
         texts);
+  }
+
+  private NumberRuns held(String space) {
+    return held.computeIfAbsent(
+        space, key -> NumberRuns.of(state.holdings().held(space).mapToLong(number -> number)));
   }
 
   /** Those on which something of the node may ask, or be asked. */
@@ -89,12 +111,12 @@ record LastTables(ClusterState state, Releases releases) {
     String space = Holding.addresses(network.id());
     NumberRuns known = NumberRuns.parse(last.numbers().getOrDefault(space, ""));
     Stream<ServiceId> started =
-        state
-            .holdings()
-            .tasksOn(network.id())
-            .flatMap(id -> state.tasks().get(id).stream())
-            .filter(task -> runs(task) && isUnknown(task, network.id(), known, last))
-            .flatMap(task -> task.serviceId().stream());
+        running.computeIfAbsent(network.id(), this::runningOn).stream()
+            .filter(
+                tasks ->
+                    tasks.newestMillis() > last.sinceMillis()
+                        || !known.containsAll(tasks.addresses()))
+            .map(Running::service);
     Stream<ServiceId> ended =
         releases
             .after(last.index())
@@ -118,13 +140,29 @@ record LastTables(ClusterState state, Releases releases) {
                 + " has changed without it");
   }
 
-  private static boolean isUnknown(
-      Task task, NetworkId network, NumberRuns known, Lapse.LastTable last) {
-    return task.bookkeeping().createdAtMillis() > last.sinceMillis()
-        || task.attachmentsOrEmpty().stream()
-            .filter(on -> on.network().id().equals(network))
-            .flatMap(on -> on.addresses().stream())
-            .anyMatch(cidr -> !known.contains(Ipv4.number(Ipv4.withoutLength(cidr))));
+  private List<Running> runningOn(NetworkId network) {
+    return state
+        .holdings()
+        .tasksOn(network)
+        .flatMap(id -> state.tasks().get(id).stream())
+        .filter(task -> runs(task) && task.serviceId().isPresent())
+        .collect(Collectors.groupingBy(task -> task.serviceId().orElseThrow()))
+        .entrySet()
+        .stream()
+        .map(service -> running(service.getKey(), service.getValue(), network))
+        .toList();
+  }
+
+  private static Running running(ServiceId service, List<Task> tasks, NetworkId network) {
+    return new Running(
+        service,
+        tasks.stream().mapToLong(task -> task.bookkeeping().createdAtMillis()).max().orElseThrow(),
+        NumberRuns.of(
+            tasks.stream()
+                .flatMap(task -> task.attachmentsOrEmpty().stream())
+                .filter(on -> on.network().id().equals(network))
+                .flatMap(on -> on.addresses().stream())
+                .mapToLong(cidr -> Ipv4.number(Ipv4.withoutLength(cidr)))));
   }
 
   private static boolean runs(Task task) {

@@ -222,13 +222,17 @@ final class RefusalMemory {
    * @param isComplete whether the round has left no task to be looked at again
    */
   void end(Optional<Set<String>> lookedAt, Collection<String> waiting, boolean isComplete) {
-    groups
-        .keySet()
-        .removeIf(
-            spec ->
-                !waiting.contains(spec) && lookedAt.filter(some -> !some.contains(spec)).isEmpty());
+    lookedAt.orElseGet(() -> Set.copyOf(groups.keySet())).stream()
+        .filter(spec -> !waiting.contains(spec))
+        .forEach(groups::remove);
     roundsSinceAll = lookedAt.isEmpty() ? 0 : roundsSinceAll + 1;
     complete = isComplete && roundsSinceAll < MOST_ROUNDS;
+    if ((long) groups.size() * seen.size() > most) {
+      forgetBeyondTheMost();
+    }
+  }
+
+  private void forgetBeyondTheMost() {
     int kept = 0;
     for (String spec : List.copyOf(groups.keySet())) {
       kept += Optional.ofNullable(groups.get(spec)).map(g -> g.refusals.size()).orElse(0);

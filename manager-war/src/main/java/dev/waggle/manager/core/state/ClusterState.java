@@ -286,7 +286,8 @@ public final class ClusterState {
     StateBuilder b = new StateBuilder();
     b.position = new Position(snapshot.index(), snapshot.term(), snapshot.clusterMillis());
     b.answer(snapshot.answered());
-    snapshot.objects().forEach(object -> b.change(Optional.empty(), Optional.of(object)));
+    SharedNetworks networks = new SharedNetworks();
+    snapshot.objects().forEach(one -> b.change(Optional.empty(), Optional.of(networks.in(one))));
     return b.build();
   }
 

@@ -50,13 +50,43 @@ public final class NumberRuns {
   }
 
   public boolean contains(long number) {
-    int at = Arrays.binarySearch(bounds, number);
-    return (at >= 0 ? at : -at - 2) % 2 == 0;
+    return lastBoundUpTo(number) % 2 == 0;
   }
 
-  public LongStream stream() {
-    return IntStream.range(0, bounds.length / 2)
-        .mapToObj(run -> LongStream.range(bounds[2 * run], bounds[2 * run + 1]))
-        .flatMapToLong(run -> run);
+  public boolean containsAll(NumberRuns other) {
+    for (int run = 0; run < other.bounds.length; run += 2) {
+      int at = lastBoundUpTo(other.bounds[run]);
+      if (at % 2 != 0 || bounds[at + 1] < other.bounds[run + 1]) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Its index, which is even inside a run; -1 before the first. */
+  private int lastBoundUpTo(long number) {
+    int at = Arrays.binarySearch(bounds, number);
+    return at >= 0 ? at : -at - 2;
+  }
+
+  public NumberRuns union(NumberRuns other) {
+    long[] both = new long[bounds.length + other.bounds.length];
+    int size = 0;
+    for (int mine = 0, theirs = 0; mine + theirs < both.length; ) {
+      boolean isMine =
+          theirs == other.bounds.length
+              || (mine < bounds.length && bounds[mine] < other.bounds[theirs]);
+      long first = isMine ? bounds[mine] : other.bounds[theirs];
+      long end = isMine ? bounds[mine + 1] : other.bounds[theirs + 1];
+      mine += isMine ? 2 : 0;
+      theirs += isMine ? 0 : 2;
+      if (size > 0 && first <= both[size - 1]) {
+        both[size - 1] = Math.max(both[size - 1], end);
+      } else {
+        both[size++] = first;
+        both[size++] = end;
+      }
+    }
+    return new NumberRuns(Arrays.copyOf(both, size));
   }
 }

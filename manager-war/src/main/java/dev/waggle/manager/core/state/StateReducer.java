@@ -36,11 +36,12 @@ public final class StateReducer {
     next.answer(tx.answered());
     List<ClusterEvent> events = new ArrayList<>(tx.changes().size());
     Set<ObjectRef> changed = new HashSet<>();
+    SharedNetworks networks = new SharedNetworks();
     for (int i = 0; i < tx.changes().size(); i++) {
       Change change = tx.changes().get(i);
       ObjectRef ref = change.ref();
       Optional<StoredObject> before = changed.add(ref) ? found.get(i) : next.build().find(ref);
-      Optional<StoredObject> after = after(change, index);
+      Optional<StoredObject> after = after(change, index).map(networks::in);
       next.change(before, after);
       events.add(new ClusterEvent(index, ref, before, after, change.by()));
     }

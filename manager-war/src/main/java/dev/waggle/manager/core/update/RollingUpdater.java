@@ -33,14 +33,20 @@ public final class RollingUpdater implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
+    Set<ServiceId> dirty = draft.dirtyServices();
     for (ServiceId id : Concerned.services(draft)) {
       draft
           .state()
           .services()
           .get(id)
           .filter(SpecChange::isRolling)
+          .filter(service -> dirty.contains(id) || dependsOnNodes(service))
           .ifPresent(service -> advance(draft, context, service));
     }
+  }
+
+  private static boolean dependsOnNodes(Service service) {
+    return service.spec().isGlobal() || service.bookkeeping().updateRun().isPresent();
   }
 
   private void advance(Draft draft, DecisionContext context, Service service) {
@@ -71,6 +77,7 @@ public final class RollingUpdater implements Decider {
 
   private static void note(Draft draft, DecisionContext context, Service service) {
     draft.state().tasksOf(service.id()).stream()
+        .filter(task -> task.bookkeeping().trial().isPresent())
         .map(task -> Trials.noted(task, context.clusterMillis()))
         .forEach(draft::put);
   }

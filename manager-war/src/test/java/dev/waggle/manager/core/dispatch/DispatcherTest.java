@@ -192,6 +192,17 @@ class DispatcherTest {
   }
 
   @Test
+  void an_agent_that_is_behind_and_goes_on_reading_keeps_its_session() {
+    SessionId session = world.open(node("w1"));
+
+    for (long taken : List.of(0L, 0L, 0L, 0L, 1L, 2L, 2L, 3L, 4L, 5L)) {
+      Heartbeat beat = new Heartbeat(taken, Optional.empty(), Optional.empty(), List.of());
+      assertThat(world.dispatcher.heartbeat(node("w1"), session, beat, taken + 2, world.now))
+          .isEqualTo(Heard.GOES_ON);
+    }
+  }
+
+  @Test
   void the_extra_beats_of_an_agent_that_applies_tables_count_as_one() {
     SessionId session = world.open(node("w1"));
     Heartbeat behind =

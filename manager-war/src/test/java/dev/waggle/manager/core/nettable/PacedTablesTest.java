@@ -8,9 +8,13 @@ import dev.waggle.dispatch.ManagerMessage.Networks;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.NetworkedSwarm.PlayedAgent;
 import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Snapshot;
+import dev.waggle.model.object.Task;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,20 @@ class PacedTablesTest {
     swarm.beat();
     swarm.passQuietly(200);
     assertThat(duties()).containsOnlyOnce(Duty.DRAINED);
+  }
+
+  @Test
+  void the_tasks_of_a_snapshot_share_their_equal_networks() {
+    swarm.create(publishing(on("web", 2), 8080, 80));
+    swarm.work();
+    EngineJson json = EngineJson.log();
+    Snapshot read = json.fromJson(json.toJson(swarm.state().snapshot()), Snapshot.class);
+
+    List<Task> tasks = ClusterState.of(read).tasks().stream().toList();
+
+    assertThat(tasks).isEqualTo(swarm.state().tasks().stream().toList());
+    assertThat(tasks.get(0).attachmentsOrEmpty().get(0).network())
+        .isSameAs(tasks.get(1).attachmentsOrEmpty().get(0).network());
   }
 
   private List<Duty> duties() {

@@ -29,7 +29,7 @@ public final class KeyGuard {
       AgentDirectory.UNLISTED_REFUSAL
           + ": if no manager does, run \"docker swarm leave --force\" on the node and join it again";
 
-  private static final long POLL_MILLIS = 1_000;
+  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final AttributeKey<@Nullable Shown> SHOWN = AttributeKey.valueOf("shown");
 
   private record Shown(X509Certificate certificate, String header) {}
@@ -102,10 +102,10 @@ public final class KeyGuard {
             removed.run();
           }
         };
+    // At the same instant for all connections: thousands of them wake the event loop once.
+    long first = POLL_NANOS - Math.floorMod(System.nanoTime(), POLL_NANOS);
     Future<?> polls =
-        channel
-            .eventLoop()
-            .scheduleWithFixedDelay(poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        channel.eventLoop().scheduleAtFixedRate(poll, first, POLL_NANOS, TimeUnit.NANOSECONDS);
     channel.closeFuture().addListener(closed -> polls.cancel(false));
   }
 }

@@ -22,6 +22,7 @@ public final class LeaderSearch {
 
   private static final long RETRY_MILLIS = 100;
 
+  private static final long LONGEST_REDIAL_MILLIS = 800;
   private static final long LAST_DIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** How long a leader that was voted out may still answer what it was asked before. */
@@ -50,6 +51,7 @@ public final class LeaderSearch {
   private long until;
   private @Nullable ScheduledFuture<?> deadline;
   private Optional<Target.Leader> asked = Optional.empty();
+  private long redialMillis = RETRY_MILLIS;
   private boolean sent;
   private boolean pastFirstLook;
 
@@ -119,10 +121,10 @@ public final class LeaderSearch {
     sent = false;
     lastFailure = "";
     startClock(longerNanos);
-    lookLater();
+    lookLater(RETRY_MILLIS);
   }
 
-  private void lookLater() {
+  private void lookLater(long millis) {
     loop.schedule(
         () -> {
           if (!sent) {
@@ -130,7 +132,7 @@ public final class LeaderSearch {
             look();
           }
         },
-        RETRY_MILLIS,
+        millis,
         TimeUnit.MILLISECONDS);
   }
 
@@ -173,10 +175,14 @@ public final class LeaderSearch {
     return leaders.leader().filter(l -> l.nodeId().equals(leader.nodeId())).isPresent();
   }
 
-  /** Nothing was sent: the same leader may be asked again, or another. */
+  /**
+   * Nothing was sent: the same leader may be asked again, each time later, for it may be refusing
+   * too many handshakes. Another one is asked as soon as it leads.
+   */
   public void dialFailed(Throwable cause) {
     lastFailure = String.valueOf(cause.getMessage());
-    lookLater();
+    lookLater(redialMillis);
+    redialMillis = Math.min(2 * redialMillis, LONGEST_REDIAL_MILLIS);
   }
 
   /**

@@ -1,0 +1,32 @@
+package dev.waggle.manager.core.state;
+
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * One instance of equal networks for the tasks of one entry or snapshot. Each task is decoded with
+ * copies of its networks, which take more of the heap than the rest of it.
+ */
+final class SharedNetworks {
+  private final Map<NetworkId, Network> last = new HashMap<>();
+
+  /** An equal object. */
+  StoredObject in(StoredObject object) {
+    return object instanceof Task task && task.networksAttachments().isPresent()
+        ? task.withNetworksAttachments(
+            task.networksAttachments().map(all -> all.stream().map(this::in).toList()))
+        : object;
+  }
+
+  private NetworkAttachment in(NetworkAttachment on) {
+    Network shared =
+        last.merge(
+            on.network().id(), on.network(), (known, own) -> known.equals(own) ? known : own);
+    return new NetworkAttachment(shared, on.addresses(), on.aliases(), on.driverOpts());
+  }
+}
