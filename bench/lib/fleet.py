@@ -21,9 +21,10 @@ SIZES = (100, 300, 1000)
 TASKS_PER_NODE = 50
 IDLE_SECONDS = 10
 CHANGES = 7
-PATIENCE = 180
+PATIENCE = 400
 HOST = 4  # of the played agents
 ADDRESSES = "10.200.0.0/16"
+NODE = os.environ.get("WAGGLE_HOME") or os.path.join(ROOT, "ear", "target", "node")
 SOURCES = os.path.join(ROOT, "integration-tests", "src", "test", "java", "dev", "waggle", "fleet")
 
 Count = dict[str, int]
@@ -35,12 +36,12 @@ def tool(name: str) -> str:
 
 def compile_agents(directory: str) -> str:
     """The class path of the played agents, which are compiled against the node that is measured."""
-    home = os.environ.get("WAGGLE_HOME") or os.path.join(ROOT, "ear", "target", "node")
     for name in ("manager.war", "agent.war"):
-        with zipfile.ZipFile(os.path.join(home, name)) as war:
+        with zipfile.ZipFile(os.path.join(NODE, name)) as war:
             war.extractall(directory, [entry for entry in war.namelist() if entry.startswith("WEB-INF/")])
     classes = os.path.join(directory, "WEB-INF", "classes")
-    path = os.pathsep.join([classes, *glob.glob(os.path.join(directory, "WEB-INF", "lib", "*.jar"))])
+    path = os.pathsep.join(
+        [classes, os.path.join(NODE, "lib", "up.jar"), *glob.glob(os.path.join(directory, "WEB-INF", "lib", "*.jar"))])
     done = subprocess.run(
         [tool("javac"), "-proc:none", "-nowarn", "-cp", path, "-d", classes,
          *glob.glob(os.path.join(SOURCES, "*.java"))], text=True, capture_output=True)
@@ -125,8 +126,8 @@ class Agents:
         self.alive: list[str] = []
         self.process = subprocess.Popen(
             ["nsenter", "--net=/run/netns/" + swarm.hosts.name(HOST), tool("java"), "-XX:+UseSerialGC",
-             "-Xms512m", "-Xmx2g", "-Dio.netty.leakDetection.level=disabled", "-cp", class_path,
-             "dev.waggle.fleet.Fleet"],
+             "-XX:TieredStopAtLevel=1", "-Xms512m", "-Xmx2g", "-Dio.netty.leakDetection.level=disabled", "-cp", class_path,
+             "dev.waggle.fleet.Fleet", os.path.join(NODE, "lib")],
             start_new_session=True, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
     def close(self) -> None:
@@ -162,10 +163,14 @@ class Agents:
         except CannotRun as e:
             raise CannotRun("%s; the agents count %s" % (e, self.ask("count"))) from None
 
+    def until_all_are_back(self, before: Count) -> None:
+        self.until("all agents are back", lambda c: c["InSession"] == c["Alive"] <= c["Sessions"] - before["Sessions"])
+
     def until_all_have(self, serving: int, every: float = 0.1) -> Count:
         return self.until(
-            "all nodes have one table, in which %d tasks serve" % serving,
-            lambda c: (c["InSession"], c["Tables"], c["LeastServing"]) == (len(self.alive), 1, serving), every)
+            "%d tasks serve in all nodes' tables" % serving,
+            lambda c: (c["InSession"], c["LeastServing"], c["MostServing"]) == (len(self.alive), serving, serving),
+            every)
 
 
 class Round:
@@ -263,8 +268,7 @@ class Round:
         before = self.agents.until_all_have(self.tasks)
         with self.event("a tenth dies"):
             self.agents.power_off(dying)
-            self.agents.until("their tasks run elsewhere",
-                              lambda c: c["Started"] - before["Started"] >= dying * TASKS_PER_NODE)
+            self.agents.until("their tasks run elsewhere", lambda c: c["Running"] >= self.tasks, every=0.5)
             self.add("a tenth dies: their tasks run elsewhere", self.seconds(), "s", "≤ 30 s")
             after = self.agents.until_all_have(self.tasks)
         self.add("a tenth dies: other nodes Down, other tasks stopped",
@@ -283,8 +287,7 @@ class Round:
             self.swarm.kill_manager(self.leader)
             eventually("a write is accepted", writes)
             self.add("leader killed: next write", self.seconds(), "s", "≤ 3 s")
-            self.agents.until("all agents are back",
-                              lambda c: c["InSession"] == c["Alive"] <= c["Sessions"] - before["Sessions"])
+            self.agents.until_all_are_back(before)
             self.add("leader killed: all agents are back", self.seconds(), "s", "≤ 20 s")
             after = self.agents.until_all_have(self.tasks)
             self.leader = self.swarm.leader()

@@ -65,7 +65,9 @@ final class EventLines {
       EventText ended = text.endingAt(at);
       text = new EventText();
       at = 0;
-      sink.accept(ended);
+      if (ended.isEvent()) {
+        sink.accept(ended);
+      }
     }
   }
 }

@@ -48,6 +48,11 @@ final class EventText {
     return ended;
   }
 
+  /** The other lines are comments, or the body of an error. */
+  boolean isEvent() {
+    return length > DATA && bytes[0] == 'd';
+  }
+
   String beginning() {
     return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
   }

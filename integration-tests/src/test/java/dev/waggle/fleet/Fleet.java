@@ -1,12 +1,14 @@
 package dev.waggle.fleet;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.up.NativeCrypto;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.NioEventLoopGroup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
@@ -43,6 +45,7 @@ public final class Fleet {
    *
    * @param tables how many different ones the living agents hold
    * @param leastServing members, in any of those
+   * @param running tasks on the living agents
    */
   record Count(
       int alive,
@@ -52,6 +55,7 @@ public final class Fleet {
       int mostServing,
       long assigned,
       long started,
+      long running,
       long stopped,
       long sessions,
       long heartbeats,
@@ -60,8 +64,10 @@ public final class Fleet {
 
   private Fleet() {}
 
-  public static void main(String[] none)
+  /** The one argument is the {@code lib} directory of a node. */
+  public static void main(String[] arguments)
       throws IOException, InterruptedException, ExecutionException {
+    NativeCrypto.install(Path.of(arguments[0])).ifPresent(System.err::println);
     Fleet fleet = new Fleet();
     fleet.loop.scheduleWithFixedDelay(
         () -> fleet.agents.values().forEach(PlayedAgent::tick), 1, 1, TimeUnit.SECONDS);
@@ -93,6 +99,7 @@ public final class Fleet {
         serving.getMax(),
         tally.assigned,
         tally.started,
+        agents.values().stream().mapToLong(PlayedAgent::running).sum(),
         tally.stopped,
         tally.sessions,
         tally.heartbeats,

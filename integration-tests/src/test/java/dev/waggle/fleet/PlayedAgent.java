@@ -91,6 +91,10 @@ final class PlayedAgent {
     return session != null && session.sequence > 0 && session.hasTable && session.reportedAll;
   }
 
+  long running() {
+    return tasks.running();
+  }
+
   PlayedTable table() {
     return table;
   }
@@ -166,6 +170,7 @@ final class PlayedAgent {
     if (session == ended) {
       session = null;
       ended.hangUp.run();
+      stepper.swarmHas(table.nodes());
       stepper.ended(how, nowMillis());
       step();
     }

@@ -4,6 +4,7 @@ import dev.waggle.dispatch.ManagerMessage.Networks;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.dispatch.network.TableDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,9 +29,10 @@ final class PlayedTable {
   private final long[] sums;
   private final BitSet copied = new BitSet();
   private int serving;
+  private int nodes;
   private int hash;
 
-  private record Row(long hash, boolean serves) {}
+  private record Row(long hash, boolean serves, boolean isNode) {}
 
   private PlayedTable(List<Map<String, Row>> buckets, long[] sums) {
     this.buckets = new ArrayList<>(buckets);
@@ -41,6 +43,7 @@ final class PlayedTable {
   PlayedTable after(Networks message) {
     PlayedTable next = new PlayedTable(buckets, sums);
     next.serving = serving;
+    next.nodes = nodes;
     if (message.whole()) {
       Set<Integer> kept = Set.copyOf(message.kept());
       for (int bucket = 0; bucket < TableDigest.BUCKETS; bucket++) {
@@ -61,13 +64,13 @@ final class PlayedTable {
   }
 
   private static Row row(Object row) {
-    return new Row(TableDigest.hash(row), false);
+    return new Row(TableDigest.hash(row), false, row instanceof NodeRow);
   }
 
   /** Only its own node hears that a member is drained: with that word no table would be shared. */
   private static Row member(MemberRow row) {
     MemberRow common = row.duty() == Duty.DRAINED ? row.withDuty(Duty.LEAVING) : row;
-    return new Row(TableDigest.hash(common), row.duty() == Duty.SERVING);
+    return new Row(TableDigest.hash(common), row.duty() == Duty.SERVING, false);
   }
 
   private void set(String id, @Nullable Row row) {
@@ -87,11 +90,16 @@ final class PlayedTable {
     if (row != null) {
       sums[bucket] += sign * row.hash();
       serving += row.serves() ? sign : 0;
+      nodes += row.isNode() ? sign : 0;
     }
   }
 
   boolean has(String id) {
     return buckets.get(TableDigest.bucket(id)).containsKey(id);
+  }
+
+  int nodes() {
+    return nodes;
   }
 
   int serving() {

@@ -27,6 +27,7 @@ final class PlayedTasks {
   private final Map<TaskId, TaskStatus> unreported = new HashMap<>();
   private final Set<TaskId> underWay = new HashSet<>();
   private final Set<String> drained = new HashSet<>();
+  private long running;
 
   PlayedTasks(Tally tally) {
     this.tally = tally;
@@ -47,7 +48,7 @@ final class PlayedTasks {
       underWay.add(task.id());
     }
     for (TaskId task : removed) {
-      tally.stopped += runs(task) ? 1 : 0;
+      stop(task);
       desired.remove(task);
       statuses.remove(task);
       unreported.remove(task);
@@ -70,7 +71,7 @@ final class PlayedTasks {
       if (runs(task) && table.has(task.value()) && !drained.contains(task.value())) {
         return false;
       }
-      tally.stopped += runs(task) ? 1 : 0;
+      stop(task);
       observe(task, TaskStatus.of(Instant.now(), TaskState.SHUTDOWN, "shutdown"));
     } else if (wanted == TaskState.READY) {
       observe(task, TaskStatus.of(Instant.now(), TaskState.READY, "prepared"));
@@ -78,6 +79,7 @@ final class PlayedTasks {
       if (!table.has(task.value())) {
         return false;
       }
+      running++;
       byte[] container = new byte[32];
       ThreadLocalRandom.current().nextBytes(container);
       observe(
@@ -86,6 +88,13 @@ final class PlayedTasks {
               .withContainerStatus(new ContainerStatus(HexFormat.of().formatHex(container), 7, 0)));
     }
     return true;
+  }
+
+  private void stop(TaskId task) {
+    if (runs(task)) {
+      running--;
+      tally.stopped++;
+    }
   }
 
   private boolean runs(TaskId task) {
@@ -99,6 +108,10 @@ final class PlayedTasks {
       statuses.put(task, status);
       unreported.put(task, status);
     }
+  }
+
+  long running() {
+    return running;
   }
 
   boolean hasNews() {
