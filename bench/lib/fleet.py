@@ -13,7 +13,7 @@ import zipfile
 from typing import Callable, Iterator
 
 from api import Refused, service
-from machines import ROOT, CannotRun, eventually, processor_seconds, say
+from machines import NODE, ROOT, CannotRun, eventually, processor_seconds, say
 from report import Results
 from swarms import WaggleSwarm
 
@@ -24,7 +24,6 @@ CHANGES = 7
 PATIENCE = 400
 HOST = 4  # of the played agents
 ADDRESSES = "10.200.0.0/16"
-NODE = os.environ.get("WAGGLE_HOME") or os.path.join(ROOT, "ear", "target", "node")
 SOURCES = os.path.join(ROOT, "integration-tests", "src", "test", "java", "dev", "waggle", "fleet")
 
 Count = dict[str, int]

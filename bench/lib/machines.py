@@ -8,6 +8,7 @@ import sys
 import time
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+NODE = os.environ.get("WAGGLE_HOME") or os.path.join(ROOT, "ear", "target", "node")
 TOOL = os.path.join(ROOT, "integration-tests", "tools", "hosts")
 NEEDED = ("docker", "dockerd", "ip", "iptables", "nsenter", "unshare", "busybox")
 

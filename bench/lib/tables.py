@@ -5,7 +5,7 @@ import subprocess
 import tempfile
 import zipfile
 
-from machines import ROOT, CannotRun, say
+from machines import NODE, ROOT, CannotRun, say
 from report import Results
 
 MAIN = "dev.waggle.agent.app.network.TableBenchmark"
@@ -52,8 +52,7 @@ def measure(agent: str, nodes: int, services: int) -> dict[str, float]:
 
 def run(rounds: int) -> Results:
     results = Results("a node's network table")
-    home = os.environ.get("WAGGLE_HOME") or os.path.join(ROOT, "ear", "target", "node")
-    with tempfile.TemporaryDirectory() as agent, zipfile.ZipFile(os.path.join(home, "agent.war")) as war:
+    with tempfile.TemporaryDirectory() as agent, zipfile.ZipFile(os.path.join(NODE, "agent.war")) as war:
         war.extractall(agent)
         # Run as a source file it would have a class loader of its own, and no access to its package.
         output(["javac", "-proc:none", "-cp", class_path(agent), "-d", agent + "/WEB-INF/classes", SOURCE])

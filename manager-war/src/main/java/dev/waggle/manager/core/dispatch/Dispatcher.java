@@ -295,7 +295,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   private long settledAtMillis() {
-    return termSinceMillis + liveness.timeouts().settling(liveness.watched());
+    return termSinceMillis + liveness.settlingMillis();
   }
 
   /** Whether it is the node's session in this term. */
@@ -339,7 +339,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       lapses().forgive(clusterMillis);
     }
     sessions.expire(clusterMillis - sessionMillis());
-    if (isLarge()) {
+    if (liveness.isLarge()) {
       liveness.gone().keySet().forEach(sessions::close);
       liveness.unanswering().stream().filter(liveness::isSilent).forEach(sessions::close);
     }
@@ -356,11 +356,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    * busy.
    */
   private long sessionMillis() {
-    return isLarge() ? liveness.timeouts().blind() : liveness.timeouts().late();
-  }
-
-  private boolean isLarge() {
-    return liveness.watched() > Pace.FEW_NODES;
+    return liveness.isLarge() ? liveness.timeouts().blind() : liveness.timeouts().late();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.dispatch;
 
-import dev.waggle.manager.core.nettable.Pace;
 import java.util.List;
 
 /**
@@ -19,7 +18,7 @@ final class LateCrowd {
    * @param millis since they were last judged
    */
   static void excuse(List<Watch> late, int nodes, long millis, HeartbeatTimeouts timeouts) {
-    if (nodes > Pace.FEW_NODES && late.size() * SHARE > nodes) {
+    if (late.size() * SHARE > nodes) {
       late.forEach(watch -> watch.excuse(millis, timeouts.stoppedMillis() - timeouts.hungMillis()));
     }
   }

@@ -52,7 +52,6 @@ final class NodeLiveness {
   private final SortedSet<NodeId> learned = new TreeSet<>();
   private final SortedSet<NodeId> starting = new TreeSet<>();
   private final Pace pace = new Pace();
-
   private Optional<NodeId> me = Optional.empty();
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
@@ -64,7 +63,6 @@ final class NodeLiveness {
   void clear() {
     watches.clear();
     pace.clear();
-
     requests.clear();
     gone.clear();
     learned.clear();
@@ -115,7 +113,9 @@ final class NodeLiveness {
       watches.values().forEach(watch -> watch.forgive(nowMillis));
     }
     watchAll(state, nowMillis);
-    LateCrowd.excuse(lateWithoutReason(state, nowMillis), watches.size(), sinceJudged, timeouts);
+    if (isLarge()) {
+      LateCrowd.excuse(lateWithoutReason(state, nowMillis), watches.size(), sinceJudged, timeouts);
+    }
     judge(state, nowMillis);
     long rest = Math.min(watches.size() / JUDGED_PER_MILLI, timeouts.beat() / 2);
     pace.rest(watches.size(), rest, nowMillis);
@@ -154,7 +154,6 @@ final class NodeLiveness {
   private void judge(ClusterState state, long nowMillis) {
     ProbeQuorum quorum = ProbeQuorum.of(state, me.orElseThrow());
     boolean suspicious = suspectsItself(quorum, nowMillis);
-
     Set<NodeId> found = new HashSet<>();
     for (Node node : state.nodes()) {
       Watch watch = watches.get(node.id());
@@ -207,7 +206,7 @@ final class NodeLiveness {
       watch.probed(nowMillis);
       // Hundreds are late when the leader is busy. Only about a silent one it needs other opinions.
       boolean alone =
-          watches.size() > Pace.FEW_NODES
+          isLarge()
               && !watch.missedAnyProbe()
               && nowMillis - watch.beatMillis() - watch.excusedMillis() < timeouts.hungMillis() / 2;
       requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis, alone));
@@ -258,12 +257,16 @@ final class NodeLiveness {
 
   /** That limit, but in a large swarm at least the time that an agent takes to find the leader. */
   private long patience(Watch watch, long limitMillis) {
-    return Math.max(limitMillis, timeouts.settling(watches.size())) + watch.excusedMillis();
+    return Math.max(limitMillis, settlingMillis()) + watch.excusedMillis();
   }
 
-  /** How many nodes are not Down. */
-  int watched() {
-    return watches.size();
+  long settlingMillis() {
+    return timeouts.settling(watches.size());
+  }
+
+  /** Nodes that are Down do not count. */
+  boolean isLarge() {
+    return watches.size() > Pace.FEW_NODES;
   }
 
   /**
