@@ -55,7 +55,7 @@ class AutolockIT {
   private LoopbackNode locked(LoopbackNode before) {
     LoopbackNode node = known(before.restarted());
     assertThat(node.local().state()).isEqualTo(LocalSwarm.State.LOCKED);
-    await()
+    await("its greeting")
         .atMost(PATIENCE)
         .until(() -> LockedGreeting.hear(node.id(), node.clusterAddress()).isPresent());
     return node;
@@ -64,9 +64,11 @@ class AutolockIT {
   private void awaitShownLocked(LoopbackNode node) {
     await()
         .atMost(PATIENCE)
-        .until(
+        .untilAsserted(
             () ->
-                String.valueOf(swarm.leader().current().shown().get(node.id())).contains("locked"));
+                assertThat(String.valueOf(swarm.leader().current().shown().get(node.id())))
+                    .as("%s", swarm.leader().state().nodes().get(node.id()))
+                    .contains("locked"));
   }
 
   private String key() {
@@ -250,7 +252,9 @@ class AutolockIT {
 
     locked(founder);
     leftOut.lifecycle().unlock(key);
-    await().atMost(PATIENCE).until(() -> leftOut.local().error().contains("was recreated"));
+    await()
+        .atMost(PATIENCE)
+        .until(leftOut::local, local -> local.error().contains("was recreated"));
     assertThat(leftOut.current().group()).isEmpty();
   }
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.Step;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** What an operator and the agents do to a swarm of {@link LoopbackNode}s. */
 public final class Swarm {
@@ -55,7 +59,7 @@ public final class Swarm {
         .atMost(PATIENCE)
         .until(
             () -> {
-              ready(id);
+              open(id, verdict -> {});
               return stored(id).role() == role;
             });
     tell(node, role);
@@ -91,14 +95,25 @@ public final class Swarm {
             });
   }
 
-  /** As its agent's session does, while there is a leader to open one with. */
+  /** Opens a session as its agent does. Returns when that is committed: the quorum may go next. */
   void ready(NodeId id) {
+    await("a session of " + id)
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              CompletableFuture<Verdict<ManagerMessage>> answer = new CompletableFuture<>();
+              open(id, answer::complete);
+              return answer.get() instanceof Verdict.Accepted;
+            });
+  }
+
+  private void open(NodeId id, Consumer<Verdict<ManagerMessage>> answer) {
     Hello hello =
         new Hello(
             1, id, "p", Optional.empty(), Optional.of("127.0.0.1:9"), stored(id).description());
     leader()
         .current()
-        .open(hello.withTrust(Optional.of("as of this version")), "127.0.0.1", verdict -> {});
+        .open(hello.withTrust(Optional.of("as of this version")), "127.0.0.1", answer);
   }
 
   void wanted(NodeId id, Role role) {

@@ -338,7 +338,8 @@ public final class Gate implements AutoCloseable {
     assignments.close();
     enginePing.close();
     context.backends().leaderChanges().close();
-    accepting.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+    // A listener's port is free only when its selector has run once more.
+    accepting.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
     io.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
   }
 
