@@ -5,7 +5,6 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.network.NetworkCommands;
@@ -102,21 +101,7 @@ class LargeSwarmIT {
     }
     work.healAndSettle();
     operator.awaitRunning("app3", 4, Budgets.STUCK + Budgets.ATTEMPTS);
-    await(world, Budgets.ATTEMPTS, () -> world.hosts().stream().allMatch(h -> hasTable(world, h)));
-  }
-
-  /** The last service publishes a port, so every node balances to its four tasks. */
-  private static boolean hasTable(Simulation world, SimHost host) {
-    Set<String> running = running(world).stream().map(TaskId::value).collect(Collectors.toSet());
-    return host.agent()
-        .map(
-            agent ->
-                agent.table().rows().members().stream()
-                    .filter(row -> row.duty() == MemberRow.Duty.SERVING && !row.ports().isEmpty())
-                    .map(MemberRow::id)
-                    .collect(Collectors.toSet()))
-        .filter(serving -> running.containsAll(serving) && serving.size() == 4)
-        .isPresent();
+    StatedTables.await(world);
   }
 
   private static List<String> names(String prefix, int from, int to) {
@@ -138,22 +123,18 @@ class LargeSwarmIT {
             });
   }
 
+  /** Checks once a second: the condition costs too much to follow each event. */
   private void await(Simulation world, String what, long budget, BooleanSupplier holds) {
-    await(world, budget, holds);
+    long end = world.now() + budget;
+    do {
+      world.invariants().require(world.now() < end, "not within " + budget + " ms: " + what);
+      world.pass(1_000);
+    } while (!holds.getAsBoolean());
     long now = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     System.out.printf(
         "%s: at %.1f s of virtual time, after %.0f s of CPU time%n",
         what, world.now() / 1e3, (now - cpuNanos) / 1e9);
     cpuNanos = now;
-  }
-
-  /** Once a second: the condition costs too much to follow each event. */
-  private static void await(Simulation world, long budget, BooleanSupplier holds) {
-    long end = world.now() + budget;
-    do {
-      world.invariants().require(world.now() < end, "not within " + budget + " ms");
-      world.pass(1_000);
-    } while (!holds.getAsBoolean());
   }
 
   private static int sessions(Simulation world) {

@@ -1,6 +1,5 @@
 package dev.waggle.sim;
 
-import static dev.waggle.testing.NetworkFixtures.addresses;
 import static dev.waggle.testing.NetworkFixtures.attachable;
 import static dev.waggle.testing.NetworkFixtures.on;
 import static dev.waggle.testing.NetworkFixtures.overlay;
@@ -8,24 +7,15 @@ import static dev.waggle.testing.NetworkFixtures.publishing;
 
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.manager.core.network.NetworkCommands;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.NetworkSpec;
 import dev.waggle.testing.NetworkInvariants;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Stacks come and go on small networks while all goes wrong that can. */
@@ -59,7 +49,7 @@ class NetworksSimTest {
     world.hosts().forEach(host -> host.guests().clear());
     deploy(operator, 0);
     operator.awaitRunning("app0", REPLICAS, Budgets.STUCK + Budgets.ATTEMPTS);
-    awaitTables(world);
+    StatedTables.await(world);
     remove(operator, 0);
     remove(operator, 1);
     // Ingress has a VNI and a gateway, each node a number and an address there.
@@ -69,7 +59,7 @@ class NetworksSimTest {
         () ->
             NetworkInvariants.held(world.state().objects()).size()
                 == 2 + 2 * world.state().nodes().size());
-    awaitTables(world);
+    StatedTables.await(world);
   }
 
   private static Optional<Network> network(ClusterState state, int stack) {
@@ -158,57 +148,5 @@ class NetworksSimTest {
         .require(
             world.log().life() > 1 || Set.copyOf(inUse).size() == inUse.size(),
             "two containers with one address: " + inUse);
-  }
-
-  private static void awaitTables(Simulation world) {
-    world.await(
-        "tables as the state has them",
-        Budgets.STUCK + Budgets.ATTEMPTS,
-        () ->
-            world.hosts().stream()
-                .allMatch(
-                    host ->
-                        host.agent()
-                            .filter(agent -> fits(agent.table().rows(), world.state(), host.id()))
-                            .isPresent()));
-  }
-
-  /** Every task and service here is on ingress, so every node knows all of them. */
-  private static boolean fits(NetworkTable table, ClusterState state, NodeId node) {
-    Set<NetworkId> networks = new TreeSet<>(state.holdings().everywhere().keys().toList());
-    state
-        .tasksOn(node)
-        .forEach(task -> task.attachmentsOrEmpty().forEach(on -> networks.add(on.network().id())));
-    List<String> members =
-        state.tasks().stream()
-            .filter(task -> !addresses(task).isEmpty())
-            .map(
-                task ->
-                    task.key()
-                        + addresses(task).stream().map(Ipv4::withoutLength).toList()
-                        + MemberRow.Duty.SERVING)
-            .toList();
-    return table.networks().stream().map(NetworkRow::id).toList().equals(List.copyOf(networks))
-        && table.nodes().stream()
-            .filter(NodeRow::reachable)
-            .map(NodeRow::id)
-            .toList()
-            .equals(state.nodes().keys().toList())
-        && table.services().stream()
-            .map(ServiceRow::name)
-            .toList()
-            .equals(
-                state.services().stream()
-                    .map(Service::name)
-                    .filter(name -> name.startsWith("app"))
-                    .toList())
-        && table.members().stream()
-            .map(
-                row ->
-                    row.id()
-                        + row.addresses().stream().map(MemberRow.Address::ip).toList()
-                        + row.duty())
-            .toList()
-            .equals(members);
   }
 }
