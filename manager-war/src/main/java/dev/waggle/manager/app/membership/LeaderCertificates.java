@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -105,26 +106,21 @@ final class LeaderCertificates {
     };
   }
 
-  /** Writes down whose certificate has ended; to be called now and then. */
-  void noteEnds() {
+  /**
+   * Writes down whose certificate has ended; to be called now and then.
+   *
+   * @param issued a node's certificates, parsed
+   */
+  void noteEnds(Function<Node, IssuedCertificates> issued) {
     ClusterState state = current.stale();
     Instant now = clock.instant();
     Set<NodeId> ended =
         state.nodes().stream()
-            .filter(node -> hasEnded(node, now))
+            .filter(node -> issued.apply(node).end().filter(now::isAfter).isPresent())
             .map(Node::id)
             .collect(Collectors.toSet());
     if (!LateRenewal.isNoted(state, ended)) {
       current.submit(LateRenewal.note(ended));
     }
-  }
-
-  private static boolean hasEnded(Node node, Instant now) {
-    return node.bookkeeping()
-        .certificatePem()
-        .map(IssuedCertificates::of)
-        .flatMap(IssuedCertificates::end)
-        .filter(now::isAfter)
-        .isPresent();
   }
 }

@@ -64,7 +64,7 @@ final class NextCertificate implements Renewal.Issuer {
     if (runtime.current().thisNodeLeads() && now - lookedNanos >= LOOK_NANOS) {
       lookedNanos = now;
       try {
-        certificates.noteEnds();
+        certificates.noteEnds(runtime::issued);
       } catch (RejectedException e) {
         LOG.log(Level.DEBUG, "cannot check for expired certificates, retrying later", e);
       }
