@@ -55,8 +55,9 @@ class Managers(WaggleSwarm):
     # Their agents get the table, but program no kernel: that cost is not the managers'.
     wrapper = ("setpriv", "--bounding-set=-net_admin", "--inh-caps=-net_admin")
 
-    def __init__(self) -> None:
+    def __init__(self, heartbeat: int) -> None:
         super().__init__(3)
+        self.heartbeat = heartbeat
 
     def __enter__(self) -> "Managers":
         try:
@@ -91,6 +92,9 @@ class Managers(WaggleSwarm):
                              dict(found["Spec"], Availability="drain"))
                 return found["Spec"]["Availability"] == "drain"
             eventually("a manager is drained", drained)
+        found = api.get("/swarm")
+        api.post("/swarm/update?version=%d" % found["Version"]["Index"],
+                 dict(found["Spec"], Dispatcher={"HeartbeatPeriod": self.heartbeat * 10**9}))
         api.call("DELETE", "/networks/ingress")
         for name, subnet, more in (("ingress", "10.96.0.0/15", {"Ingress": True}), ("shared", "10.128.0.0/15", {})):
             api.post("/networks/create", {
@@ -303,13 +307,14 @@ class Round:
                 return
 
 
-def run(rounds: int, sizes: list[int]) -> Results:
-    results = Results("three managers, %d tasks a node" % TASKS_PER_NODE, ["{:,} nodes".format(n) for n in sizes])
+def run(rounds: int, sizes: list[int], heartbeat: int) -> Results:
+    results = Results("three managers, %d tasks a node, heartbeat period %d s" % (TASKS_PER_NODE, heartbeat),
+                      ["{:,} nodes".format(n) for n in sizes])
     with tempfile.TemporaryDirectory(prefix="wbf.") as directory:
         class_path = compile_agents(directory)
         for number in range(rounds):
             for size in sizes:
                 say("fleet of %d, round %d of %d" % (size, number + 1, rounds))
-                with Managers() as swarm, contextlib.closing(Agents(swarm, class_path)) as agents:
+                with Managers(heartbeat) as swarm, contextlib.closing(Agents(swarm, class_path)) as agents:
                     Round(size, agents, results).play()
     return results
