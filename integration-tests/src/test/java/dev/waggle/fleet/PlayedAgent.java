@@ -102,7 +102,8 @@ final class PlayedAgent {
   /** A second has passed. Seconds in which the event loop was busy are nobody's silence. */
   void tick() {
     Session current = session;
-    if (current != null && ++current.silentSeconds > SessionStepper.SILENCE.toSeconds()) {
+    Duration limit = SessionStepper.SILENCE.plus(SessionStepper.leeway(table.nodes()));
+    if (current != null && ++current.silentSeconds > limit.toSeconds()) {
       end(current, Ending.BROKEN);
     }
   }
@@ -215,7 +216,7 @@ final class PlayedAgent {
         in.door,
         in.path + Paths.HEARTBEAT,
         node.heartbeat(in.sequence, applied),
-        SessionStepper.BEAT_LIMIT,
+        SessionStepper.BEAT_LIMIT.plus(SessionStepper.leeway(table.nodes())),
         (status, body) -> {
           stepper.beaten(nowMillis());
           endIfOver(in, status);

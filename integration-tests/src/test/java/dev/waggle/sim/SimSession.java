@@ -14,6 +14,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.model.object.Cluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -190,9 +191,13 @@ final class SimSession {
             });
   }
 
+  private long withLeeway(Duration limit) {
+    return limit.plus(SessionStepper.leeway(agent.table().nodes())).toMillis();
+  }
+
   /** A session whose stream falls silent is broken. */
   private void watch(Session open) {
-    long silence = SessionStepper.SILENCE.toMillis();
+    long silence = withLeeway(SessionStepper.SILENCE);
     host.later(
         open.heard()[0] + silence - world.now(),
         () -> {
@@ -255,7 +260,7 @@ final class SimSession {
             step();
           }
         };
-    host.later(SessionStepper.BEAT_LIMIT.toMillis(), () -> beaten.accept(false));
+    host.later(withLeeway(SessionStepper.BEAT_LIMIT), () -> beaten.accept(false));
     byte[] bytes =
         Wire.of(
             new Heartbeat(

@@ -8,6 +8,7 @@ import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -51,6 +52,11 @@ public class GuardedManagers implements ManagerClient {
   @Override
   public void standBy(List<ManagerAddress> callers) {
     standby.ifPresent(by -> by.keep(callers));
+  }
+
+  @Override
+  public void allow(Duration leeway) {
+    managers.ifPresent(reached -> reached.allow(leeway));
   }
 
   private ManagerClient managers() {

@@ -20,6 +20,12 @@ import java.util.stream.Stream;
 public final class NativeCrypto {
   private static final String PACKAGE = "com.amazon.corretto.crypto.provider.";
 
+  private static final String GROUPS = "jdk.tls.namedGroups";
+
+  /** The JDK's own groups. It prefers X25519, which the library does not compute for it. */
+  private static final String NATIVE_FIRST =
+      "secp256r1,secp384r1,secp521r1,x25519,x448,ffdhe2048,ffdhe3072,ffdhe4096,ffdhe6144,ffdhe8192";
+
   private NativeCrypto() {}
 
   /**
@@ -46,6 +52,9 @@ public final class NativeCrypto {
         return Optional.of(failure.toString());
       }
       Security.insertProviderAt(provider, 1);
+      if (System.getProperty(GROUPS) == null) {
+        System.setProperty(GROUPS, NATIVE_FIRST);
+      }
       return Optional.empty();
     } catch (IOException | ReflectiveOperationException | LinkageError | SecurityException e) {
       return Optional.of(e.toString());

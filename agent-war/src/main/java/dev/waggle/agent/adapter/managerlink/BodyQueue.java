@@ -16,6 +16,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
   /** How many pieces may wait here; the rest waits in the network. */
   private static final int AHEAD = 4;
 
-  private final Duration silence;
+  private final Supplier<Duration> silence;
   private final BlockingQueue<Item> items = new LinkedBlockingQueue<>();
   private final CompletableFuture<Integer> started = new CompletableFuture<>();
   private final Deque<ByteBuffer> here = new ArrayDeque<>();
@@ -36,9 +37,9 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
   private record Item(Optional<List<ByteBuffer>> bytes, Optional<Throwable> failure) {}
 
   /**
-   * @param silence how long a read waits for the next byte
+   * @param silence how long a read waits for the next byte; asked for each
    */
-  BodyQueue(Duration silence) {
+  BodyQueue(Supplier<Duration> silence) {
     this.silence = silence;
   }
 
@@ -59,10 +60,11 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
    * @throws ManagerFailure.Unreachable if it does not come in time
    */
   int status() throws InterruptedException {
+    Duration limit = silence.get();
     try {
-      return started.get(silence.toMillis(), TimeUnit.MILLISECONDS);
+      return started.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      throw new ManagerFailure.Unreachable("no answer in " + silence.toSeconds() + " s", e);
+      throw new ManagerFailure.Unreachable("no answer in " + limit.toSeconds() + " s", e);
     } catch (ExecutionException e) {
       throw new ManagerFailure.Unreachable("cannot be reached: " + e.getCause(), e);
     }
@@ -130,10 +132,11 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
   }
 
   private Item next() {
+    Duration limit = silence.get();
     try {
-      Item item = items.poll(silence.toMillis(), TimeUnit.MILLISECONDS);
+      Item item = items.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
       if (item == null) {
-        throw new ManagerFailure.Unreachable("no message for " + silence.toSeconds() + " s", null);
+        throw new ManagerFailure.Unreachable("no message for " + limit.toSeconds() + " s", null);
       }
       return item;
     } catch (InterruptedException e) {

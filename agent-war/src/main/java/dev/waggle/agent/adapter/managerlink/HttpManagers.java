@@ -50,6 +50,7 @@ public final class HttpManagers implements ManagerClient {
 
   private final HttpClient client;
   private final String scheme;
+  private volatile Duration leeway = Duration.ZERO;
 
   private HttpManagers(HttpClient client, String scheme) {
     this.client = client;
@@ -101,11 +102,16 @@ public final class HttpManagers implements ManagerClient {
   }
 
   @Override
+  public void allow(Duration more) {
+    leeway = more;
+  }
+
+  @Override
   public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
     requireFine(
         sent(
             post(session.door(), path(session, Paths.HEARTBEAT), beat)
-                .timeout(SessionStepper.BEAT_LIMIT)
+                .timeout(SessionStepper.BEAT_LIMIT.plus(leeway))
                 .build(),
             BodyHandlers.ofByteArray()));
   }
@@ -125,7 +131,7 @@ public final class HttpManagers implements ManagerClient {
             .header("Accept", "text/event-stream")
             .GET()
             .build();
-    BodyQueue body = new BodyQueue(SessionStepper.SILENCE);
+    BodyQueue body = new BodyQueue(() -> SessionStepper.SILENCE.plus(leeway));
     CompletableFuture<HttpResponse<Void>> answer =
         client
             .sendAsync(request, info -> body.bodyFor(info.statusCode(), OK))

@@ -5,6 +5,7 @@ import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,11 +22,14 @@ public interface ManagerClient {
 
   /**
    * Hands on all messages of the assignment stream, in order, in the calling thread, for as long as
-   * the stream lives and speaks at least every three seconds.
+   * the stream lives and speaks at least every three seconds, or {@linkplain #allow later}.
    */
   void assignments(Session session, Consumer<ManagerMessage> sink);
 
   void heartbeat(Session session, AgentMessage.Heartbeat beat);
+
+  /** From now on a heartbeat's answer and the stream may take so much longer. Does not block. */
+  default void allow(Duration leeway) {}
 
   /** Lets these managers call this node from now on, and no others. Does not block or throw. */
   default void standBy(List<ManagerAddress> callers) {}

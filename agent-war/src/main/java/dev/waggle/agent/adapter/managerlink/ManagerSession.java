@@ -208,7 +208,7 @@ public final class ManagerSession implements AutoCloseable {
       complaints.say("not connected to a manager yet: " + fault, Level.ERROR);
     }
     Ending ending = how;
-    int nodes = events.heldTable().nodes().size();
+    int nodes = swarmSize();
     tell(
         step -> {
           step.swarmHas(nodes);
@@ -217,6 +217,10 @@ public final class ManagerSession implements AutoCloseable {
     if (ending == Ending.REMOVED) {
       events.removed();
     }
+  }
+
+  private int swarmSize() {
+    return events.heldTable().nodes().size();
   }
 
   private Ending attempt() {
@@ -268,6 +272,7 @@ public final class ManagerSession implements AutoCloseable {
     String why = "the stream was closed";
     Ending how = Ending.ENDED;
     try {
+      managers.allow(SessionStepper.leeway(swarmSize()));
       managers.assignments(session, message -> take(session, message));
     } catch (ManagerFailure.Removed e) {
       how = isHeard(e) ? Ending.REMOVED : Ending.ENDED;
@@ -313,6 +318,7 @@ public final class ManagerSession implements AutoCloseable {
 
   private void beat(Session session) {
     try {
+      managers.allow(SessionStepper.leeway(swarmSize()));
       managers.heartbeat(session, events.heartbeat());
     } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader e) {
       end(session);

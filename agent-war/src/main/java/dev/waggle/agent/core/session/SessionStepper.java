@@ -49,7 +49,7 @@ public final class SessionStepper {
   /** What a session's handshakes cost a leader. Sooner ones would time out, and be repeated. */
   private static final long MILLIS_PER_NODE = 5;
 
-  private static final long LONGEST_SPREAD_MILLIS = 8_000;
+  private static final long LONGEST_LEEWAY_MILLIS = 8_000;
   private static final long HURRIED_MILLIS = 50;
 
   /** The default period. A drain and the leader's patience with a table do not grow with it. */
@@ -173,9 +173,19 @@ public final class SessionStepper {
     connectAtMillis = Long.MIN_VALUE;
   }
 
+  /**
+   * In a large swarm: what {@link #SILENCE} and {@link #BEAT_LIMIT} grow by, and the longest pause
+   * between attempts. A timeout closes a connection. So after one pause of the leader all agents
+   * would dial anew, and their handshakes would make it late again.
+   */
+  public static Duration leeway(int nodes) {
+    long millis = Math.min(nodes * MILLIS_PER_NODE, LONGEST_LEEWAY_MILLIS);
+    return Duration.ofMillis(millis > LONGEST_PAUSE_MILLIS ? millis : 0);
+  }
+
   /** So many nodes may be looking for the same leader. */
   public void swarmHas(int nodes) {
-    spreadMillis = Math.min(nodes * MILLIS_PER_NODE, LONGEST_SPREAD_MILLIS);
+    spreadMillis = leeway(nodes).toMillis();
   }
 
   /** The session has ended, or none came about. */
@@ -184,7 +194,7 @@ public final class SessionStepper {
       asked.ifPresent(picker::broken);
     }
     apart(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
-    long longest = spreadMillis > LONGEST_PAUSE_MILLIS ? spreadMillis : pauseMillis;
+    long longest = Math.max(spreadMillis, pauseMillis);
     connectAtMillis = nowMillis + random.applyAsLong(pauseMillis / 2, longest + 1);
     if (how == Ending.REMOVED) {
       close();

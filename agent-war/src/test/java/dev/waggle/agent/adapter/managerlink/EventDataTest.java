@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EventDataTest {
-  private final BodyQueue body = new BodyQueue(Duration.ofMillis(50));
+  private final BodyQueue body = new BodyQueue(() -> Duration.ofMillis(50));
 
   @Test
   void events_are_the_same_however_the_bytes_come() throws IOException {
@@ -20,7 +20,7 @@ class EventDataTest {
         "data: {\"a\":1}\n\n: alive\n\n\ndata:two\ndata: lines\nid: 7\ndata\n\nevent: x\n\ndata: last\n\n";
 
     for (int piece = 1; piece <= stream.length(); piece++) {
-      BodyQueue cut = new BodyQueue(Duration.ofMillis(50));
+      BodyQueue cut = new BodyQueue(() -> Duration.ofMillis(50));
       for (int at = 0; at < stream.length(); at += piece) {
         cut.onNext(bytes(stream.substring(at, Math.min(stream.length(), at + piece))));
       }

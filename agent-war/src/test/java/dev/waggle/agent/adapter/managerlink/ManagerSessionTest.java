@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.agent.adapter.managerlink.ManagerClient.Session;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Farewell;
@@ -16,9 +17,11 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.node.Packing;
@@ -162,6 +165,11 @@ class ManagerSessionTest {
     public void report(Session session, AgentMessage.Statuses statuses) {
       real.report(session, statuses);
     }
+
+    @Override
+    public void allow(Duration leeway) {
+      real.allow(leeway);
+    }
   }
 
   /** Throws at the first heartbeat what no method declares, as an interceptor may. */
@@ -283,6 +291,55 @@ class ManagerSessionTest {
     eventually(() -> assertThat(events.ended).anyMatch(why -> why.contains("no message for")));
     manager.fallSilent(false);
     eventually(() -> assertThat(events.opened).hasSizeGreaterThan(1));
+  }
+
+  @Test
+  void a_stream_may_be_silent_for_longer_once_the_swarm_has_grown() throws IOException {
+    TestManager manager = manager('a');
+    sessionWith(manager.address());
+    eventually(() -> assertThat(manager.heartbeats).isNotEmpty());
+    events.table = tableOf(400);
+    int beats = manager.heartbeats.size();
+    eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(beats + 10));
+    manager.fallSilent(true);
+
+    eventually(() -> assertThat(events.ended).anyMatch(why -> why.contains("no message for 5 s")));
+  }
+
+  @Test
+  void a_heartbeat_of_a_large_swarm_waits_for_a_late_answer() throws IOException {
+    AtomicInteger answered = new AtomicInteger();
+    events.table = tableOf(2_000);
+    TestManager manager = manager('a');
+    manager.answerHeartbeatsAfter(SessionStepper.BEAT_LIMIT.plusMillis(500));
+    sessionOver(
+        new Forwarding() {
+          @Override
+          public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
+            super.heartbeat(session, beat);
+            answered.incrementAndGet();
+          }
+        },
+        manager.address());
+
+    eventually(() -> assertThat(answered).hasPositiveValue());
+  }
+
+  private static NetworkTable tableOf(int nodes) {
+    return NetworkTable.EMPTY.withNodes(
+        IntStream.rangeClosed(1, nodes)
+            .mapToObj(
+                number ->
+                    new NodeRow(
+                        new NodeId("%025d".formatted(number)),
+                        "host" + number,
+                        number,
+                        "10.0.0.1",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        true))
+            .toList());
   }
 
   @Test

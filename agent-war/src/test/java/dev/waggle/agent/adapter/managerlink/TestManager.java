@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A manager as an agent sees one, without a swarm behind it: it says what the test puts into it.
@@ -48,6 +49,7 @@ public final class TestManager implements AutoCloseable {
   private volatile BlockingQueue<ManagerMessage> stream = new LinkedBlockingQueue<>();
   private volatile Optional<ManagerAddress> leader = Optional.empty();
   private volatile OptionalLong laterLife = OptionalLong.empty();
+  private volatile Duration beatDelay = Duration.ZERO;
   private volatile boolean silent;
   private volatile boolean refusing;
   private volatile boolean refusingKey;
@@ -106,6 +108,10 @@ public final class TestManager implements AutoCloseable {
     threads.shutdownNow();
   }
 
+  void answerHeartbeatsAfter(Duration delay) {
+    beatDelay = delay;
+  }
+
   private SessionId session() {
     return new SessionId("%025d".formatted(sessions.get()));
   }
@@ -129,6 +135,7 @@ public final class TestManager implements AutoCloseable {
         tell(exchange);
       } else if (path.endsWith("/heartbeat")) {
         heartbeats.add((Heartbeat) read(exchange));
+        LockSupport.parkNanos(beatDelay.toNanos());
         answer(exchange, 200, Optional.empty());
       } else if (refusing) {
         answer(exchange, 503, Optional.empty());

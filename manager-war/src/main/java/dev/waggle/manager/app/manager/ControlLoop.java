@@ -285,6 +285,7 @@ final class ControlLoop implements AutoCloseable {
   }
 
   private void propose(Proposal proposal) {
+    leader.sent(proposal.number(), clock.millis());
     long began = nanoTime.getAsLong();
     log.propose(
         proposal.transaction(),

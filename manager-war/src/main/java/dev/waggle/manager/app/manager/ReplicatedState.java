@@ -19,6 +19,12 @@ import java.util.function.Supplier;
  * thread and must only hand over.
  */
 public final class ReplicatedState implements StateMachine {
+  /** What the serial collector goes through on a slow machine. */
+  private static final long COLLECTED_PER_MILLI = 40;
+
+  /** A node's TLS connections and session take as much heap as so many tasks. */
+  private static final long OBJECTS_PER_NODE = 30;
+
   /** Is told what happened here. */
   public interface Listener {
     void applied(Applied entry);
@@ -80,6 +86,11 @@ public final class ReplicatedState implements StateMachine {
         .cluster()
         .flatMap(swarm -> swarm.spec().raft())
         .flatMap(RaftSettings::snapshotInterval);
+  }
+
+  @Override
+  public long pauseMillis() {
+    return (state.objectsHeld() + OBJECTS_PER_NODE * state.nodes().size()) / COLLECTED_PER_MILLI;
   }
 
   @Override

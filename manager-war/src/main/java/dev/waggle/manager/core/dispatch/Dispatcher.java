@@ -119,6 +119,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       heldTables.remove(hello.nodeId());
       hello.table().ifPresent(held -> heldTables.put(hello.nodeId(), held));
       halfAlive.opened(draft.state(), node.get(), context.clusterMillis());
+      if (Lapses.isSealed(node.get())) {
+        draft.markDirty(hello.nodeId()); // the deciders unseal it in this very round
+      }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
       liveness.heard(hello.nodeId(), context.clusterMillis());
       return Verdict.accepted(

@@ -3,7 +3,8 @@ package dev.waggle.manager.core.engine;
 /**
  * What bounds a round and those who wait for it.
  *
- * @param queuedCommands commands that may wait; beyond, new ones are refused
+ * @param queuedCommands commands that may wait in one lane of the queue; beyond, new ones are
+ *     refused
  * @param commandsPerRound commands that one round takes
  * @param entryTargetBytes size at which a transaction is cut, between objects
  * @param entryLimitBytes size that no entry exceeds; a command that needs more is refused

@@ -8,15 +8,14 @@ import dev.waggle.manager.core.decision.Outcome;
 import dev.waggle.manager.core.decision.SoftState;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.engine.CommandQueue.Lane;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Transaction;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -39,10 +38,11 @@ public final class ControlPlane {
   private final ControlLimits limits;
   private final ToLongFunction<Change> size;
 
-  private final Deque<Waiting<?>> queue = new ArrayDeque<>();
+  private final CommandQueue queue = new CommandQueue();
   private final List<InFlightRound> inFlight = new ArrayList<>();
   private final ChangedObjects changed = new ChangedObjects();
   private final Deadlines deadlines = new Deadlines();
+  private final DecidersRest rest = new DecidersRest();
   private ClusterState state = ClusterState.empty();
   private Optional<Long> term = Optional.empty();
   private long lastRoundMillis;
@@ -103,14 +103,15 @@ public final class ControlPlane {
     lastRoundMillis = Math.max(nowMillis, state.clusterMillis());
     changed.addEverything();
     deadlines.restored(state);
+    rest.clear();
     soft.newTerm(state, lastRoundMillis);
   }
 
   /** This node does not lead any more. What was proposed still has its outcome to come. */
   public void following() {
     term = Optional.empty();
-    queue.forEach(waiting -> waiting.giveUp(Undecided.LOST_LEADERSHIP));
-    queue.clear();
+    queue.stream().forEach(waiting -> waiting.giveUp(Undecided.LOST_LEADERSHIP));
+    queue.removeAnswered();
   }
 
   /**
@@ -127,14 +128,32 @@ public final class ControlPlane {
       Consumer<Verdict<R>> answer,
       Optional<ForwardedRequest> forwarded,
       long nowMillis) {
+    enqueue(Lane.OTHERS, command, answer, forwarded, nowMillis);
+  }
+
+  /** The same, in that lane of the {@link CommandQueue}. */
+  <R> void enqueue(
+      Lane lane,
+      Command<R> command,
+      Consumer<Verdict<R>> answer,
+      Optional<ForwardedRequest> forwarded,
+      long nowMillis) {
     if (!isLeading()) {
       answer.accept(Verdict.refused(Undecided.NO_LEADER));
-    } else if (queue.size() >= limits.queuedCommands()) {
+    } else if (queue.size(lane) >= limits.queuedCommands()) {
       answer.accept(Verdict.refused(Refusals.queueFull(limits.queuedCommands())));
     } else {
       long deadline = nowMillis + limits.answerWithinMillis();
-      queue.addLast(new Waiting<>(command, answer, forwarded, deadline));
+      queue.add(lane, new Waiting<>(command, answer, forwarded, deadline));
     }
+  }
+
+  /**
+   * The proposal of this number goes to the log, and the wait for a quorum begins. Else a leader
+   * that has decided for long would step down, and so would each next one.
+   */
+  public void sent(long number, long nowMillis) {
+    inFlight.forEach(round -> round.sent(number, nowMillis));
   }
 
   /** How the proposal of this number ended; called once for each. */
@@ -175,8 +194,9 @@ public final class ControlPlane {
     }
     soft.tick(state, now);
     Optional<InFlightRound> blocking = ofThisTerm();
-    if (blocking.isEmpty() && isRoundDue(now)) {
-      blocking = decide(context);
+    if (blocking.isEmpty()) {
+      rest.ended(state.nodes().size(), now);
+      blocking = isRoundDue(now) ? decide(context) : blocking;
     }
     return blocking.filter(InFlightRound::hasNext).map(f -> f.propose(++proposals, now));
   }
@@ -211,16 +231,23 @@ public final class ControlPlane {
   }
 
   private Optional<InFlightRound> decide(DecisionContext context) {
+    long now = context.clusterMillis();
     Draft draft = new Draft(state);
-    changed.markIn(draft);
-    deadlines.mark(draft, lastRoundMillis, context.clusterMillis());
-    lastRoundMillis = context.clusterMillis();
+    boolean resting = rest.lasts(now) && queue.hasOnlyAgents() && changed.hasRoom();
+    if (!resting) {
+      markIn(draft, now);
+    }
     Round round = new Round(draft, context, limits, new EntrySizes(size));
     List<Transaction> parts = List.of();
     boolean done = false;
     try {
       round.take(queue);
-      parts = round.decide(deciders, term.orElseThrow());
+      // A failure, a task of an update or a node that is back must be seen in its own round.
+      if (resting && round.draft().concernsDeciders()) {
+        resting = false;
+        markIn(round.draft(), now);
+      }
+      parts = round.decide(resting ? List.of() : deciders, term.orElseThrow());
       done = true;
     } finally {
       if (!done) {
@@ -231,9 +258,19 @@ public final class ControlPlane {
     if (parts.isEmpty()) {
       return Optional.empty();
     }
+    if (!resting) {
+      rest.began(now);
+    }
     InFlightRound decided = new InFlightRound(term.orElseThrow(), parts, round.decided());
     inFlight.add(decided);
     return Optional.of(decided);
+  }
+
+  /** Marks all that the deciders have not seen yet. */
+  private void markIn(Draft draft, long nowMillis) {
+    changed.markIn(draft);
+    deadlines.mark(draft, lastRoundMillis, nowMillis);
+    lastRoundMillis = nowMillis;
   }
 
   private boolean isRoundDue(long nowMillis) {
@@ -265,7 +302,7 @@ public final class ControlPlane {
         .filter(waiting -> waiting.deadlineMillis() <= nowMillis)
         .toList()
         .forEach(waiting -> waiting.giveUp(Undecided.DEADLINE));
-    queue.removeIf(Waiting::isAnswered);
+    queue.removeAnswered();
     inFlight.removeIf(f -> !isOfThisTerm(f) && f.waiting().stream().allMatch(Waiting::isAnswered));
   }
 

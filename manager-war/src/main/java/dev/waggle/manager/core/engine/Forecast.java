@@ -13,7 +13,6 @@ import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +101,9 @@ public final class Forecast {
     Waiting<R> waiting = new Waiting<>(command, answer::add, Optional.empty(), Long.MAX_VALUE);
     Round round =
         new Round(new Draft(state), context, around.limits(), new EntrySizes(around.size()));
-    round.take(new ArrayDeque<>(List.of(waiting)));
+    CommandQueue queue = new CommandQueue();
+    queue.add(CommandQueue.Lane.OTHERS, waiting);
+    round.take(queue);
     waiting.settle();
     answer.forEach(Verdict::orThrow);
     return round.draft();

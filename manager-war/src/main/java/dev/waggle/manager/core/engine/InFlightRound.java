@@ -58,6 +58,13 @@ final class InFlightRound {
     return new Proposal(asNumber, parts.removeFirst());
   }
 
+  /** That proposal reached the log only now: deciding it took so long. */
+  void sent(long asNumber, long nowMillis) {
+    if (number == asNumber) {
+      sinceMillis = nowMillis;
+    }
+  }
+
   void committed(long index) {
     committedIndex = OptionalLong.of(index);
   }

@@ -18,6 +18,7 @@ import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.manager.core.dispatch.SessionFeeds;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.dispatch.WriteBudget;
+import dev.waggle.manager.core.engine.CommandQueue.Lane;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
@@ -108,6 +109,11 @@ public final class Leader {
 
   // --- the log
 
+  /** See {@link ControlPlane#sent}. */
+  public void sent(long number, long nowMillis) {
+    plane.sent(number, nowMillis);
+  }
+
   /** An entry was applied, in the order of the log. */
   public void applied(Applied entry) {
     plane.applied(entry);
@@ -171,22 +177,28 @@ public final class Leader {
       Command<R> command,
       Consumer<Verdict<R>> answer,
       long nowMillis) {
-    if (isLeading() && !dispatcher.budget().spend(state(), node, cost, nowMillis)) {
-      answer.accept(Verdict.refused(WriteBudget.SPENT));
-    } else {
+    if (pays(node, cost, answer, nowMillis)) {
       submit(command, Optional.empty(), answer, nowMillis);
     }
+  }
+
+  /** Refuses if the node's budget is spent. */
+  private <R> boolean pays(
+      NodeId node, WriteBudget.Cost cost, Consumer<Verdict<R>> answer, long nowMillis) {
+    boolean paid = !isLeading() || dispatcher.budget().spend(state(), node, cost, nowMillis);
+    if (!paid) {
+      answer.accept(Verdict.refused(WriteBudget.SPENT));
+    }
+    return paid;
   }
 
   /** See {@link Dispatcher#open}. */
   public void open(
       Hello hello, String address, Consumer<Verdict<ManagerMessage>> answer, long nowMillis) {
-    submitFor(
-        hello.nodeId(),
-        WriteBudget.Cost.SESSION,
-        dispatcher.open(hello, address),
-        answer,
-        nowMillis);
+    if (pays(hello.nodeId(), WriteBudget.Cost.SESSION, answer, nowMillis)) {
+      plane.enqueue(
+          Lane.SESSIONS, dispatcher.open(hello, address), answer, Optional.empty(), nowMillis);
+    }
   }
 
   /** See {@link Dispatcher#report}. */
@@ -202,12 +214,13 @@ public final class Leader {
     }
     // The steps are written at once. Without an acknowledgement the agent sends the rest again.
     boolean[] postponed = {false};
-    submit(
+    plane.enqueue(
+        Lane.REPORTS,
         dispatcher.report(node, session, statuses, () -> postponed[0] = true),
-        Optional.empty(),
         verdict ->
             answer.accept(
                 postponed[0] ? verdict.then(news -> Verdict.refused(WriteBudget.SPENT)) : verdict),
+        Optional.empty(),
         nowMillis);
   }
 

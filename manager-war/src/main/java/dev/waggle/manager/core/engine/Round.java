@@ -7,13 +7,12 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.Transaction;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * One round of deciding: the waiting commands in the order of their arrival, then the deciders in
+ * One round of deciding: the waiting commands in the order of their queue, then the deciders in
  * their fixed order. Its effects are one transaction, or several where one would be too large; each
  * command's effects stand in the first.
  */
@@ -32,10 +31,10 @@ final class Round {
   }
 
   /** Takes commands off the queue until it is empty or the first entry is full. */
-  void take(Deque<Waiting<?>> queue) {
+  void take(CommandQueue queue) {
     long bytes = 0;
     while (!queue.isEmpty() && decided.size() < limits.commandsPerRound()) {
-      Waiting<?> next = queue.getFirst();
+      Waiting<?> next = queue.first();
       Draft attempt = next.decide(draft, context, limits);
       long grown = sizes.of(attempt.toTransaction(0, 0).changes());
       boolean tooLarge = grown > limits.entryLimitBytes();

@@ -275,7 +275,8 @@ public final class Lapses {
     return node.bookkeeping().network().filter(part -> part.number() != 0).isPresent();
   }
 
-  private static boolean isSealed(Node node) {
+  /** Whether what the node may route to is pinned, and it must be sent no further table. */
+  public static boolean isSealed(Node node) {
     return Lapse.of(node).lastTable().filter(Lapse.LastTable::sealed).isPresent();
   }
 

@@ -18,12 +18,21 @@ final class AdaptiveTimeout {
 
   private final long least;
   private final long[] longest = new long[SECONDS];
+  private long expected;
   private long second;
   private long limit;
 
   AdaptiveTimeout(long least) {
     this.least = least;
     this.limit = least;
+  }
+
+  /** Pauses of this length count as usual, however rare they are. */
+  void expect(long pause) {
+    if (pause != expected) {
+      expected = pause;
+      measure();
+    }
   }
 
   /** This member's own thread stood still for so long, or was not given a processor. */
@@ -78,7 +87,7 @@ final class AdaptiveTimeout {
   private void measure() {
     long[] sorted = longest.clone();
     Arrays.sort(sorted);
-    long usual = sorted[SECONDS - USUAL];
+    long usual = Math.max(expected, sorted[SECONDS - USUAL]);
     limit = Math.max(least, Math.min(TIMES * usual, MOST * least));
   }
 }

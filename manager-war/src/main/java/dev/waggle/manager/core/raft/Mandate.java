@@ -130,6 +130,7 @@ final class Mandate {
 
   void tick(long time) {
     now = time;
+    timeout.expect(replica.pauseMillis());
     timeout.stood(now, now - tickedAt);
     informed.stood(now, now - tickedAt);
     tickedAt = now;

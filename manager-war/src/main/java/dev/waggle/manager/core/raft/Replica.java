@@ -127,6 +127,11 @@ public final class Replica {
     history.load(log);
   }
 
+  /** See {@link StateMachine#pauseMillis}. */
+  long pauseMillis() {
+    return machine.pauseMillis();
+  }
+
   /** Whether as many entries were applied as the swarm's snapshot interval says. */
   public boolean hasEntriesForSnapshot() {
     return behind() >= machine.snapshotInterval().orElse(member.tuning().snapshotEntries());

@@ -37,6 +37,11 @@ public interface StateMachine {
     return Optional.empty();
   }
 
+  /** How long a full garbage collection may pause a member that holds this state. */
+  default long pauseMillis() {
+    return 0;
+  }
+
   /** Replaces the state by that of a snapshot which contains the entries up to an index. */
   void install(long index, long term, byte[] snapshot);
 

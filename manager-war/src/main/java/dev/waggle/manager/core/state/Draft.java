@@ -36,7 +36,7 @@ public final class Draft {
   private final Set<NodeId> dirtyNodes;
   private final Set<NodeId> changedNodes;
 
-  /** Of earlier rounds; told before the first fork, and the same for all. */
+  /** Of earlier rounds; one list for all forks. */
   private final List<ClusterEvent> events;
 
   private boolean everything;
@@ -202,6 +202,11 @@ public final class Draft {
     working.services().keys().forEach(this::markDirty);
     working.servicesWithTasks().forEach(this::markDirty);
     working.nodes().keys().forEach(this::markDirty);
+  }
+
+  /** Whether a service or a node must be looked at in this round. */
+  public boolean concernsDeciders() {
+    return !dirtyServices.isEmpty() || !dirtyNodes.isEmpty();
   }
 
   /** Whether more may have changed than the draft can name. */

@@ -22,10 +22,13 @@ import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.CsiInfo;
 import dev.waggle.model.object.EngineDescription;
+import dev.waggle.model.object.Lapse;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.PluginDescription;
@@ -74,6 +77,29 @@ class DispatcherTest {
     world.open(node("w1"));
 
     assertThat(world.stored("w1").version().index()).isEqualTo(version);
+  }
+
+  @Test
+  void such_a_session_concerns_the_deciders_only_if_the_last_table_of_its_node_is_sealed() {
+    world.open(node("w1"));
+    assertThat(draftOfASession().concernsDeciders()).isFalse();
+    Node known = world.stored("w1");
+    Lapse sealed = Lapse.NONE.withLastTable(Optional.of(new Lapse.LastTable(1, 0, true, Map.of())));
+    Draft away = new Draft(world.state);
+    away.put(known.withBookkeeping(known.bookkeeping().withLapse(Optional.of(sealed))));
+    world.commit(away);
+
+    assertThat(draftOfASession().concernsDeciders()).isTrue();
+  }
+
+  private Draft draftOfASession() {
+    Draft draft = new Draft(world.state);
+    world
+        .dispatcher
+        .open(World.hello(node("w1"), "p1"), "10.0.0.1")
+        .decide(draft, world.context())
+        .orThrow();
+    return draft;
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.ForwardedRequest;
 import dev.waggle.manager.core.decision.Outcome;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.engine.CommandQueue.Lane;
 import dev.waggle.manager.core.engine.PlaneHarness.Answer;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.state.AnsweredRequest;
@@ -246,6 +247,34 @@ class ControlPlaneTest {
     }
 
     assertThat(keys(world.proposal())).hasSize(3);
+  }
+
+  @Test
+  void clients_sessions_and_a_backlog_of_reports_take_turns_also_across_rounds() {
+    world.with(new ControlLimits(3, 10, 100, 1_000, 5_000, 15_000, 100), 100);
+    List.of("r1", "r2", "r3").forEach(name -> world.submit(Lane.REPORTS, create(name)));
+    world.submit(Lane.SESSIONS, create("s1"));
+    world.submit(create("c1"));
+    world.submit(create("c2"));
+
+    for (String name : List.of("c1", "s1", "r1", "c2", "r2", "r3")) {
+      Proposal next = world.proposal();
+      assertThat(keys(next)).containsExactly(PlaneHarness.id(name));
+      world.commit(next);
+    }
+  }
+
+  @Test
+  void the_time_that_deciding_took_does_not_count_against_the_quorum() {
+    long limit = ControlLimits.DEFAULT.stepDownAfterMillis();
+    world.submit(create("a"));
+    Proposal slow = world.proposal();
+    world.now += limit;
+
+    world.plane().sent(slow.number(), world.now);
+
+    assertThat(world.plane().reasonToStepDown(world.now + limit - 1)).isEmpty();
+    assertThat(world.plane().reasonToStepDown(world.now + limit)).isPresent();
   }
 
   @Test

@@ -72,6 +72,10 @@ final class PlaneHarness {
     return submit(command, Optional.empty());
   }
 
+  void submit(CommandQueue.Lane lane, Command<String> command) {
+    plane.enqueue(lane, command, verdict -> {}, Optional.empty(), now);
+  }
+
   <R> Answer<R> submit(Command<R> command, ForwardedRequest forwarded) {
     return submit(command, Optional.of(forwarded));
   }

@@ -36,6 +36,17 @@ class AdaptiveTimeoutTest {
   }
 
   @Test
+  void an_expected_pause_is_usual_without_having_happened() {
+    timeout.expect(400);
+    assertThat(timeout.limit()).isEqualTo(LEAST);
+    timeout.expect(2_000);
+    timeout.stood(60_000, 45);
+    assertThat(timeout.limit()).isEqualTo(6_000);
+    timeout.expect(0);
+    assertThat(timeout.limit()).isEqualTo(LEAST);
+  }
+
+  @Test
   void it_ends_when_the_pauses_do() {
     for (long now = 1_000; now <= 5_000; now += 1_000) {
       timeout.stood(now, 900);

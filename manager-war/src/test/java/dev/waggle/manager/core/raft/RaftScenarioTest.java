@@ -716,6 +716,21 @@ class RaftScenarioTest {
   }
 
   @Test
+  void a_leader_with_a_large_state_outlasts_a_rare_long_pause() {
+    SimulatedGroup group = prepared(RaftRules.ALL, 1, THREE);
+    group.pauseMillis = 2_000;
+    start(group, "a.1", "b.1", "c.1");
+    write(group, 1);
+    run(group, 5_000);
+    long term = highestTerm(group);
+
+    group.leader().orElseThrow().standsUntil = group.now + 3_000;
+    run(group, 10_000);
+
+    assertThat(highestTerm(group)).isEqualTo(term);
+  }
+
+  @Test
   void r22_a_new_second_voter_does_not_take_the_office_when_one_of_the_two_pauses() {
     needs(
         WithoutRule.R22,

@@ -73,6 +73,11 @@ final class SimulatedGroup {
     }
 
     @Override
+    public long pauseMillis() {
+      return pauseMillis;
+    }
+
+    @Override
     public long appliedIndex() {
       return index;
     }
@@ -146,6 +151,9 @@ final class SimulatedGroup {
 
   /** Now and then a member gets no processor for up to so long; what comes to it waits. */
   long starving;
+
+  /** What each member says of its state: see {@link StateMachine#pauseMillis}. */
+  long pauseMillis;
 
   /** What a test does to messages on their way. */
   interface Wire {

@@ -1,0 +1,80 @@
+package dev.waggle.manager.core.engine;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The commands that wait for a round, in lanes that take turns. While a large service starts, a
+ * thousand reports may wait. In one line with them no client could write before its deadline, and
+ * no agent could open a session.
+ */
+final class CommandQueue {
+  /** Within a lane, commands keep the order of their arrival. */
+  enum Lane {
+    SESSIONS,
+    REPORTS,
+    OTHERS
+  }
+
+  private final Deque<Waiting<?>> sessions = new ArrayDeque<>();
+  private final Deque<Waiting<?>> reports = new ArrayDeque<>();
+  private final Deque<Waiting<?>> others = new ArrayDeque<>();
+  private final List<Deque<Waiting<?>>> lanes = List.of(others, sessions, reports);
+  private int turn;
+
+  void add(Lane lane, Waiting<?> waiting) {
+    of(lane).addLast(waiting);
+  }
+
+  int size(Lane lane) {
+    return of(lane).size();
+  }
+
+  boolean isEmpty() {
+    return others.isEmpty() && sessions.isEmpty() && reports.isEmpty();
+  }
+
+  /** Whether commands wait, and all of them open sessions or report statuses. */
+  boolean hasOnlyAgents() {
+    return others.isEmpty() && !isEmpty();
+  }
+
+  /** The next one of a queue that is not empty. */
+  Waiting<?> first() {
+    return lanes.get(next()).getFirst();
+  }
+
+  void removeFirst() {
+    int lane = next();
+    lanes.get(lane).removeFirst();
+    turn = (lane + 1) % lanes.size();
+  }
+
+  void removeAnswered() {
+    lanes.forEach(lane -> lane.removeIf(Waiting::isAnswered));
+  }
+
+  Stream<Waiting<?>> stream() {
+    return lanes.stream().flatMap(Deque::stream);
+  }
+
+  private int next() {
+    for (int step = 0; step < lanes.size(); step++) {
+      int lane = (turn + step) % lanes.size();
+      if (!lanes.get(lane).isEmpty()) {
+        return lane;
+      }
+    }
+    throw new IllegalStateException("no command waits");
+  }
+
+  private Deque<Waiting<?>> of(Lane lane) {
+    return switch (lane) {
+      case SESSIONS -> sessions;
+      case REPORTS -> reports;
+      case OTHERS -> others;
+    };
+  }
+}

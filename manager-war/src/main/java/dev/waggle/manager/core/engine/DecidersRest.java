@@ -1,0 +1,45 @@
+package dev.waggle.manager.core.engine;
+
+import dev.waggle.manager.core.nettable.Pace;
+import java.util.OptionalLong;
+
+/**
+ * The time after a round of the deciders in which waiting agents go first. In a large swarm such a
+ * round may take seconds. If one followed the other, sessions and reports would miss their deadline
+ * each time, and more tasks would be made while the reports of the last ones wait.
+ */
+final class DecidersRest {
+  /** Reporting tasks takes more rounds than making them. */
+  private static final int TIMES_THE_ROUND = 2;
+
+  /** The tasks of a dead node wait no longer for the deciders. */
+  private static final long LONGEST_MILLIS = 10_000;
+
+  private OptionalLong beganMillis = OptionalLong.empty();
+  private long untilMillis = Long.MIN_VALUE;
+
+  /** The deciders have decided a round, which is in flight now. */
+  void began(long nowMillis) {
+    beganMillis = OptionalLong.of(nowMillis);
+  }
+
+  /** No round is in flight; may be repeated. */
+  void ended(int nodes, long nowMillis) {
+    if (beganMillis.isPresent()) {
+      long took = nowMillis - beganMillis.getAsLong();
+      long rest = Math.min(TIMES_THE_ROUND * took, LONGEST_MILLIS);
+      untilMillis = nodes > Pace.FEW_NODES ? nowMillis + rest : Long.MIN_VALUE;
+      beganMillis = OptionalLong.empty();
+    }
+  }
+
+  boolean lasts(long nowMillis) {
+    return nowMillis < untilMillis;
+  }
+
+  /** A new term begins with the deciders. */
+  void clear() {
+    beganMillis = OptionalLong.empty();
+    untilMillis = Long.MIN_VALUE;
+  }
+}
