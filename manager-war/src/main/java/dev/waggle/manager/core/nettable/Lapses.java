@@ -275,7 +275,7 @@ public final class Lapses {
     return node.bookkeeping().network().filter(part -> part.number() != 0).isPresent();
   }
 
-  /** Whether what the node may route to is pinned, and it must be sent no further table. */
+  /** Whether what is freed no longer waits for the node: its last table is pinned instead. */
   public static boolean isSealed(Node node) {
     return Lapse.of(node).lastTable().filter(Lapse.LastTable::sealed).isPresent();
   }
