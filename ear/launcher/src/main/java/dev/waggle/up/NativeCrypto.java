@@ -26,6 +26,9 @@ public final class NativeCrypto {
   private static final String NATIVE_FIRST =
       "secp256r1,secp384r1,secp521r1,x25519,x448,ffdhe2048,ffdhe3072,ffdhe4096,ffdhe6144,ffdhe8192";
 
+  /** A later one may have better groups, which that list would turn off. */
+  private static final int LAST_KNOWN_JAVA = 25;
+
   private NativeCrypto() {}
 
   /**
@@ -52,7 +55,7 @@ public final class NativeCrypto {
         return Optional.of(failure.toString());
       }
       Security.insertProviderAt(provider, 1);
-      if (System.getProperty(GROUPS) == null) {
+      if (System.getProperty(GROUPS) == null && Runtime.version().feature() <= LAST_KNOWN_JAVA) {
         System.setProperty(GROUPS, NATIVE_FIRST);
       }
       return Optional.empty();
