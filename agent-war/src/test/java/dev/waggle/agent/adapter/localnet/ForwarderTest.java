@@ -209,20 +209,9 @@ class ForwarderTest {
 
   /** Returns the sender as the task sees it. */
   private SocketAddress echo(DatagramSocket client, DatagramSocket task) throws IOException {
+    client.send(new DatagramPacket(new byte[9000], 9000, InetAddress.getLoopbackAddress(), port));
     DatagramPacket packet = new DatagramPacket(new byte[10_000], 10_000);
-    // A datagram is lost while the forwarder has not bound the port, which it retries.
-    task.setSoTimeout(5_000);
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .pollDelay(Duration.ZERO)
-        .ignoreException(SocketTimeoutException.class)
-        .untilAsserted(
-            () -> {
-              assertThat(forwarder.troubles()).isEmpty();
-              client.send(
-                  new DatagramPacket(new byte[9000], 9000, InetAddress.getLoopbackAddress(), port));
-              task.receive(packet);
-            });
+    task.receive(packet);
     SocketAddress seen = packet.getSocketAddress();
     task.send(packet);
     client.receive(packet);

@@ -15,8 +15,8 @@ final class DecidersRest {
   /** The tasks of a dead node wait no longer for the deciders. */
   private static final long LONGEST_MILLIS = 10_000;
 
+  private final Pace pace = new Pace();
   private OptionalLong beganMillis = OptionalLong.empty();
-  private long untilMillis = Long.MIN_VALUE;
 
   /** The deciders have decided a round, which is in flight now. */
   void began(long nowMillis) {
@@ -27,19 +27,18 @@ final class DecidersRest {
   void ended(int nodes, long nowMillis) {
     if (beganMillis.isPresent()) {
       long took = nowMillis - beganMillis.getAsLong();
-      long rest = Math.min(TIMES_THE_ROUND * took, LONGEST_MILLIS);
-      untilMillis = nodes > Pace.FEW_NODES ? nowMillis + rest : Long.MIN_VALUE;
+      pace.rest(nodes, Math.min(TIMES_THE_ROUND * took, LONGEST_MILLIS), nowMillis);
       beganMillis = OptionalLong.empty();
     }
   }
 
   boolean lasts(long nowMillis) {
-    return nowMillis < untilMillis;
+    return !pace.allows(nowMillis);
   }
 
   /** A new term begins with the deciders. */
   void clear() {
     beganMillis = OptionalLong.empty();
-    untilMillis = Long.MIN_VALUE;
+    pace.clear();
   }
 }
