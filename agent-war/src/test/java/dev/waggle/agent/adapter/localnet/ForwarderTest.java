@@ -197,6 +197,12 @@ class ForwarderTest {
     DatagramSocket two = net.udp();
     DatagramSocket client = net.udp();
     forwarder.serve(to(UDP, two.getLocalPort(), one.getLocalPort()));
+    // Only the first datagram may be lost: the forwarder retries a port that it could not bind.
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollDelay(Duration.ZERO)
+        .ignoreException(SocketTimeoutException.class)
+        .untilAsserted(() -> echo(client, one));
     assertThat(echo(client, one)).isEqualTo(echo(client, one));
     forwarder.serve(to(UDP, two.getLocalPort()));
     SocketAddress before = echo(client, two);
