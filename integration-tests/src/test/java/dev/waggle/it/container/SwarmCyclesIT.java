@@ -65,11 +65,14 @@ class SwarmCyclesIT {
     cycles(node, CYCLES);
     awaitAgentLeft(node);
 
-    assertThat(ports(node)).isEqualTo(ports);
+    // The first look may have found a port or a file that was about to go.
+    await("ports like before")
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(ports(node)).isNotEmpty().isSubsetOf(ports));
     await("files like before")
         .atMost(Duration.ofMinutes(2))
         .ignoreException(UncheckedIOException.class) // of a file that goes while they are listed
-        .untilAsserted(() -> assertThat(files(node)).isEqualTo(files));
+        .untilAsserted(() -> assertThat(files(node)).isSubsetOf(files));
     await("threads like before, " + threads)
         .atMost(Duration.ofMinutes(2))
         .until(() -> threads(node) <= threads + 3);

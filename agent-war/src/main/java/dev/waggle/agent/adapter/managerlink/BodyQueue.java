@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The bytes of a response as they come, for one thread that reads them with a limit on its waiting.
  */
-final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
+final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   /** How many pieces may wait here; the rest waits in the network. */
   private static final int AHEAD = 4;
 
   private final Supplier<Duration> silence;
   private final BlockingQueue<Item> items = new LinkedBlockingQueue<>();
   private final CompletableFuture<Integer> started = new CompletableFuture<>();
+  private final CompletableFuture<Void> over = new CompletableFuture<>();
   private final Deque<ByteBuffer> here = new ArrayDeque<>();
   private volatile Flow.@Nullable Subscription subscription;
   private volatile boolean cancelled;
@@ -46,7 +48,7 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
   /** Reads the body of an answer of the wanted status as it comes, and none of another. */
   HttpResponse.BodySubscriber<Void> bodyFor(int status, int wanted) {
     started.complete(status);
-    return status == wanted ? BodySubscribers.fromSubscriber(this) : BodySubscribers.discarding();
+    return status == wanted ? this : BodySubscribers.discarding();
   }
 
   /** The answer failed before its body. */
@@ -88,11 +90,18 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
   @Override
   public void onError(Throwable thrown) {
     items.add(new Item(Optional.empty(), Optional.of(thrown)));
+    over.completeExceptionally(thrown);
   }
 
   @Override
   public void onComplete() {
     items.add(new Item(Optional.empty(), Optional.empty()));
+    over.complete(null);
+  }
+
+  @Override
+  public CompletionStage<Void> getBody() {
+    return over;
   }
 
   /**
@@ -164,5 +173,6 @@ final class BodyQueue implements Flow.Subscriber<List<ByteBuffer>> {
     if (current != null) {
       current.cancel();
     }
+    over.complete(null); // else Java 17 may count the request as pending, and keep its client
   }
 }

@@ -21,11 +21,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLParameters;
 
@@ -79,10 +81,7 @@ public final class HttpManagers implements ManagerClient {
 
   @Override
   public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
-    HttpResponse<byte[]> answer =
-        sent(post(door, Paths.SESSION, hello).timeout(OPEN).build(), BodyHandlers.ofByteArray());
-    requireFine(answer);
-    ManagerMessage message = decoded(answer.body());
+    ManagerMessage message = decoded(sent(post(door, Paths.SESSION, hello).timeout(OPEN).build()));
     if (message instanceof ManagerMessage.SessionStarted started) {
       if (started.format() > AgentMessage.FORMAT) {
         throw new Refused(
@@ -108,20 +107,15 @@ public final class HttpManagers implements ManagerClient {
 
   @Override
   public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
-    requireFine(
-        sent(
-            post(session.door(), path(session, Paths.HEARTBEAT), beat)
-                .timeout(SessionStepper.BEAT_LIMIT.plus(leeway))
-                .build(),
-            BodyHandlers.ofByteArray()));
+    sent(
+        post(session.door(), path(session, Paths.HEARTBEAT), beat)
+            .timeout(SessionStepper.BEAT_LIMIT.plus(leeway))
+            .build());
   }
 
   @Override
   public void report(Session session, AgentMessage.Statuses statuses) {
-    requireFine(
-        sent(
-            post(session.door(), path(session, Paths.STATUSES), statuses).timeout(REPORT).build(),
-            BodyHandlers.ofByteArray()));
+    sent(post(session.door(), path(session, Paths.STATUSES), statuses).timeout(REPORT).build());
   }
 
   @Override
@@ -174,18 +168,38 @@ public final class HttpManagers implements ManagerClient {
     }
   }
 
-  private <T> HttpResponse<T> sent(HttpRequest request, HttpResponse.BodyHandler<T> handler) {
+  private record Answer(int status, byte[] body) {}
+
+  /**
+   * The body of an answer that is no error. On Java 17 an interrupted {@code send} may keep the
+   * client's thread running for ever. The result of {@code sendAsync} passes through the common
+   * pool, which an application on the same server may block: so it tells only of failures.
+   */
+  private byte[] sent(HttpRequest request) {
+    CompletableFuture<Answer> read = new CompletableFuture<>();
+    CompletableFuture<?> exchange =
+        client
+            .sendAsync(
+                request,
+                head ->
+                    BodySubscribers.mapping(
+                        BodySubscribers.ofByteArray(),
+                        body -> read.complete(new Answer(head.statusCode(), body))))
+            .whenComplete(
+                (done, thrown) ->
+                    Optional.ofNullable(thrown).ifPresent(read::completeExceptionally));
     try {
-      return client.send(request, handler);
-    } catch (IOException e) {
-      throw new Unreachable(request.uri().getAuthority() + " cannot be reached: " + reason(e), e);
+      Answer answer = read.get();
+      requireStatus(answer.status(), answer.body());
+      return answer.body();
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new Unreachable(
+          request.uri().getAuthority() + " cannot be reached: " + reason(cause), cause);
     } catch (InterruptedException e) {
+      exchange.cancel(true);
       throw interrupted(e);
     }
-  }
-
-  private static void requireFine(HttpResponse<byte[]> answer) {
-    requireStatus(answer.statusCode(), answer.body());
   }
 
   private static void requireStatus(int status, byte[] body) {
@@ -233,7 +247,7 @@ public final class HttpManagers implements ManagerClient {
     return new Unreachable("interrupted", e);
   }
 
-  private static String reason(IOException e) {
+  private static String reason(Throwable e) {
     return Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName());
   }
 }
