@@ -71,7 +71,7 @@ class StartAnnouncerTest {
           .atMost(PATIENCE)
           .until(
               () -> {
-                probes.probe(LEADER, new ProbeRequest(NODE, address, 1), results::add);
+                probes.probe(LEADER, List.of(new ProbeRequest(NODE, address, 1)), results::add);
                 return results.contains(heard);
               });
       assertThat(Greetings.starting(LEADER.nodeId(), address)).as("of another node").isEmpty();

@@ -147,7 +147,7 @@ public class ManagerWiring {
   @Produces
   @Singleton
   MachineProbe machineProbe() {
-    return Prober::answers;
+    return Prober::answer;
   }
 
   @Produces

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -18,16 +19,17 @@ public final class Prober {
   private Prober() {}
 
   /**
-   * Whether anything answered; blocks for a second at most.
+   * For each machine, whether anything answered; blocks for a second at most.
    *
-   * @param address host and port
+   * @param addresses host and port
    */
-  public static boolean answers(String address) {
-    return probe(address).exceptionally(notSent -> false).join();
+  public static List<Boolean> answer(List<String> addresses) {
+    List<CompletableFuture<Boolean>> probes = addresses.stream().map(Prober::probe).toList();
+    return probes.stream().map(CompletableFuture::join).toList();
   }
 
   /**
-   * The same without a thread that waits; it blocks only to resolve a name. Fails if this machine
+   * One probe, without a thread that waits; it blocks only to resolve a name. Fails if this machine
    * has no socket to spare, which says nothing of the other one.
    */
   public static CompletableFuture<Boolean> probe(String address) {

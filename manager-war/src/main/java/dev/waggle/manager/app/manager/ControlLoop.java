@@ -32,6 +32,7 @@ import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,8 +68,8 @@ final class ControlLoop implements AutoCloseable {
     /** Managers whose part of the log answers. */
     Set<NodeId> heardByLog();
 
-    /** Asks all managers, this one first, whether a machine answers; results come on any thread. */
-    void probe(ProbeRequest request, Consumer<ProbeResult> result);
+    /** Asks all managers, this one first, whether machines answer; results come on any thread. */
+    void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
 
   private final NodeId self;
@@ -272,7 +273,9 @@ final class ControlLoop implements AutoCloseable {
   private void carryOut(Leader.Turn turn) {
     againAtMillis = turn.againAtMillis();
     turn.stepDown().ifPresent(stepDown);
-    turn.probes().forEach(this::probe);
+    if (!turn.probes().isEmpty()) {
+      peers.probe(turn.probes(), result -> post(() -> leader.probed(result)));
+    }
     if (turn.listens()) {
       long processMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong());
       leader.heardByLog(peers.heardByLog(), processMillis, clock.millis());
@@ -304,10 +307,6 @@ final class ControlLoop implements AutoCloseable {
       LOG.log(Level.INFO, "proposal " + number + ": " + outcome);
     }
     leader.proposalDone(number, outcome);
-  }
-
-  private void probe(ProbeRequest request) {
-    peers.probe(request, result -> post(() -> leader.probed(result)));
   }
 
   /** Ends the thread and the streams; what waits is never answered by it again. */

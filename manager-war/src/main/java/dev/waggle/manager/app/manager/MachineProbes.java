@@ -15,6 +15,8 @@ import dev.waggle.node.Threads;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -24,6 +26,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Asks from this manager and from all others whether a machine answers. No thread waits for a
@@ -37,6 +42,9 @@ public final class MachineProbes implements AutoCloseable {
 
   /** Each may hold one of that manager's 64 request threads for a second. */
   private static final int MOST_AT_A_MANAGER = 24;
+
+  /** A large swarm is judged four times a second. */
+  private static final int REQUESTS_A_TURN = MOST_AT_A_MANAGER / 4;
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -61,11 +69,28 @@ public final class MachineProbes implements AutoCloseable {
     threads.allowCoreThreadTimeOut(true);
   }
 
-  public void probe(NodeIdentity self, ProbeRequest request, Consumer<ProbeResult> result) {
-    threads.execute(() -> askHere(self.nodeId(), request, result));
-    self.otherManagers().stream()
-        .filter(manager -> !request.alone() && !manager.nodeId().equals(request.node()))
-        .forEach(manager -> threads.execute(() -> ask(manager, request, result)));
+  public void probe(NodeIdentity self, List<ProbeRequest> due, Consumer<ProbeResult> result) {
+    due.forEach(request -> threads.execute(() -> askHere(self.nodeId(), request, result)));
+    for (ManagerAddress manager : self.otherManagers()) {
+      List<ProbeRequest> asked =
+          due.stream()
+              .filter(request -> !request.alone() && !manager.nodeId().equals(request.node()))
+              .toList();
+      batches(asked).forEach(batch -> threads.execute(() -> ask(manager, batch, result)));
+    }
+  }
+
+  /**
+   * A machine that is off delays the answers of its batch by a second, and an older manager probes
+   * only the first of each. So a few machines get a request each.
+   */
+  private static List<List<ProbeRequest>> batches(List<ProbeRequest> all) {
+    int size = Math.min((all.size() - 1) / REQUESTS_A_TURN + 1, ProbeAnswer.MOST_MACHINES);
+    List<List<ProbeRequest>> batches = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += size) {
+      batches.add(all.subList(from, Math.min(from + size, all.size())));
+    }
+    return batches;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a probe that was not sent gives no result
@@ -108,9 +133,11 @@ public final class MachineProbes implements AutoCloseable {
 
   /** A manager that does not answer gives no result: it is down itself, or cut off. */
   @SuppressWarnings("FutureReturnValueIgnored")
-  private void ask(ManagerAddress manager, ProbeRequest request, Consumer<ProbeResult> result) {
+  private void ask(ManagerAddress manager, List<ProbeRequest> batch, Consumer<ProbeResult> result) {
     String path =
-        Paths.PROBE + "?address=" + URLEncoder.encode(request.address(), StandardCharsets.UTF_8);
+        batch.stream()
+            .map(request -> URLEncoder.encode(request.address(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&also=", Paths.PROBE + "?address=", ""));
     Semaphore room =
         requests.computeIfAbsent(manager.nodeId(), id -> new Semaphore(MOST_AT_A_MANAGER));
     if (room.tryAcquire()) {
@@ -121,14 +148,22 @@ public final class MachineProbes implements AutoCloseable {
           .thenAccept(
               answer -> {
                 if (answer.statusCode() == 200) {
-                  boolean answered =
-                      EngineJson.api().fromJson(answer.body(), ProbeAnswer.class).answered();
-                  result.accept(
-                      new ProbeResult(
-                          request.node(), manager.nodeId(), answered, request.sentAtMillis()));
+                  ProbeAnswer said = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
+                  results(manager.nodeId(), batch, said).forEach(result);
                 }
               });
     }
+  }
+
+  private static Stream<ProbeResult> results(
+      NodeId judge, List<ProbeRequest> batch, ProbeAnswer said) {
+    List<Boolean> answers =
+        Stream.concat(Stream.of(said.answered()), said.also().stream()).toList();
+    return IntStream.range(0, Math.min(batch.size(), answers.size()))
+        .mapToObj(
+            i ->
+                new ProbeResult(
+                    batch.get(i).node(), judge, answers.get(i), batch.get(i).sentAtMillis()));
   }
 
   @Override

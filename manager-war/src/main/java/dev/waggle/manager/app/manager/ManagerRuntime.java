@@ -51,8 +51,8 @@ public final class ManagerRuntime implements AutoCloseable {
     /** The log has stopped for good; the part must be closed. */
     void stopped(String why);
 
-    /** Asks all managers whether a machine answers; results come on any thread. */
-    void probe(ProbeRequest request, Consumer<ProbeResult> result);
+    /** Asks all managers whether machines answer; results come on any thread. */
+    void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
 
   private final NodeId self;
@@ -329,8 +329,8 @@ public final class ManagerRuntime implements AutoCloseable {
     }
 
     @Override
-    public void probe(ProbeRequest request, Consumer<ProbeResult> result) {
-      watcher.probe(request, result);
+    public void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result) {
+      watcher.probe(requests, result);
     }
   }
 }

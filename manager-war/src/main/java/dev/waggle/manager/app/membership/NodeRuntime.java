@@ -452,14 +452,16 @@ final class NodeRuntime implements AutoCloseable {
     }
 
     @Override
-    public void probe(ProbeRequest request, Consumer<ProbeResult> result) {
+    public void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result) {
       identity.ifPresent(
           self -> {
-            probes.probe(self, request, result);
-            current
-                .known()
-                .flatMap(state -> Roster.manager(state, request.node()))
-                .ifPresent(manager -> probes.listen(self, manager, request, result));
+            probes.probe(self, requests, result);
+            for (ProbeRequest request : requests) {
+              current
+                  .known()
+                  .flatMap(state -> Roster.manager(state, request.node()))
+                  .ifPresent(manager -> probes.listen(self, manager, request, result));
+            }
           });
     }
 

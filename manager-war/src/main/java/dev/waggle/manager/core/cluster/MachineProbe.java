@@ -1,12 +1,15 @@
 package dev.waggle.manager.core.cluster;
 
-/** Port: a bare sign of life from a machine, as this node sees it. */
+import java.util.List;
+
+/** Port: a bare sign of life from machines, as this node sees it. */
 @FunctionalInterface
 public interface MachineProbe {
   /**
-   * Whether anything answers a connect, accepted or refused; blocks for a second at most.
+   * For each machine, whether anything answers a connect, accepted or refused. All are probed at
+   * once; blocks for a second at most.
    *
-   * @param address host and port
+   * @param addresses host and port
    */
-  boolean answers(String address);
+  List<Boolean> answer(List<String> addresses);
 }

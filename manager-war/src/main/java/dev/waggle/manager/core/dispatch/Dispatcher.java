@@ -59,6 +59,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
   private long term;
   private long termSinceMillis;
+  private long lastArrivalMillis;
   private long nowMillis;
   private boolean readinessChanged;
   private boolean settling;
@@ -121,6 +122,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       halfAlive.opened(draft.state(), node.get(), context.clusterMillis());
       if (Lapses.isSealed(node.get())) {
         draft.markDirty(hello.nodeId()); // the deciders unseal it in this very round
+      }
+      if (!sessions.has(hello.nodeId())) {
+        lastArrivalMillis = context.clusterMillis();
       }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
       liveness.heard(hello.nodeId(), context.clusterMillis());
@@ -297,8 +301,11 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return reports;
   }
 
+  /** A large swarm whose nodes are still arriving gets up to three times as long. */
   private long settledAtMillis() {
-    return termSinceMillis + liveness.settlingMillis();
+    long least = liveness.settlingMillis();
+    long arriving = liveness.isLarge() ? lastArrivalMillis + least / 2 - termSinceMillis : 0;
+    return termSinceMillis + Math.min(Math.max(least, arriving), 3 * least);
   }
 
   /** Whether it is the node's session in this term. */
@@ -325,6 +332,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     liveness.clear();
     halfAlive.newTerm(state, clusterMillis);
     termSinceMillis = clusterMillis;
+    lastArrivalMillis = clusterMillis;
     settling = true;
     nowMillis = clusterMillis;
     liveness.tick(state, me, clusterMillis);

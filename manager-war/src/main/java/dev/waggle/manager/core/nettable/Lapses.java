@@ -53,6 +53,9 @@ public final class Lapses {
   public interface Presence {
     boolean hasSession(NodeId node);
 
+    /** Whether nodes may still be looking for this leader. */
+    boolean isSettling();
+
     /** When it was last heard, if it has no session and has had the time to open one. */
     OptionalLong awaySince(NodeId node);
 
@@ -76,6 +79,9 @@ public final class Lapses {
 
     /** Whether it has confirmed something since it opened its session, or was sealed. */
     private boolean follows;
+
+    /** Whether it has opened a session in this term. */
+    private boolean hasOpened;
 
     Standing(long knownIndex, long nowMillis) {
       this.knownIndex = knownIndex;
@@ -121,7 +127,10 @@ public final class Lapses {
     if (!isCounted(state, node, nowMillis)) {
       standing.knownIndex = state.appliedIndex();
       standing.progressMillis = nowMillis;
+    } else if (!standing.hasOpened && presence.isSettling()) {
+      standing.progressMillis = nowMillis;
     }
+    standing.hasOpened = true;
     due.add(node.id());
   }
 
@@ -209,7 +218,9 @@ public final class Lapses {
             .map(faults -> stored.withBlind(faults.engineAway()).withBroken(known(state, faults)))
             .orElse(stored);
     OptionalLong away = presence.awaySince(node.id());
-    if (away.isPresent() || nowMillis - standing.progressMillis >= LAG_MILLIS) {
+    // To seal hundreds that are on their way to a new leader would slow them further.
+    boolean isAwaited = !standing.hasOpened && presence.isSettling();
+    if (away.isPresent() || (!isAwaited && nowMillis - standing.progressMillis >= LAG_MILLIS)) {
       standing.follows = false;
       long since = away.orElse(standing.progressMillis);
       return isSealed(node)

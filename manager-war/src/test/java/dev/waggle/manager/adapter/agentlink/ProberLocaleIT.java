@@ -55,7 +55,7 @@ class ProberLocaleIT {
       } catch (ConnectException e) {
         System.out.println(e.getMessage());
       }
-      System.out.println("answers: " + Prober.answers(arguments[0]));
+      System.out.println("answers: " + Prober.probe(arguments[0]).join());
     }
   }
 }

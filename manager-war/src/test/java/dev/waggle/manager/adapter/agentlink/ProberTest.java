@@ -17,9 +17,9 @@ class ProberTest {
     int port;
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = server.getLocalPort();
-      assertThat(Prober.answers("127.0.0.1:" + port)).isTrue();
+      assertThat(Prober.probe("127.0.0.1:" + port).join()).isTrue();
     }
-    assertThat(Prober.answers("127.0.0.1:" + port)).isTrue();
+    assertThat(Prober.probe("127.0.0.1:" + port).join()).isTrue();
   }
 
   @Test
@@ -28,11 +28,21 @@ class ProberTest {
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       // Whoever comes when nobody else can wait is not answered at all.
       while (connects(full, waiting)) {}
-      assertThat(Prober.answers("127.0.0.1:" + full.getLocalPort())).isFalse();
+      assertThat(Prober.probe("127.0.0.1:" + full.getLocalPort()).join()).isFalse();
     } finally {
       for (Socket socket : waiting) {
         socket.close();
       }
+    }
+  }
+
+  @Test
+  void several_machines_are_answered_for_in_their_order() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      String open = "127.0.0.1:" + server.getLocalPort();
+
+      assertThat(Prober.answer(List.of("", open, "", "", open)))
+          .containsExactly(false, true, false, false, true);
     }
   }
 
@@ -50,11 +60,11 @@ class ProberTest {
   @Test
   void what_names_no_machine_is_not_answered_by_this_one() throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      assertThat(Prober.answers(":" + server.getLocalPort())).isFalse();
-      assertThat(Prober.answers("[]:" + server.getLocalPort())).isFalse();
+      assertThat(Prober.probe(":" + server.getLocalPort()).join()).isFalse();
+      assertThat(Prober.probe("[]:" + server.getLocalPort()).join()).isFalse();
     }
-    assertThat(Prober.answers("")).isFalse();
-    assertThat(Prober.answers("127.0.0.1")).isFalse();
-    assertThat(Prober.answers("127.0.0.1:99999")).isFalse();
+    assertThat(Prober.probe("").join()).isFalse();
+    assertThat(Prober.probe("127.0.0.1").join()).isFalse();
+    assertThat(Prober.probe("127.0.0.1:99999").join()).isFalse();
   }
 }

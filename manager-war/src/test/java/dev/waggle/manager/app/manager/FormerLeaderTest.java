@@ -17,6 +17,7 @@ import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -59,8 +60,8 @@ class FormerLeaderTest {
     }
 
     @Override
-    public void probe(ProbeRequest request, Consumer<ProbeResult> result) {
-      probes.add(request);
+    public void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result) {
+      probes.addAll(requests);
     }
   }
 

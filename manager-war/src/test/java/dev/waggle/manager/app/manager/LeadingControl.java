@@ -100,9 +100,10 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
   }
 
   @Override
-  public void probe(ProbeRequest request, Consumer<ProbeResult> result) {
-    probes.add(request);
-    result.accept(new ProbeResult(request.node(), M1, true, request.sentAtMillis()));
+  public void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result) {
+    probes.addAll(requests);
+    requests.forEach(
+        one -> result.accept(new ProbeResult(one.node(), M1, true, one.sentAtMillis())));
   }
 
   <R> R run(Command<R> command) {

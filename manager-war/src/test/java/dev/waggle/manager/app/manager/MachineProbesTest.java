@@ -10,6 +10,8 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.ProbeAnswer;
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.NodeCertificate;
@@ -34,7 +36,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +59,9 @@ class MachineProbesTest {
   private final CertificateAuthority authority;
   private final MachineProbes probes;
   private HttpsServer other;
+
+  /** By the query. At first as a manager that probes one machine a request. */
+  private volatile UnaryOperator<String> answers = query -> "{\"Answered\":true}";
 
   MachineProbesTest() throws GeneralSecurityException {
     authority = CertificateAuthority.create(InstantSource.system());
@@ -78,7 +88,7 @@ class MachineProbesTest {
     other.createContext(
         "/waggle/v1/raft/probe",
         exchange -> {
-          byte[] answer = "{\"Answered\":true}".getBytes(UTF_8);
+          byte[] answer = answers.apply(exchange.getRequestURI().getQuery()).getBytes(UTF_8);
           exchange.sendResponseHeaders(200, answer.length);
           exchange.getResponseBody().write(answer);
           exchange.close();
@@ -111,11 +121,54 @@ class MachineProbesTest {
         .atMost(Duration.ofMinutes(2))
         .until(
             () -> {
-              probes.probe(self, REQUEST, results::add);
+              probes.probe(self, List.of(REQUEST), results::add);
               return Collections.frequency(results, found) >= 3;
             });
     assertThat(Set.copyOf(results))
         .containsExactlyInAnyOrder(found, new ProbeResult(ASKED, SELF, false, 4711));
+  }
+
+  @Test
+  void another_manager_probes_three_hundred_machines_in_six_requests() {
+    Set<String> queries = ConcurrentHashMap.newKeySet();
+    answers =
+        query -> {
+          queries.add(query);
+          List<Boolean> odd =
+              Stream.of(query.split("&")).map(one -> one.matches(".*[13579]")).toList();
+          return EngineJson.api().toJson(new ProbeAnswer(odd.get(0), odd.subList(1, odd.size())));
+        };
+
+    assertThat(opinionsOnThreeHundred(300))
+        .allMatch(said -> said.answered() == (said.sentAtMillis() % 2 == 1));
+    assertThat(queries).hasSize(6);
+  }
+
+  @Test
+  void an_older_manager_has_an_opinion_only_on_the_first_machine_of_each_request() {
+    assertThat(opinionsOnThreeHundred(6))
+        .map(ProbeResult::sentAtMillis)
+        .containsExactlyInAnyOrder(0L, 50L, 100L, 150L, 200L, 250L);
+  }
+
+  /** The addresses name no machine; each has its number, which is also the time of its probe. */
+  private Set<ProbeResult> opinionsOnThreeHundred(int awaited) {
+    String open = "127.0.0.1:" + other.getAddress().getPort();
+    NodeIdentity self = Identities.MANAGER.withManagers(List.of(new ManagerAddress(OTHER, open)));
+    List<ProbeRequest> due =
+        IntStream.range(0, 300).mapToObj(n -> new ProbeRequest(ASKED, ":" + n, n)).toList();
+    Set<ProbeResult> opinions = ConcurrentHashMap.newKeySet();
+    Consumer<ProbeResult> ofOther =
+        result -> Optional.of(result).filter(r -> r.judge().equals(OTHER)).ifPresent(opinions::add);
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(
+            () -> {
+              probes.probe(self, due, ofOther);
+              return opinions.size() >= awaited;
+            });
+    return Set.copyOf(opinions);
   }
 
   /** A listener whose queue is full is as silent as a machine that is off. */
@@ -129,11 +182,9 @@ class MachineProbesTest {
         waiting.add(new Socket(full.getInetAddress(), full.getLocalPort()));
       }
       ProbeRequest silent = new ProbeRequest(AWAY, "127.0.0.1:" + full.getLocalPort(), 1);
-      for (int i = 0; i < 300; i++) {
-        probes.probe(alone, silent, results::add);
-      }
+      probes.probe(alone, Collections.nCopies(300, silent), results::add);
       String open = "127.0.0.1:" + other.getAddress().getPort();
-      probes.probe(alone, new ProbeRequest(ASKED, open, 1), results::add);
+      probes.probe(alone, List.of(new ProbeRequest(ASKED, open, 1)), results::add);
 
       await().atMost(Duration.ofMinutes(1)).until(() -> results.size() == 301);
       assertThat(results).contains(new ProbeResult(ASKED, SELF, true, 1));

@@ -193,6 +193,7 @@ final class WaggleOperations {
         .answersNothing(204);
     api.get(Paths.PROBE, "probeMachine", "Checks whether this manager can reach a machine.")
         .text("address", "Host and port.")
+        .text("also", "Host and port of a further machine. May be repeated.")
         .answers(ProbeAnswer.class);
     api.get(Paths.SHOWN, "showRemarks", "Tells what the leader knows of nodes beyond the state.")
         .answers(ShownAnswer.class);
