@@ -22,6 +22,8 @@ TASKS_PER_NODE = 50
 IDLE_SECONDS = 10
 CHANGES = 7
 PATIENCE = 600
+PROGRESS_SECONDS = 15
+PROGRESS = ("InSession", "Sessions", "Assigned", "Started", "LeastServing")
 HOST = 4  # of the played agents
 ADDRESSES = "10.200.0.0/16"
 SOURCES = os.path.join(ROOT, "integration-tests", "src", "test", "java", "dev", "waggle", "fleet")
@@ -161,8 +163,17 @@ class Agents:
         self.ask("die", *dead)
 
     def until(self, what: str, holds: Callable[[Count], bool], every: float = 0.1) -> Count:
+        said = time.monotonic()
+
+        def reached() -> Count | None:
+            nonlocal said
+            count = self.ask("count")
+            if time.monotonic() - said >= PROGRESS_SECONDS:
+                said = time.monotonic()
+                say("waiting until %s: %s" % (what, ", ".join("%s %d" % (key, count[key]) for key in PROGRESS)))
+            return count if holds(count) else None
         try:
-            return eventually(what, lambda: holds(count := self.ask("count")) and count, PATIENCE, every)
+            return eventually(what, reached, PATIENCE, every)
         except CannotRun as e:
             raise CannotRun("%s; the agents count %s" % (e, self.ask("count"))) from None
 

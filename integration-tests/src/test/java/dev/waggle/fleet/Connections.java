@@ -1,6 +1,7 @@
 package dev.waggle.fleet;
 
 import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.Headers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -33,6 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +48,14 @@ final class Connections {
   /** In place of a status: the connection failed, or the time is over. */
   static final int NO_ANSWER = 0;
 
-  private static final int CONNECT_MILLIS = 1_500;
-
   private final EventLoop loop;
   private final SSLContext tls;
   private final InetSocketAddress from;
+  private final IntSupplier swarmSize;
   private final List<Connection> all = new ArrayList<>();
 
-  Connections(EventLoop loop, SSLContext tls, String address) {
+  Connections(EventLoop loop, SSLContext tls, String address, IntSupplier swarmSize) {
+    this.swarmSize = swarmSize;
     this.loop = loop;
     this.tls = tls;
     this.from = new InetSocketAddress(address, 0);
@@ -107,6 +109,11 @@ final class Connections {
     return giveUp;
   }
 
+  private int connectMillis() {
+    Duration leeway = SessionStepper.leeway(swarmSize.getAsInt());
+    return Math.toIntExact(SessionStepper.connectLimit(leeway).toMillis());
+  }
+
   private static final class Call {
     private final Consumer<ByteBuf> body;
     private final IntConsumer done;
@@ -140,7 +147,7 @@ final class Connections {
           new Bootstrap()
               .group(loop)
               .channel(NioSocketChannel.class)
-              .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+              .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis())
               .handler(pipeline(address))
               .connect(new InetSocketAddress(address.getHost(), address.getPort()), from);
       Channel dialed = connected.channel();
@@ -156,12 +163,11 @@ final class Connections {
           SSLEngine engine = tls.createSSLEngine(address.getHost(), address.getPort());
           engine.setUseClientMode(true);
           engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+          SslHandler ssl = new SslHandler(engine);
+          ssl.setHandshakeTimeoutMillis(connectMillis());
           fresh
               .pipeline()
-              .addLast(
-                  new SslHandler(engine),
-                  new HttpClientCodec(4_096, 8_192, 64 << 10),
-                  Connection.this);
+              .addLast(ssl, new HttpClientCodec(4_096, 8_192, 64 << 10), Connection.this);
         }
       };
     }

@@ -46,6 +46,7 @@ final class PlayedAgent {
   private List<ManagerAddress> managers;
   private PlayedTable table = PlayedTable.EMPTY;
   private long applied;
+  private int toldSize;
   private @Nullable Session session;
   private @Nullable Future<?> alarm;
 
@@ -70,7 +71,7 @@ final class PlayedAgent {
     this.loop = loop;
     this.texts = texts;
     this.tally = tally;
-    this.connections = new Connections(loop, node.tls(), node.address());
+    this.connections = new Connections(loop, node.tls(), node.address(), this::swarmSize);
     this.tasks = new PlayedTasks(tally);
     this.managers = node.grant().managers();
   }
@@ -102,10 +103,14 @@ final class PlayedAgent {
   /** A second has passed. Seconds in which the event loop was busy are nobody's silence. */
   void tick() {
     Session current = session;
-    Duration limit = SessionStepper.SILENCE.plus(SessionStepper.leeway(table.nodes()));
+    Duration limit = SessionStepper.SILENCE.plus(SessionStepper.leeway(swarmSize()));
     if (current != null && ++current.silentSeconds > limit.toSeconds()) {
       end(current, Ending.BROKEN);
     }
+  }
+
+  private int swarmSize() {
+    return Math.max(toldSize, table.nodes());
   }
 
   private void step() {
@@ -149,6 +154,7 @@ final class PlayedAgent {
     tally.sessions++;
     session = opened;
     managers = started.managers();
+    toldSize = started.nodes().orElse(0);
     stepper.opened(started.heartbeatPeriod(), nowMillis());
     EventLines lines = new EventLines(texts, text -> told(opened, text));
     opened.hangUp =
@@ -171,7 +177,7 @@ final class PlayedAgent {
     if (session == ended) {
       session = null;
       ended.hangUp.run();
-      stepper.swarmHas(table.nodes());
+      stepper.swarmHas(swarmSize());
       stepper.ended(how, nowMillis());
       step();
     }
@@ -216,7 +222,7 @@ final class PlayedAgent {
         in.door,
         in.path + Paths.HEARTBEAT,
         node.heartbeat(in.sequence, applied),
-        SessionStepper.BEAT_LIMIT.plus(SessionStepper.leeway(table.nodes())),
+        SessionStepper.BEAT_LIMIT.plus(SessionStepper.leeway(swarmSize())),
         (status, body) -> {
           stepper.beaten(nowMillis());
           endIfOver(in, status);

@@ -17,12 +17,23 @@ public sealed interface ManagerMessage {
    *
    * @param heartbeatPeriod time between two heartbeats of the agent
    * @param managers all managers of the swarm
+   * @param nodes how many the swarm has; an older manager does not say
    */
   record SessionStarted(
-      int format, SessionId sessionId, Duration heartbeatPeriod, List<ManagerAddress> managers)
+      int format,
+      SessionId sessionId,
+      Duration heartbeatPeriod,
+      List<ManagerAddress> managers,
+      Optional<Integer> nodes)
       implements ManagerMessage {
     public SessionStarted {
       managers = Copies.of(managers);
+    }
+
+    /** As an older manager says it. */
+    public SessionStarted(
+        int format, SessionId sessionId, Duration heartbeatPeriod, List<ManagerAddress> managers) {
+      this(format, sessionId, heartbeatPeriod, managers, Optional.empty());
     }
   }
 

@@ -24,11 +24,11 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -298,7 +298,7 @@ class FormerManagerIT {
             "/waggle/v1/seat/take",
             PATIENCE,
             HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody()))
-        .map(HttpResponse::statusCode)
+        .map(HttpAnswer::status)
         .orElseThrow();
   }
 

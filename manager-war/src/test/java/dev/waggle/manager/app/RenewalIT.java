@@ -145,7 +145,7 @@ class RenewalIT {
   private int ping(PeerHttp by) throws IOException, InterruptedException {
     return by.ask(leader.clusterAddress(), "/_ping", PATIENCE, HttpRequest.newBuilder())
         .orElseThrow()
-        .statusCode();
+        .status();
   }
 
   private CurrentManager leading() {

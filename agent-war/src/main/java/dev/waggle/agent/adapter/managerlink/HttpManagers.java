@@ -14,6 +14,8 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.HttpCalls;
 import dev.waggle.node.Packing;
 import java.io.IOException;
 import java.net.URI;
@@ -21,21 +23,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLParameters;
 
 /** The managers over HTTP: requests one way, server-sent events the other. */
 public final class HttpManagers implements ManagerClient {
-  /** Long enough for a second try of the kernel's, which comes after one second. */
-  private static final Duration CONNECT = Duration.ofMillis(1_500);
-
   /** A manager holds a request at most so long for a leader, or for the proof that it leads. */
   private static final Duration OPEN = Duration.ofSeconds(6);
 
@@ -50,12 +46,14 @@ public final class HttpManagers implements ManagerClient {
   private static final int FIRST_SERVER_ERROR = 500;
   private static final int TOO_MANY = 429;
 
-  private final HttpClient client;
+  private final HttpClient.Builder clients;
   private final String scheme;
+  private volatile HttpClient client;
   private volatile Duration leeway = Duration.ZERO;
 
-  private HttpManagers(HttpClient client, String scheme) {
-    this.client = client;
+  private HttpManagers(HttpClient.Builder clients, String scheme) {
+    this.clients = clients;
+    this.client = clients.connectTimeout(SessionStepper.connectLimit(leeway)).build();
     this.scheme = scheme;
   }
 
@@ -63,25 +61,23 @@ public final class HttpManagers implements ManagerClient {
   public static HttpManagers over(NodeTls tls) {
     SSLParameters parameters = new SSLParameters();
     parameters.setProtocols(new String[] {NodeTls.PROTOCOL});
-    return new HttpManagers(
-        builder().sslContext(tls.context()).sslParameters(parameters).build(), "https");
+    return new HttpManagers(builder().sslContext(tls.context()).sslParameters(parameters), "https");
   }
 
   /** Without TLS; for tests. */
   static HttpManagers plain() {
-    return new HttpManagers(builder().build(), "http");
+    return new HttpManagers(builder(), "http");
   }
 
   private static HttpClient.Builder builder() {
     return HttpClient.newBuilder()
         .proxy(HttpClient.Builder.NO_PROXY)
-        .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(CONNECT);
+        .version(HttpClient.Version.HTTP_1_1);
   }
 
   @Override
   public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
-    ManagerMessage message = decoded(sent(post(door, Paths.SESSION, hello).timeout(OPEN).build()));
+    ManagerMessage message = decoded(sent(post(door, Paths.SESSION, hello), OPEN));
     if (message instanceof ManagerMessage.SessionStarted started) {
       if (started.format() > AgentMessage.FORMAT) {
         throw new Refused(
@@ -101,21 +97,24 @@ public final class HttpManagers implements ManagerClient {
   }
 
   @Override
-  public void allow(Duration more) {
+  public synchronized void allow(Duration more) {
+    Duration connect = SessionStepper.connectLimit(more);
+    if (!connect.equals(SessionStepper.connectLimit(leeway))) {
+      client = clients.connectTimeout(connect).build();
+    }
     leeway = more;
   }
 
   @Override
   public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
     sent(
-        post(session.door(), path(session, Paths.HEARTBEAT), beat)
-            .timeout(SessionStepper.BEAT_LIMIT.plus(leeway))
-            .build());
+        post(session.door(), path(session, Paths.HEARTBEAT), beat),
+        SessionStepper.BEAT_LIMIT.plus(leeway));
   }
 
   @Override
   public void report(Session session, AgentMessage.Statuses statuses) {
-    sent(post(session.door(), path(session, Paths.STATUSES), statuses).timeout(REPORT).build());
+    sent(post(session.door(), path(session, Paths.STATUSES), statuses), REPORT);
   }
 
   @Override
@@ -168,36 +167,16 @@ public final class HttpManagers implements ManagerClient {
     }
   }
 
-  private record Answer(int status, byte[] body) {}
-
-  /**
-   * The body of an answer that is no error. On Java 17 an interrupted {@code send} may keep the
-   * client's thread running for ever. The result of {@code sendAsync} passes through the common
-   * pool, which an application on the same server may block: so it tells only of failures.
-   */
-  private byte[] sent(HttpRequest request) {
-    CompletableFuture<Answer> read = new CompletableFuture<>();
-    CompletableFuture<?> exchange =
-        client
-            .sendAsync(
-                request,
-                head ->
-                    BodySubscribers.mapping(
-                        BodySubscribers.ofByteArray(),
-                        body -> read.complete(new Answer(head.statusCode(), body))))
-            .whenComplete(
-                (done, thrown) ->
-                    Optional.ofNullable(thrown).ifPresent(read::completeExceptionally));
+  /** The body of an answer that is no error. */
+  private byte[] sent(HttpRequest.Builder builder, Duration limit) {
+    HttpRequest request = builder.build();
     try {
-      Answer answer = read.get();
+      HttpAnswer answer = HttpCalls.send(client, request, limit);
       requireStatus(answer.status(), answer.body());
       return answer.body();
-    } catch (ExecutionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new Unreachable(
-          request.uri().getAuthority() + " cannot be reached: " + reason(cause), cause);
+    } catch (IOException e) {
+      throw new Unreachable(request.uri().getAuthority() + " cannot be reached: " + reason(e), e);
     } catch (InterruptedException e) {
-      exchange.cancel(true);
       throw interrupted(e);
     }
   }
@@ -247,7 +226,7 @@ public final class HttpManagers implements ManagerClient {
     return new Unreachable("interrupted", e);
   }
 
-  private static String reason(Throwable e) {
+  private static String reason(IOException e) {
     return Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName());
   }
 }

@@ -28,7 +28,10 @@ public interface ManagerClient {
 
   void heartbeat(Session session, AgentMessage.Heartbeat beat);
 
-  /** From now on a heartbeat's answer and the stream may take so much longer. Does not block. */
+  /**
+   * From now on a heartbeat's answer and the stream may take so much longer, and a handshake longer
+   * too. Does not block.
+   */
   default void allow(Duration leeway) {}
 
   /** Lets these managers call this node from now on, and no others. Does not block or throw. */

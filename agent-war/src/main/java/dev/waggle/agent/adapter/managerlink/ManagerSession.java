@@ -48,6 +48,10 @@ public final class ManagerSession implements AutoCloseable {
   private final ExecutorService reporter =
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-agent-report", work));
   private volatile Optional<Open> open = Optional.empty();
+
+  /** A node that has just joined has no table yet to count the nodes in. */
+  private volatile int toldSize;
+
   private final OfferedTable table = new OfferedTable();
   private final Quiet complaints = new Quiet(QUIET);
 
@@ -220,7 +224,7 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   private int swarmSize() {
-    return events.heldTable().nodes().size();
+    return Math.max(toldSize, events.heldTable().nodes().size());
   }
 
   private Ending attempt() {
@@ -235,7 +239,9 @@ public final class ManagerSession implements AutoCloseable {
     }
     try {
       AgentMessage.Hello said = hello.get().withTable(table.offer(events.heldTable()));
+      managers.allow(SessionStepper.leeway(swarmSize()));
       ManagerMessage.SessionStarted started = managers.open(door.get(), said);
+      toldSize = started.nodes().orElse(0);
       return live(new Session(door.get(), started.sessionId()), started);
     } catch (ManagerFailure.NotLeader elsewhere) {
       throw elsewhere;

@@ -44,6 +44,12 @@ public final class SessionStepper {
   /** The next manager of a small swarm is asked after this time at the latest. */
   public static final long LONGEST_PAUSE_MILLIS = 1_000;
 
+  /** Long enough for a second try of the kernel's, which comes after one second. */
+  private static final Duration CONNECT = Duration.ofMillis(1_500);
+
+  /** As long as a busy manager keeps a handshake waiting. */
+  private static final Duration CONNECT_IN_A_CROWD = Duration.ofSeconds(5);
+
   private static final long FIRST_PAUSE_MILLIS = 100;
 
   /** What a session's handshakes cost a leader. Sooner ones would time out, and be repeated. */
@@ -181,6 +187,11 @@ public final class SessionStepper {
   public static Duration leeway(int nodes) {
     long millis = Math.min(nodes * MILLIS_PER_NODE, LONGEST_LEEWAY_MILLIS);
     return Duration.ofMillis(millis > LONGEST_PAUSE_MILLIS ? millis : 0);
+  }
+
+  /** For connecting and the handshake. One that is given up has cost the manager as much. */
+  public static Duration connectLimit(Duration leeway) {
+    return leeway.isZero() ? CONNECT : CONNECT_IN_A_CROWD;
   }
 
   /** So many nodes may be looking for the same leader. */

@@ -11,9 +11,9 @@ import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.session.SessionChange;
 import dev.waggle.manager.core.session.SessionCommands;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.node.HttpAnswer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -67,7 +67,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
     ManagerAddress leader =
         manager.elsewhere().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
     byte[] body = EngineJson.api().toJsonBytes(new SessionChange.Sent(change));
-    HttpResponse<byte[]> answer;
+    HttpAnswer answer;
     try {
       answer =
           peers
@@ -83,8 +83,8 @@ public final class LeaderStore implements Consumer<SessionChange> {
       Thread.currentThread().interrupt();
       throw new RejectedException(Undecided.DEADLINE);
     }
-    if (answer.statusCode() != 204) {
-      throw new RejectedException(refusal(answer.statusCode(), answer.body()));
+    if (answer.status() != 204) {
+      throw new RejectedException(refusal(answer.status(), answer.body()));
     }
   }
 

@@ -69,7 +69,7 @@ final class LeaderRemarks {
       try {
         return peers
             .ask(leader.addr(), Paths.SHOWN, LIMIT, HttpRequest.newBuilder())
-            .filter(answer -> answer.statusCode() == 200)
+            .filter(answer -> answer.status() == 200)
             .map(answer -> EngineJson.api().fromJson(answer.body(), ShownAnswer.class).nodes());
       } catch (IOException | MalformedJsonException e) {
         return Optional.empty();

@@ -81,8 +81,7 @@ public final class MachineProbes implements AutoCloseable {
   }
 
   /**
-   * A machine that is off delays the answers of its batch by a second, and an older manager probes
-   * only the first of each. So a few machines get a request each.
+   * A machine that is off delays the answers of its batch by a second. So a few get a request each.
    */
   private static List<List<ProbeRequest>> batches(List<ProbeRequest> all) {
     int size = Math.min((all.size() - 1) / REQUESTS_A_TURN + 1, ProbeAnswer.MOST_MACHINES);
@@ -150,6 +149,10 @@ public final class MachineProbes implements AutoCloseable {
                 if (answer.statusCode() == 200) {
                   ProbeAnswer said = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
                   results(manager.nodeId(), batch, said).forEach(result);
+                  // An older manager has probed only the first.
+                  batch.stream()
+                      .skip(1L + said.also().size())
+                      .forEach(one -> ask(manager, List.of(one), result));
                 }
               });
     }

@@ -1,5 +1,7 @@
 package dev.waggle.manager.app.manager;
 
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.HttpCalls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -9,9 +11,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -40,28 +39,12 @@ public final class PeerHttp {
    * @param request method and body; the rest is said here
    * @throws IOException if the other manager does not answer
    */
-  public Optional<HttpResponse<byte[]>> ask(
+  public Optional<HttpAnswer> ask(
       String address, String path, Duration limit, HttpRequest.Builder request)
       throws IOException, InterruptedException {
     Optional<HttpClient> now = client();
-    if (now.isEmpty()) {
-      return Optional.empty();
-    }
-    // On Java 17 an interrupted send() may keep the client's thread running for ever.
-    CompletableFuture<HttpResponse<byte[]>> answer =
-        now.get()
-            .sendAsync(
-                request.uri(URI.create("https://" + address + path)).timeout(limit).build(),
-                BodyHandlers.ofByteArray());
-    try {
-      return Optional.of(answer.get(limit.plus(CONNECT).toMillis(), TimeUnit.MILLISECONDS));
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
-    } catch (TimeoutException e) {
-      throw new IOException("no answer within " + limit.toSeconds() + " s", e);
-    } finally {
-      answer.cancel(true);
-    }
+    HttpRequest whole = request.uri(URI.create("https://" + address + path)).build();
+    return now.isEmpty() ? Optional.empty() : Optional.of(HttpCalls.send(now.get(), whole, limit));
   }
 
   /** The answer to a GET, without a thread that waits; fails if this node has no certificate. */

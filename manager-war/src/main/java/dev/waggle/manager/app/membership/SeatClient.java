@@ -8,11 +8,11 @@ import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.node.HttpAnswer;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -79,7 +79,7 @@ final class SeatClient implements LogRecovery.Leader {
   private Optional<byte[]> ask(
       ManagerAddress manager, String path, HttpRequest.BodyPublisher body) {
     try {
-      Optional<HttpResponse<byte[]>> answer =
+      Optional<HttpAnswer> answer =
           peers.ask(manager.addr(), path, ANSWER, HttpRequest.newBuilder().POST(body));
       answer.ifPresent(
           got ->
@@ -88,9 +88,9 @@ final class SeatClient implements LogRecovery.Leader {
                   "{0}{1}: {2} {3}",
                   manager.addr(),
                   path,
-                  got.statusCode(),
+                  got.status(),
                   new String(got.body(), StandardCharsets.UTF_8)));
-      return answer.filter(got -> got.statusCode() == 200).map(HttpResponse::body);
+      return answer.filter(got -> got.status() == 200).map(HttpAnswer::body);
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "{0}{1}: {2}", manager.addr(), path, e);
       return Optional.empty();

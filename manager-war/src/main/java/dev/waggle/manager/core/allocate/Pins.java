@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The free addresses and VNIs that some node's network table may still have. Traffic for a service
@@ -23,6 +24,9 @@ import java.util.TreeMap;
 final class Pins {
   private final Releases releases;
   private final SortedMap<NodeId, Absent> absent = new TreeMap<>();
+
+  /** By space, the numbers of all absent nodes; a space is filled in when it is asked for. */
+  private final Map<String, NumberRuns> ofAll = new HashMap<>();
 
   private record Absent(String hostname, Map<String, String> stored, Map<String, NumberRuns> runs) {
     static Absent of(Node node, Map<String, String> stored) {
@@ -59,6 +63,7 @@ final class Pins {
       if (!now.equals(before)) {
         spaces.addAll(before.keySet());
         spaces.addAll(now.keySet()); // who waits is told for whom
+        ofAll.clear();
         absent.remove(id);
         node.filter(found -> !now.isEmpty())
             .ifPresent(found -> absent.put(id, Absent.of(found, now)));
@@ -68,7 +73,14 @@ final class Pins {
   }
 
   boolean isPinned(Holding free) {
-    return releases.isUnconfirmed(free) || holder(free).isPresent();
+    return releases.isUnconfirmed(free)
+        || ofAll.computeIfAbsent(free.space(), this::union).contains(free.number());
+  }
+
+  private NumberRuns union(String space) {
+    return absent.values().stream()
+        .flatMap(node -> Stream.ofNullable(node.runs().get(space)))
+        .reduce(NumberRuns.parse(""), NumberRuns::union);
   }
 
   /** The host name of an absent node that has the number. */

@@ -59,7 +59,6 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
   private long term;
   private long termSinceMillis;
-  private long lastArrivalMillis;
   private long nowMillis;
   private boolean readinessChanged;
   private boolean settling;
@@ -123,9 +122,6 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       if (Lapses.isSealed(node.get())) {
         draft.markDirty(hello.nodeId()); // the deciders unseal it in this very round
       }
-      if (!sessions.has(hello.nodeId())) {
-        lastArrivalMillis = context.clusterMillis();
-      }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
       liveness.heard(hello.nodeId(), context.clusterMillis());
       return Verdict.accepted(
@@ -133,7 +129,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
               AgentMessage.FORMAT,
               id,
               Duration.ofMillis(HeartbeatTimeouts.of(draft.state()).beat()),
-              AssignmentPlanner.managers(draft.state())));
+              AssignmentPlanner.managers(draft.state()),
+              Optional.of(draft.state().nodes().size())));
     };
   }
 
@@ -301,11 +298,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return reports;
   }
 
-  /** A large swarm whose nodes are still arriving gets up to three times as long. */
   private long settledAtMillis() {
-    long least = liveness.settlingMillis();
-    long arriving = liveness.isLarge() ? lastArrivalMillis + least / 2 - termSinceMillis : 0;
-    return termSinceMillis + Math.min(Math.max(least, arriving), 3 * least);
+    return termSinceMillis + liveness.settlingMillis();
   }
 
   /** Whether it is the node's session in this term. */
@@ -332,7 +326,6 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     liveness.clear();
     halfAlive.newTerm(state, clusterMillis);
     termSinceMillis = clusterMillis;
-    lastArrivalMillis = clusterMillis;
     settling = true;
     nowMillis = clusterMillis;
     liveness.tick(state, me, clusterMillis);

@@ -163,11 +163,6 @@ final class HalfAlive implements Lapses.Presence {
   }
 
   @Override
-  public boolean isSettling() {
-    return settling;
-  }
-
-  @Override
   public OptionalLong awaySince(NodeId node) {
     if (settling || sessions.has(node)) {
       return OptionalLong.empty();

@@ -35,11 +35,23 @@ import java.util.TreeSet;
  * </ul>
  *
  * What is freed goes to another service only when each node that is not sealed has confirmed it.
+ *
+ * <p>A crowd that is behind in a large swarm waits for the leader. To seal it would cost the leader
+ * more, and keep it behind. So its nodes have five minutes, while all that is freed can be
+ * remembered.
  */
 public final class Lapses {
   private static final long LAG_MILLIS = 15_000;
   private static final long JUDGED_EVERY = 200;
   private static final long MISSED_EVERY = 1_000;
+
+  /** The search for missed changes visits every task, so in a large state it is rarer. */
+  private static final long TASKS_PER_MILLI = 2;
+
+  /** A crowd is more than one in so many nodes. */
+  private static final int CROWD_SHARE = 10;
+
+  private static final long CROWD_MILLIS = 300_000;
 
   private final Releases releases = new Releases();
   private final Presence presence;
@@ -48,13 +60,11 @@ public final class Lapses {
   private final SortedMap<NodeId, Missed> missed = new TreeMap<>();
   private long judgedMillis;
   private long missedMillis;
+  private boolean isCrowdBehind;
 
   /** What the leader knows of the nodes' sessions. */
   public interface Presence {
     boolean hasSession(NodeId node);
-
-    /** Whether nodes may still be looking for this leader. */
-    boolean isSettling();
 
     /** When it was last heard, if it has no session and has had the time to open one. */
     OptionalLong awaySince(NodeId node);
@@ -79,9 +89,6 @@ public final class Lapses {
 
     /** Whether it has confirmed something since it opened its session, or was sealed. */
     private boolean follows;
-
-    /** Whether it has opened a session in this term. */
-    private boolean hasOpened;
 
     Standing(long knownIndex, long nowMillis) {
       this.knownIndex = knownIndex;
@@ -109,7 +116,10 @@ public final class Lapses {
     standings.clear();
     due.clear();
     missed.clear();
-    long assumed = releases.assumedIndex(state);
+    isCrowdBehind = false;
+    // By then the leader before has sealed whoever was behind.
+    long assumed =
+        releases.assumedIndex(state, 2 * LAG_MILLIS + (isLarge(state) ? CROWD_MILLIS : 0));
     state.nodes().keys().forEach(id -> standings.put(id, new Standing(assumed, nowMillis)));
     releases.confirmedUpTo(assumed);
   }
@@ -127,10 +137,7 @@ public final class Lapses {
     if (!isCounted(state, node, nowMillis)) {
       standing.knownIndex = state.appliedIndex();
       standing.progressMillis = nowMillis;
-    } else if (!standing.hasOpened && presence.isSettling()) {
-      standing.progressMillis = nowMillis;
     }
-    standing.hasOpened = true;
     due.add(node.id());
   }
 
@@ -164,14 +171,40 @@ public final class Lapses {
     if (nowMillis - judgedMillis >= JUDGED_EVERY) {
       judgedMillis = nowMillis;
       standings.keySet().removeIf(id -> !state.nodes().contains(id));
+      isCrowdBehind = isLarge(state) && isCrowdBehind(state, nowMillis) && releases.hasRoom();
       state.nodes().stream()
           .filter(node -> !wanted(state, node, nowMillis, Optional.empty()).equals(Lapse.of(node)))
           .forEach(node -> due.add(node.id()));
+      missed.keySet().removeIf(id -> state.nodes().get(id).flatMap(Lapses::lastTable).isEmpty());
     }
-    if (nowMillis - missedMillis >= MISSED_EVERY) {
+    if (nowMillis - missedMillis
+        >= Math.max(MISSED_EVERY, state.tasks().size() / TASKS_PER_MILLI)) {
       missedMillis = nowMillis;
       findMissed(state, nowMillis);
     }
+  }
+
+  private static boolean isLarge(ClusterState state) {
+    return state.nodes().size() > Pace.FEW_NODES;
+  }
+
+  private boolean isCrowdBehind(ClusterState state, long nowMillis) {
+    long behind =
+        state.nodes().stream()
+            .filter(node -> isUp(node) && hasNetworks(node))
+            .filter(
+                node ->
+                    behindSince(node, standing(state, node.id(), nowMillis), nowMillis).isPresent())
+            .count();
+    return behind * CROWD_SHARE > state.nodes().size();
+  }
+
+  /** Empty while it follows the table, or may be about to. */
+  private OptionalLong behindSince(Node node, Standing standing, long nowMillis) {
+    OptionalLong away = presence.awaySince(node.id());
+    return away.isEmpty() && nowMillis - standing.progressMillis >= LAG_MILLIS
+        ? OptionalLong.of(standing.progressMillis)
+        : away;
   }
 
   public boolean wantsRound() {
@@ -217,12 +250,15 @@ public final class Lapses {
             .faults(node.id())
             .map(faults -> stored.withBlind(faults.engineAway()).withBroken(known(state, faults)))
             .orElse(stored);
-    OptionalLong away = presence.awaySince(node.id());
-    // To seal hundreds that are on their way to a new leader would slow them further.
-    boolean isAwaited = !standing.hasOpened && presence.isSettling();
-    if (away.isPresent() || (!isAwaited && nowMillis - standing.progressMillis >= LAG_MILLIS)) {
+    OptionalLong behind = behindSince(node, standing, nowMillis);
+    boolean isExcused =
+        isCrowdBehind
+            && isUp(node)
+            && !isSealed(node)
+            && nowMillis - standing.progressMillis < CROWD_MILLIS;
+    if (behind.isPresent() && !isExcused) {
       standing.follows = false;
-      long since = away.orElse(standing.progressMillis);
+      long since = behind.getAsLong();
       return isSealed(node)
           ? said
           : said.withLastTable(
@@ -262,9 +298,7 @@ public final class Lapses {
     LastTables tables = new LastTables(state, releases);
     for (Node node : state.nodes()) {
       Optional<Missed> known = Optional.ofNullable(before.get(node.id()));
-      Lapse.of(node)
-          .lastTable()
-          .filter(last -> node.status().state() != NodeState.DOWN)
+      lastTable(node)
           .flatMap(
               last ->
                   tables
@@ -275,6 +309,15 @@ public final class Lapses {
                       .or(() -> known))
           .ifPresent(found -> missed.put(node.id(), found));
     }
+  }
+
+  /** Of a node whose tasks may miss something. */
+  private static Optional<Lapse.LastTable> lastTable(Node node) {
+    return Lapse.of(node).lastTable().filter(last -> isUp(node));
+  }
+
+  private static boolean isUp(Node node) {
+    return node.status().state() != NodeState.DOWN;
   }
 
   /** Whether what is freed waits for its confirmation. */

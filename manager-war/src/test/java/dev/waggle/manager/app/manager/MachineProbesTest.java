@@ -139,24 +139,21 @@ class MachineProbesTest {
           return EngineJson.api().toJson(new ProbeAnswer(odd.get(0), odd.subList(1, odd.size())));
         };
 
-    assertThat(opinionsOnThreeHundred(300))
-        .allMatch(said -> said.answered() == (said.sentAtMillis() % 2 == 1));
+    assertThat(opinionsOn(300)).allMatch(said -> said.answered() == (said.sentAtMillis() % 2 == 1));
     assertThat(queries).hasSize(6);
   }
 
   @Test
-  void an_older_manager_has_an_opinion_only_on_the_first_machine_of_each_request() {
-    assertThat(opinionsOnThreeHundred(6))
-        .map(ProbeResult::sentAtMillis)
-        .containsExactlyInAnyOrder(0L, 50L, 100L, 150L, 200L, 250L);
+  void an_older_manager_is_asked_for_each_machine_alone() {
+    assertThat(opinionsOn(12)).allMatch(ProbeResult::answered);
   }
 
   /** The addresses name no machine; each has its number, which is also the time of its probe. */
-  private Set<ProbeResult> opinionsOnThreeHundred(int awaited) {
+  private Set<ProbeResult> opinionsOn(int machines) {
     String open = "127.0.0.1:" + other.getAddress().getPort();
     NodeIdentity self = Identities.MANAGER.withManagers(List.of(new ManagerAddress(OTHER, open)));
     List<ProbeRequest> due =
-        IntStream.range(0, 300).mapToObj(n -> new ProbeRequest(ASKED, ":" + n, n)).toList();
+        IntStream.range(0, machines).mapToObj(n -> new ProbeRequest(ASKED, ":" + n, n)).toList();
     Set<ProbeResult> opinions = ConcurrentHashMap.newKeySet();
     Consumer<ProbeResult> ofOther =
         result -> Optional.of(result).filter(r -> r.judge().equals(OTHER)).ifPresent(opinions::add);
@@ -166,7 +163,7 @@ class MachineProbesTest {
         .until(
             () -> {
               probes.probe(self, due, ofOther);
-              return opinions.size() >= awaited;
+              return opinions.size() == machines;
             });
     return Set.copyOf(opinions);
   }

@@ -100,33 +100,6 @@ class LargeSwarmSessionsTest {
     assertThat(world.open(World.hello(node("late"), "another"))).isNotEqualTo(session);
   }
 
-  @Test
-  void a_new_leader_waits_while_nodes_arrive_but_three_times_as_long_at_most() {
-    List<NodeId> nodes = world.state.nodes().keys().toList();
-    nodes.forEach(world::open);
-    world.dispatcher.newTerm(world.state, world.now);
-
-    int seconds = 0;
-    for (; !world.dispatcher.isSettled(world.state); seconds++) {
-      world.open(nodes.get(seconds));
-      world.passWithProbes(1_000, true, "m1");
-    }
-
-    assertThat(seconds).isEqualTo(15);
-  }
-
-  @Test
-  void it_waits_no_longer_for_those_that_do_not_come() {
-    world.open(node("o1x"));
-    world.dispatcher.newTerm(world.state, world.now);
-    world.open(node("o1x"));
-
-    world.passWithProbes(4_750, true, "m1");
-    assertThat(world.dispatcher.isSettled(world.state)).isFalse();
-    world.passWithProbes(250, true, "m1");
-    assertThat(world.dispatcher.isSettled(world.state)).isTrue();
-  }
-
   private List<ProbeRequest> probesOfASecond() {
     world.probes.clear();
     world.pass(1_000);

@@ -8,19 +8,13 @@ import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.NodeStatus;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.testing.NetworkFixtures;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that are half alive. */
@@ -136,52 +130,6 @@ class LapsesTest {
     n3.applies = true;
     swarm.pass(1);
     assertThat(row().doubted()).isFalse();
-  }
-
-  /** As in a large swarm, where a new leader may wait for a minute. */
-  @Test
-  void the_lag_of_an_awaited_node_counts_from_its_first_session_with_a_new_leader() {
-    Set<NodeId> inSession = new HashSet<>();
-    Lapses lapses = new Lapses(new Settling(inSession));
-    Node back = swarm.state().nodes().get(Clusters.nodeId("n3")).orElseThrow();
-    lapses.newTerm(swarm.state(), 0);
-    assertThat(sealedAt(20_000, lapses)).isEmpty();
-
-    inSession.add(back.id());
-    lapses.opened(swarm.state(), back, 20_000);
-    lapses.opened(swarm.state(), back, 30_000);
-
-    assertThat(sealedAt(34_000, lapses)).isEmpty();
-    assertThat(sealedAt(35_000, lapses)).containsExactly(back.id());
-  }
-
-  private List<NodeId> sealedAt(long millis, Lapses lapses) {
-    Draft draft = new Draft(swarm.state());
-    lapses.tick(swarm.state(), millis);
-    lapses.write(draft, millis);
-    return draft.state().nodes().stream().filter(Lapses::isSealed).map(Node::id).toList();
-  }
-
-  private record Settling(Set<NodeId> inSession) implements Lapses.Presence {
-    @Override
-    public boolean hasSession(NodeId node) {
-      return inSession.contains(node);
-    }
-
-    @Override
-    public boolean isSettling() {
-      return true;
-    }
-
-    @Override
-    public OptionalLong awaySince(NodeId node) {
-      return OptionalLong.empty();
-    }
-
-    @Override
-    public Optional<NodeFaults> faults(NodeId node) {
-      return Optional.empty();
-    }
   }
 
   @Test

@@ -19,7 +19,10 @@ import java.util.function.Predicate;
  * one that has stood for a while. Safe for several threads.
  */
 final class Strangers {
-  private static final long UNDISTURBED_NANOS = TimeUnit.SECONDS.toNanos(2);
+  /**
+   * Time for all places' handshakes on a busy machine: else each is ended just before it is done.
+   */
+  private static final long UNDISTURBED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private record Place(Channel channel, String address, long since) {}
 

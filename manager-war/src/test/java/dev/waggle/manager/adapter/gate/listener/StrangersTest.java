@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class StrangersTest {
-  private static final long LATER = TimeUnit.SECONDS.toNanos(3);
+  private static final long LATER = TimeUnit.SECONDS.toNanos(6);
 
   private final Strangers strangers = new Strangers(3, 2);
   private final Channel first = new EmbeddedChannel();
