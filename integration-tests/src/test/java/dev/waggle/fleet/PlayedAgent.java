@@ -133,7 +133,7 @@ final class PlayedAgent {
         door,
         Paths.SESSION,
         hello,
-        OPEN,
+        OPEN.plus(SessionStepper.leeway(swarmSize())),
         (status, body) -> {
           Object answer =
               status == 200 || status == 421
@@ -240,7 +240,7 @@ final class PlayedAgent {
         in.door,
         in.path + Paths.STATUSES,
         said,
-        REPORT,
+        REPORT.plus(SessionStepper.leeway(swarmSize())),
         (status, body) -> {
           boolean taken = status == 200 || status == 204;
           if (taken) {

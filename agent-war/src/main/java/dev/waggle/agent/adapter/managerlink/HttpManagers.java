@@ -77,7 +77,7 @@ public final class HttpManagers implements ManagerClient {
 
   @Override
   public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
-    ManagerMessage message = decoded(sent(post(door, Paths.SESSION, hello), OPEN));
+    ManagerMessage message = decoded(sent(post(door, Paths.SESSION, hello), OPEN.plus(leeway)));
     if (message instanceof ManagerMessage.SessionStarted started) {
       if (started.format() > AgentMessage.FORMAT) {
         throw new Refused(
@@ -114,7 +114,7 @@ public final class HttpManagers implements ManagerClient {
 
   @Override
   public void report(Session session, AgentMessage.Statuses statuses) {
-    sent(post(session.door(), path(session, Paths.STATUSES), statuses), REPORT);
+    sent(post(session.door(), path(session, Paths.STATUSES), statuses), REPORT.plus(leeway));
   }
 
   @Override

@@ -29,8 +29,8 @@ public interface ManagerClient {
   void heartbeat(Session session, AgentMessage.Heartbeat beat);
 
   /**
-   * From now on a heartbeat's answer and the stream may take so much longer, and a handshake longer
-   * too. Does not block.
+   * From now on answers and the stream may take so much longer, and a handshake longer too. Does
+   * not block.
    */
   default void allow(Duration leeway) {}
 

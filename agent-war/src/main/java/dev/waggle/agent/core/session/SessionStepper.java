@@ -180,9 +180,9 @@ public final class SessionStepper {
   }
 
   /**
-   * In a large swarm: what {@link #SILENCE} and {@link #BEAT_LIMIT} grow by, and the longest pause
-   * between attempts. A timeout closes a connection. So after one pause of the leader all agents
-   * would dial anew, and their handshakes would make it late again.
+   * In a large swarm: what {@link #SILENCE} and the limits for answers grow by, and the longest
+   * pause between attempts. A timeout closes a connection. So after one pause of the leader all
+   * agents would dial anew, and their handshakes would make it late again.
    */
   public static Duration leeway(int nodes) {
     long millis = Math.min(nodes * MILLIS_PER_NODE, LONGEST_LEEWAY_MILLIS);

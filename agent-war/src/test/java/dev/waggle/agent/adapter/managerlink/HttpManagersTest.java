@@ -67,6 +67,17 @@ class HttpManagersTest {
     awaitEnd(selectorAfterInterrupts((managers, in) -> managers.assignments(in, message -> {})));
   }
 
+  @Test
+  void a_large_swarm_gets_one_new_client_for_its_longer_handshakes() {
+    HttpManagers managers = HttpManagers.plain();
+    Set<Thread> before = selectors();
+
+    List.of(0, 2, 3, 8).forEach(seconds -> managers.allow(Duration.ofSeconds(seconds)));
+
+    assertThat(selectors()).filteredOn(thread -> !before.contains(thread)).hasSize(1);
+    managers.heartbeat(session, BEAT);
+  }
+
   /** The selector thread of a new client, whose calls were each interrupted at another moment. */
   private Thread selectorAfterInterrupts(BiConsumer<HttpManagers, Session> call)
       throws InterruptedException {

@@ -325,6 +325,32 @@ class ManagerSessionTest {
     eventually(() -> assertThat(answered).hasPositiveValue());
   }
 
+  @Test
+  void a_node_without_a_table_learns_the_size_of_the_swarm_from_its_session() throws IOException {
+    List<Duration> allowed = new CopyOnWriteArrayList<>();
+    sessionOver(
+        new Forwarding() {
+          @Override
+          public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
+            ManagerMessage.SessionStarted said = super.open(door, hello);
+            return new ManagerMessage.SessionStarted(
+                said.format(),
+                said.sessionId(),
+                said.heartbeatPeriod(),
+                said.managers(),
+                Optional.of(1_000));
+          }
+
+          @Override
+          public void allow(Duration leeway) {
+            allowed.add(leeway);
+          }
+        },
+        manager('a').address());
+
+    eventually(() -> assertThat(allowed).startsWith(Duration.ZERO, Duration.ofSeconds(5)));
+  }
+
   private static NetworkTable tableOf(int nodes) {
     return NetworkTable.EMPTY.withNodes(
         IntStream.rangeClosed(1, nodes)

@@ -196,7 +196,7 @@ public final class ControlPlane {
     Optional<InFlightRound> blocking = ofThisTerm();
     if (blocking.isEmpty()) {
       rest.ended(state.nodes().size(), now);
-      blocking = isRoundDue(now) ? decide(context) : blocking;
+      blocking = nextRoundMillis() <= now ? decide(context) : blocking;
     }
     return blocking.filter(InFlightRound::hasNext).map(f -> f.propose(++proposals, now));
   }
@@ -212,7 +212,7 @@ public final class ControlPlane {
     if (blocking.isPresent()) {
       return blocking.get().hasNext() ? 0 : Math.min(clocks, blocking.get().stepDownAt(limits));
     }
-    return hasWork() ? 0 : Math.min(clocks, deadlineMillis());
+    return Math.min(clocks, nextRoundMillis());
   }
 
   /** Why this leader should let another one lead; the shell gives up leadership then. */
@@ -273,8 +273,9 @@ public final class ControlPlane {
     lastRoundMillis = nowMillis;
   }
 
-  private boolean isRoundDue(long nowMillis) {
-    return hasWork() || deadlineMillis() <= nowMillis;
+  private long nextRoundMillis() {
+    long due = hasWork() ? 0 : deadlineMillis();
+    return queue.isEmpty() ? Math.max(due, rest.idleUntilMillis()) : due;
   }
 
   private long deadlineMillis() {

@@ -15,8 +15,12 @@ final class DecidersRest {
   /** The tasks of a dead node wait no longer for the deciders. */
   private static final long LONGEST_MILLIS = 10_000;
 
+  /** Those who wait for such a round miss their deadline, and take as long to come again. */
+  private static final long LONG_ROUND_MILLIS = 5_000;
+
   private final Pace pace = new Pace();
   private OptionalLong beganMillis = OptionalLong.empty();
+  private long idleUntilMillis = Long.MIN_VALUE;
 
   /** The deciders have decided a round, which is in flight now. */
   void began(long nowMillis) {
@@ -28,6 +32,9 @@ final class DecidersRest {
     if (beganMillis.isPresent()) {
       long took = nowMillis - beganMillis.getAsLong();
       pace.rest(nodes, Math.min(TIMES_THE_ROUND * took, LONGEST_MILLIS), nowMillis);
+      if (took >= LONG_ROUND_MILLIS && nodes > Pace.FEW_NODES) {
+        idleUntilMillis = nowMillis + LONG_ROUND_MILLIS;
+      }
       beganMillis = OptionalLong.empty();
     }
   }
@@ -36,9 +43,15 @@ final class DecidersRest {
     return !pace.allows(nowMillis);
   }
 
+  /** Until when the deciders rest even though no agent waits. */
+  long idleUntilMillis() {
+    return idleUntilMillis;
+  }
+
   /** A new term begins with the deciders. */
   void clear() {
     beganMillis = OptionalLong.empty();
+    idleUntilMillis = Long.MIN_VALUE;
     pace.clear();
   }
 }

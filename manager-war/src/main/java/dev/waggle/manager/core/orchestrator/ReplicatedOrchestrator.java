@@ -53,13 +53,14 @@ public final class ReplicatedOrchestrator implements Decider {
           .filter(slot -> !refilled.contains(slot))
           .forEach(slot -> remove(draft, context, slots.tasksIn(slot)));
     }
-    surplus(slots, service).forEach(slot -> remove(draft, context, slots.standingFor(slot)));
+    if (missing < 0) {
+      surplus(slots, service).forEach(slot -> remove(draft, context, slots.standingFor(slot)));
+    }
   }
 
   private static List<Long> surplus(ServiceSlots slots, Service service) {
     List<Long> order = ScaleDownOrder.of(slots.present());
-    int kept = (int) Math.min(order.size(), service.spec().replicas());
-    return order.subList(kept, order.size());
+    return order.subList(Math.toIntExact(service.spec().replicas()), order.size());
   }
 
   private static void remove(Draft draft, DecisionContext context, Collection<Task> tasks) {

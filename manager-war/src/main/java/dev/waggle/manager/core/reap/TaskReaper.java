@@ -41,7 +41,9 @@ public final class TaskReaper implements Decider {
           .filter(TaskReaper::isRemovable)
           .forEach(draft::remove);
       Optional<UpdateRun> run = runOf(draft.state(), service);
-      Place.group(draft.state(), service).values().forEach(slot -> trim(draft, slot, run));
+      Place.group(draft.state(), service).values().stream()
+          .filter(slot -> slot.size() > 1)
+          .forEach(slot -> trim(draft, slot, run));
       unusedSpecs(draft.state(), service).forEach(draft::remove);
     }
   }

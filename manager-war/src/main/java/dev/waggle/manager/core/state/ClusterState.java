@@ -140,7 +140,12 @@ public final class ClusterState {
 
   /** Tasks of the service, in the order of their ids. */
   public List<Task> tasksOf(ServiceId service) {
-    return taskIndexes.byService().get(service).flatMap(id -> tasks().get(id).stream()).toList();
+    // To look a task up costs as much as to pass several.
+    return taskCountOf(service) > tasks().size() / 4
+        ? tasks().stream()
+            .filter(task -> task.serviceId().filter(service::equals).isPresent())
+            .toList()
+        : taskIndexes.byService().get(service).flatMap(id -> tasks().get(id).stream()).toList();
   }
 
   /** How many tasks the service has, in whatever state. */

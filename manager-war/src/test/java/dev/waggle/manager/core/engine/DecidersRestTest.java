@@ -72,6 +72,22 @@ class DecidersRestTest {
   }
 
   @Test
+  void after_a_round_longer_than_their_deadline_agents_get_time_to_come_again() {
+    afterARoundOf(5_000, Pace.FEW_NODES + 1);
+    world.settle();
+    assertThat(world.plane().nextDeadlineMillis()).isEqualTo(world.now + 5_000);
+
+    world.now += 4_999;
+    decide(Lane.SESSIONS, "a");
+    world.settle();
+    assertThat(rounds).isEmpty();
+
+    world.now += 1;
+    world.settle();
+    assertThat(rounds).hasSize(1);
+  }
+
+  @Test
   void a_request_of_a_client_is_decided_with_all_that_follows_from_it() {
     afterARoundOf(1_000, Pace.FEW_NODES + 1);
     world.submit(Lane.REPORTS, create("a"));
