@@ -4,6 +4,7 @@ import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.adapter.managerlink.Standby;
 import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
@@ -23,9 +24,9 @@ import org.eclipse.microprofile.faulttolerance.Timeout;
  */
 @ApplicationScoped
 public class GuardedManagers implements ManagerClient {
-  private static final long OPEN_MILLIS = 8_000;
+  private static final long OPEN_MILLIS = 8_000 + SessionStepper.LONGEST_LEEWAY_MILLIS;
   private static final long BEAT_MILLIS = 5_000;
-  private static final long REPORT_MILLIS = 12_000;
+  private static final long REPORT_MILLIS = 12_000 + SessionStepper.LONGEST_LEEWAY_MILLIS;
 
   /** One of the session, its last word, and those of earlier ones that get no answer. */
   private static final int REPORTS = 8;

@@ -33,7 +33,6 @@ import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.service.ServiceUpdate;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
-import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -174,19 +173,6 @@ public final class NetworkedSwarm {
     leader.closeStreams();
     entriesLeft = Integer.MAX_VALUE;
     leader = leaderOf(ClusterState.of(state().snapshot()));
-    settle();
-  }
-
-  /** One that has applied all entries, as a follower has. */
-  public void newLeaderThatHasFollowed() {
-    leader.following();
-    leader.applied(
-        new Applied(
-            StateReducer.skip(state(), state().appliedIndex() + 1, ++term),
-            Optional.empty(),
-            List.of(),
-            Optional.empty()));
-    leader.leading(term, context.clusterMillis());
     settle();
   }
 

@@ -44,6 +44,9 @@ public final class SessionStepper {
   /** The next manager of a small swarm is asked after this time at the latest. */
   public static final long LONGEST_PAUSE_MILLIS = 1_000;
 
+  /** See {@link #leeway}. */
+  public static final long LONGEST_LEEWAY_MILLIS = 8_000;
+
   /** Long enough for a second try of the kernel's, which comes after one second. */
   private static final Duration CONNECT = Duration.ofMillis(1_500);
 
@@ -55,7 +58,6 @@ public final class SessionStepper {
   /** What a session's handshakes cost a leader. Sooner ones would time out, and be repeated. */
   private static final long MILLIS_PER_NODE = 5;
 
-  private static final long LONGEST_LEEWAY_MILLIS = 8_000;
   private static final long HURRIED_MILLIS = 50;
 
   /** The default period. A drain and the leader's patience with a table do not grow with it. */

@@ -37,8 +37,8 @@ import java.util.TreeSet;
  * What is freed goes to another service only when each node that is not sealed has confirmed it.
  *
  * <p>A crowd that is behind in a large swarm waits for the leader. To seal it would cost the leader
- * more, and keep it behind. So its nodes have five minutes, while all that is freed can be
- * remembered.
+ * more, and keep it behind. So its nodes have five minutes, unless something is freed: the next
+ * leader knows of that only by the seal.
  */
 public final class Lapses {
   private static final long LAG_MILLIS = 15_000;
@@ -117,9 +117,7 @@ public final class Lapses {
     due.clear();
     missed.clear();
     isCrowdBehind = false;
-    // By then the leader before has sealed whoever was behind.
-    long assumed =
-        releases.assumedIndex(state, 2 * LAG_MILLIS + (isLarge(state) ? CROWD_MILLIS : 0));
+    long assumed = releases.assumedIndex(state);
     state.nodes().keys().forEach(id -> standings.put(id, new Standing(assumed, nowMillis)));
     releases.confirmedUpTo(assumed);
   }
@@ -171,7 +169,7 @@ public final class Lapses {
     if (nowMillis - judgedMillis >= JUDGED_EVERY) {
       judgedMillis = nowMillis;
       standings.keySet().removeIf(id -> !state.nodes().contains(id));
-      isCrowdBehind = isLarge(state) && isCrowdBehind(state, nowMillis) && releases.hasRoom();
+      isCrowdBehind = isLarge(state) && isCrowdBehind(state, nowMillis);
       state.nodes().stream()
           .filter(node -> !wanted(state, node, nowMillis, Optional.empty()).equals(Lapse.of(node)))
           .forEach(node -> due.add(node.id()));
@@ -255,6 +253,7 @@ public final class Lapses {
         isCrowdBehind
             && isUp(node)
             && !isSealed(node)
+            && !releases.hasAnyAfter(standing.knownIndex)
             && nowMillis - standing.progressMillis < CROWD_MILLIS;
     if (behind.isPresent() && !isExcused) {
       standing.follows = false;

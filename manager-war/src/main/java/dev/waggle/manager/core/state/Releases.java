@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 public final class Releases {
   private static final int MOST = 16_384;
 
+  /** A leader finds out sooner that a node is behind. */
+  private static final long RECENT_MILLIS = 30_000;
+
   /** Oldest first. */
   private final Map<Holding, Release> freed = new LinkedHashMap<>();
 
@@ -77,31 +80,26 @@ public final class Releases {
     newestIndex = 0;
   }
 
-  /**
-   * The index up to which a new leader may assume that nodes without a lapse know all.
-   *
-   * @param recentMillis a leader finds out sooner that a node is behind
-   */
-  public long assumedIndex(ClusterState state, long recentMillis) {
+  /** The index up to which a new leader may assume that nodes without a lapse know all. */
+  public long assumedIndex(ClusterState state) {
     return freed.values().stream()
-        .filter(release -> release.millis() > lastEventMillis - recentMillis)
+        .filter(release -> release.millis() > lastEventMillis - RECENT_MILLIS)
         .mapToLong(release -> release.index() - 1)
         .min()
         .orElse(state.appliedIndex());
   }
 
+  public boolean hasAnyAfter(long index) {
+    return index < newestIndex;
+  }
+
   /** What was freed after that index. */
   public Stream<Holding> after(long index) {
-    return index >= newestIndex
+    return !hasAnyAfter(index)
         ? Stream.empty()
         : freed.entrySet().stream()
             .filter(one -> one.getValue().index() > index)
             .map(Map.Entry::getKey);
-  }
-
-  /** Whether many more may be freed before an unconfirmed one is forgotten. */
-  public boolean hasRoom() {
-    return after(confirmedIndex).count() < MOST / 2;
   }
 
   /** All nodes that follow the table have dropped what was freed up to that index. */

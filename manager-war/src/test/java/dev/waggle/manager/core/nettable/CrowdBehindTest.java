@@ -5,7 +5,7 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.testing.NetworkFixtures;
+import dev.waggle.manager.core.service.ServiceCommands;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -17,11 +17,9 @@ class CrowdBehindTest {
 
   private final NetworkedSwarm swarm = new NetworkedSwarm().with(NAMES.toArray(String[]::new));
 
-  /** The network has room for eleven tasks, and db has them all. */
   CrowdBehindTest() {
     swarm.create(overlay("app", "10.9.0.0/28"));
-    swarm.create(on("web", 0, "app"));
-    swarm.create(on("db", 11, "app"));
+    swarm.create(on("db", 8, "app"));
     swarm.pass(2);
     swarm.work();
     swarm.pass(6);
@@ -46,29 +44,23 @@ class CrowdBehindTest {
   }
 
   @Test
-  void what_their_tables_have_goes_to_no_other_service_whoever_leads() {
+  void they_are_sealed_as_soon_as_something_is_freed_that_their_tables_have() {
     fallBehind(8);
     swarm.pass(100);
-    swarm.create(on("later", 0));
-    swarm.newLeaderThatHasFollowed();
-    swarm.pass(6);
-    swarm.done(swarm.updateTo(on("web", 1, "app")));
-    swarm.pass(6);
-    assertThat(NetworkFixtures.addresses(swarm.tasks("web").get(0))).isEmpty();
 
-    NAMES.forEach(name -> swarm.agent(name).applies = true);
-    swarm.pass(3);
-    assertThat(NetworkFixtures.addresses(swarm.tasks("web").get(0))).hasSize(1);
+    swarm.done(ServiceCommands.remove("web"));
+    swarm.pass(1);
+
+    assertThat(sealed()).isEqualTo(8);
   }
 
-  /** So many nodes of db's tasks do not learn that all of these end. */
+  /** So many nodes of db's tasks do not learn of a new service. */
   private void fallBehind(int nodes) {
     swarm.tasks("db").stream()
         .map(task -> swarm.state().nodes().get(task.nodeId().orElseThrow()).orElseThrow())
         .limit(nodes)
         .forEach(node -> swarm.agent(node.hostname()).applies = false);
-    swarm.done(swarm.updateTo(on("db", 0, "app")));
-    swarm.work();
+    swarm.create(on("web", 0, "app"));
   }
 
   private long sealed() {
