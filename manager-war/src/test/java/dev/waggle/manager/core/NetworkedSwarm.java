@@ -83,6 +83,7 @@ public final class NetworkedSwarm {
   private long turnBytes;
   private long againAtMillis;
   private int entriesLeft = Integer.MAX_VALUE;
+  private long entryMillis;
 
   /** An agent, as far as networks go. */
   public static final class PlayedAgent implements AgentDesk.Stream {
@@ -188,6 +189,11 @@ public final class NetworkedSwarm {
   /** Nothing commits after so many entries, until there is a new leader. */
   public void losesMajorityAfter(int entries) {
     entriesLeft = entries;
+  }
+
+  /** From now on each entry takes so long to commit. */
+  public void entriesTake(long millis) {
+    entryMillis = millis;
   }
 
   public ClusterState state() {
@@ -414,6 +420,7 @@ public final class NetworkedSwarm {
   }
 
   private void commit(Proposal proposal) {
+    context.advanceTo(context.clusterMillis() + entryMillis);
     leader.applied(
         StateReducer.apply(state(), state().appliedIndex() + 1, term, proposal.transaction()));
     leader.proposalDone(proposal.number(), new Outcome.Committed(state().appliedIndex()));

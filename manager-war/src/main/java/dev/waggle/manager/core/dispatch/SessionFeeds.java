@@ -46,6 +46,7 @@ public final class SessionFeeds {
   private final SortedMap<NodeId, Open> open = new TreeMap<>();
   private final SortedSet<NodeId> concerned = new TreeSet<>();
   private boolean nodesMayDiffer;
+  private boolean gathers;
   private long term;
   private long keepAliveMillis = Long.MAX_VALUE;
 
@@ -132,22 +133,38 @@ public final class SessionFeeds {
     }
   }
 
-  /** Tells each session what is new in the state, or that the stream lives. */
-  public void send(ClusterState state, long nowMillis) {
+  /**
+   * Tells each session what is new in the state, or that the stream lives.
+   *
+   * @param moreFollows whether further entries of the same round are being written. A large swarm
+   *     then waits for them, until the table's longest rest is over: each entry would cost a
+   *     message to every node, and hold up the next entry
+   */
+  public void send(ClusterState state, boolean moreFollows, long nowMillis) {
     boolean isSweepDue = sweeps.allows(nowMillis);
+    gathers = moreFollows && open.size() > Pace.FEW_NODES && nowMillis < tables.latestStepMillis();
     if (isSweepDue) {
       endStreamsWithoutSession();
     }
+    if (!gathers) {
+      assignments(state, nowMillis);
+    }
+    if (isSweepDue) {
+      if (!gathers) {
+        sweep(state, nowMillis);
+      }
+      keepAlive(nowMillis);
+      sweeps.rest(open.size(), open.size() / SWEPT_PER_MILLI, nowMillis);
+    }
+  }
+
+  private void assignments(ClusterState state, long nowMillis) {
     for (NodeId node : concerned) {
       Optional.ofNullable(open.get(node))
           .filter(stream -> dispatcher.isCurrent(node, stream.session))
           .ifPresent(stream -> news(node, stream, state, nowMillis));
     }
     concerned.clear();
-    if (isSweepDue) {
-      sweep(state, nowMillis);
-      sweeps.rest(open.size(), open.size() / SWEPT_PER_MILLI, nowMillis);
-    }
   }
 
   private void sweep(ClusterState state, long nowMillis) {
@@ -162,7 +179,6 @@ public final class SessionFeeds {
     if (!open.isEmpty()) {
       networks(state, nowMillis);
     }
-    keepAlive(nowMillis);
   }
 
   private void networks(ClusterState state, long nowMillis) {
@@ -259,7 +275,8 @@ public final class SessionFeeds {
   /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} without streams. */
   public long nextMillis() {
     long owed = sweeps.nextMillis();
-    return owed < Long.MAX_VALUE ? owed : Math.min(keepAliveMillis, tables.nextMillis());
+    long news = gathers ? tables.latestStepMillis() : tables.nextMillis();
+    return owed < Long.MAX_VALUE ? owed : Math.min(keepAliveMillis, news);
   }
 
   private void deliver(NodeId node, Open stream, ManagerMessage message, long nowMillis) {
@@ -281,6 +298,7 @@ public final class SessionFeeds {
     open.keySet().forEach(tables::closed);
     open.clear();
     sweeps.clear();
+    gathers = false;
     keepAliveMillis = Long.MAX_VALUE;
     concerned.clear();
   }

@@ -71,6 +71,11 @@ public final class ControlPlane {
     return term.isPresent();
   }
 
+  /** Whether a round of several entries is on its way through the log. */
+  boolean isWritingSplitRound() {
+    return ofThisTerm().filter(InFlightRound::isSplit).isPresent();
+  }
+
   /** An entry was applied, in the order of the log. */
   public void applied(Applied entry) {
     state = entry.state();

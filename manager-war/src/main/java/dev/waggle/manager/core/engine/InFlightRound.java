@@ -22,6 +22,7 @@ final class InFlightRound {
   private final long term;
   private final Deque<Transaction> parts;
   private final List<Waiting<?>> waiting;
+  private final boolean isSplit;
   private long number;
   private long sinceMillis;
   private OptionalLong committedIndex = OptionalLong.empty();
@@ -32,6 +33,12 @@ final class InFlightRound {
     this.term = term;
     this.parts = new ArrayDeque<>(parts);
     this.waiting = waiting;
+    this.isSplit = parts.size() > 1;
+  }
+
+  /** Whether it takes more than one entry. */
+  boolean isSplit() {
+    return isSplit;
   }
 
   long term() {

@@ -99,7 +99,7 @@ public final class Leader {
       long again = Math.min(plane.nextDeadlineMillis(), nextListenMillis);
       return new Turn(List.of(), Optional.empty(), listens, again);
     }
-    feeds.send(plane.state(), now);
+    feeds.send(plane.state(), plane.isWritingSplitRound(), now);
     return new Turn(
         dispatcher.takeProbes(),
         plane.reasonToStepDown(now),

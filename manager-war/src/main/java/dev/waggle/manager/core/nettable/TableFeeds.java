@@ -51,6 +51,7 @@ public final class TableFeeds {
 
   private Optional<SwarmTable> table = Optional.empty();
   private long epoch;
+  private long steppedMillis = Long.MIN_VALUE;
 
   /** What the leader knows of the nodes beside the state. */
   public interface Audience {
@@ -122,6 +123,7 @@ public final class TableFeeds {
     if (!pace.allows(nowMillis)) {
       return List.of();
     }
+    steppedMillis = nowMillis;
     List<Delivery> news = step(state, fence, nowMillis);
     long messages = news.stream().mapToLong(one -> one.nodes().size()).sum();
     long rows = news.stream().mapToLong(one -> (long) one.rows() * one.nodes().size()).sum();
@@ -133,6 +135,11 @@ public final class TableFeeds {
   /** When a step that was put off is due; {@link Long#MAX_VALUE} if none was. */
   public long nextMillis() {
     return pace.nextMillis();
+  }
+
+  /** Until when the next step may be put off: drains and confirmations wait for it. */
+  public long latestStepMillis() {
+    return steppedMillis + LONGEST_REST_MILLIS;
   }
 
   private List<Delivery> step(ClusterState state, Fence fence, long nowMillis) {

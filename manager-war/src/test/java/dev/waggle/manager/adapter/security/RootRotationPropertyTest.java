@@ -141,7 +141,7 @@ class RootRotationPropertyTest {
   private void lead() {
     swarm.decide();
     feeds.restored();
-    feeds.send(swarm.desk.state(), 0);
+    feeds.send(swarm.desk.state(), false, 0);
   }
 
   private void settle() throws GeneralSecurityException {
