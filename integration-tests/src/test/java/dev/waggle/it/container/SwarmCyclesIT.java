@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -53,10 +55,10 @@ class SwarmCyclesIT {
       node.leave();
     }
     cycles(node, WARM_UP);
-    Set<Integer> ports = ports(node);
-    assertThat(ports).isNotEmpty();
     awaitAgentLeft(node);
-    Set<String> files = files(node);
+    Set<Integer> ports = settled(() -> ports(node));
+    assertThat(ports).isNotEmpty();
+    Set<String> files = settled(() -> files(node));
     OF_A_MEMBER.forEach(files::remove); // a keeper that lags may make them once more
     Heap heap = Heap.of(node);
     int threads = threads(node);
@@ -65,14 +67,13 @@ class SwarmCyclesIT {
     cycles(node, CYCLES);
     awaitAgentLeft(node);
 
-    // The first look may have found a port or a file that was about to go.
     await("ports like before")
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() -> assertThat(ports(node)).isNotEmpty().isSubsetOf(ports));
+        .untilAsserted(() -> assertThat(ports(node)).isEqualTo(ports));
     await("files like before")
         .atMost(Duration.ofMinutes(2))
         .ignoreException(UncheckedIOException.class) // of a file that goes while they are listed
-        .untilAsserted(() -> assertThat(files(node)).isSubsetOf(files));
+        .untilAsserted(() -> assertThat(files(node)).isEqualTo(files));
     await("threads like before, " + threads)
         .atMost(Duration.ofMinutes(2))
         .until(() -> threads(node) <= threads + 3);
@@ -95,6 +96,16 @@ class SwarmCyclesIT {
     }
     // What always waits for something slows each of them, a busy machine only some.
     assertThat(Duration.ofNanos(quickest)).as("the quickest cycle").isLessThan(QUICK);
+  }
+
+  /** A first look may find a port or a file that is about to go. */
+  private static <T> T settled(Callable<T> look) {
+    AtomicReference<T> last = new AtomicReference<>();
+    return await("no more changes")
+        .atMost(Duration.ofMinutes(2))
+        .during(Duration.ofSeconds(5))
+        .ignoreException(UncheckedIOException.class)
+        .until(look, now -> now.equals(last.getAndSet(now)));
   }
 
   /** On its own thread, soon after the node: its fence is the last that it forgets. */
