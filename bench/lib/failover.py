@@ -181,7 +181,7 @@ def powered_off(swarm, service_id, results):
                     case.untouched(), "", "0")
 
 
-# The kill comes first: what a freeze leaves behind is not what is asked of it (performance.md).
+# The kill comes first: what a freeze leaves behind is not what is asked of it (raft-rules.md).
 CASES = {"killed": killed, "frozen": frozen, "unplugged": unplugged, "powered-off": powered_off}
 
 
