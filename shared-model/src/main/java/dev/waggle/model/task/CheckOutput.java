@@ -1,0 +1,22 @@
+package dev.waggle.model.task;
+
+/**
+ * The last output of a health check, which stands at the end of a task's error. It is the
+ * application's text, as a log is, so only those who may read logs see it.
+ */
+public final class CheckOutput {
+  private static final String MARK = "; last output: ";
+
+  private CheckOutput() {}
+
+  /** The error with the output at its end; the error alone if the check printed nothing. */
+  public static String appended(String err, String output) {
+    return output.isEmpty() ? err : err + MARK + output;
+  }
+
+  /** The error as everybody may read it. */
+  public static String without(String err) {
+    int mark = err.indexOf(MARK);
+    return mark < 0 ? err : err.substring(0, mark);
+  }
+}
