@@ -12,8 +12,10 @@ import dev.waggle.model.spec.SecretReference;
 import dev.waggle.model.spec.TmpfsOptions;
 import dev.waggle.model.spec.VolumeOptions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The container part of {@link SpecNormalizer}. */
 final class ContainerNormalizer {
@@ -75,31 +77,31 @@ final class ContainerNormalizer {
   }
 
   /**
-   * Docker keeps two of them, for services; they are left out when these say nothing, and a flag
-   * without propagation gets the engine's default.
+   * They are left out when they say nothing, and a flag without propagation gets the engine's
+   * default. Docker drops all flags but {@code NonRecursive}.
    */
   private static Optional<BindOptions> bind(BindOptions sent) {
     BindOptions kept =
         new BindOptions(
-            Sparse.text(sent.propagation()),
+            Sparse.text(sent.propagation()).map(word -> word.toLowerCase(Locale.ROOT)),
             Sparse.flag(sent.nonRecursive()),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
+            Sparse.flag(sent.createMountpoint()),
+            Sparse.flag(sent.readOnlyNonRecursive()),
+            Sparse.flag(sent.readOnlyForceRecursive()),
             sent.extra());
-    BindOptions nothing =
-        new BindOptions(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            sent.extra());
-    if (kept.equals(nothing) && sent.extra().isEmpty()) {
-      return Optional.empty();
+    if (kept.propagation().isPresent()) {
+      return Optional.of(kept);
     }
-    boolean needsPropagation = kept.nonRecursive().isPresent() && kept.propagation().isEmpty();
-    return Optional.of(needsPropagation ? kept.withPropagation(PROPAGATION) : kept);
+    boolean hasFlag =
+        Stream.of(
+                kept.nonRecursive(),
+                kept.createMountpoint(),
+                kept.readOnlyNonRecursive(),
+                kept.readOnlyForceRecursive())
+            .anyMatch(Optional::isPresent);
+    return hasFlag
+        ? Optional.of(kept.withPropagation(PROPAGATION))
+        : Optional.of(kept).filter(options -> !options.extra().isEmpty());
   }
 
   private static VolumeOptions volume(VolumeOptions sent) {

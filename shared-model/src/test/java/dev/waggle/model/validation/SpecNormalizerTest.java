@@ -17,12 +17,14 @@ class SpecNormalizerTest {
       quoteCharacter = '\'',
       value = {
         "{} | ",
-        "{\"CreateMountpoint\":true} | ",
-        "{\"ReadOnlyNonRecursive\":true,\"ReadOnlyForceRecursive\":true} | ",
+        "{\"CreateMountpoint\":false} | ",
+        "{\"ReadOnlyForceRecursive\":true}"
+            + " | {\"Propagation\":\"rprivate\",\"ReadOnlyForceRecursive\":true}",
         "{\"NonRecursive\":true} | {\"Propagation\":\"rprivate\",\"NonRecursive\":true}",
-        "{\"Propagation\":\"rshared\",\"CreateMountpoint\":true} | {\"Propagation\":\"rshared\"}"
+        "{\"Propagation\":\"RShared\",\"CreateMountpoint\":true}"
+            + " | {\"Propagation\":\"rshared\",\"CreateMountpoint\":true}"
       })
-  void docker_keeps_two_options_of_a_bind_mount(String sent, String kept)
+  void a_bind_mount_keeps_each_option_that_says_something(String sent, String kept)
       throws MalformedJsonException {
     String mount = "{\"Type\":\"bind\",\"Source\":\"/a\",\"Target\":\"/b\"%s}";
     String spec = "{\"Name\":\"s\",\"TaskTemplate\":{\"ContainerSpec\":{\"Mounts\":[%s]}}}";

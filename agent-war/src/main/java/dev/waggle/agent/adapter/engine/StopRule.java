@@ -39,4 +39,9 @@ public record StopRule(Optional<Duration> grace, boolean guessed) {
   public Duration graceOrDefault() {
     return grace.orElse(ContainerSpec.DEFAULT_STOP_GRACE_PERIOD);
   }
+
+  /** The grace as an engine is told it. The most that it can be told is 68 years. */
+  public Optional<Integer> seconds() {
+    return grace.map(time -> (int) Math.min(Integer.MAX_VALUE, time.toSeconds()));
+  }
 }

@@ -11,6 +11,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports.Binding;
 import com.github.dockerjava.api.model.Ulimit;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.api.ApiVersion;
@@ -27,7 +28,6 @@ import dev.waggle.model.spec.TaskSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 /** From a task to what the engine is asked to make. */
 final class ContainerSpecTranslator {
   static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "none", "bridge");
+  private static final int HIGHEST_PORT = 65_535;
 
   private final AssignedTask assigned;
   private final TaskSpec spec;
@@ -55,6 +56,14 @@ final class ContainerSpecTranslator {
       throw EngineFailure.fatal("dockerexec: image required");
     }
     container.mountsOrEmpty().forEach(MountTranslator::accept);
+    hostPorts().forEach(ContainerSpecTranslator::accept);
+  }
+
+  private static void accept(PortConfig port) {
+    long highest = Math.max(port.targetPortOrZero(), port.publishedPortOrZero());
+    if (highest > HIGHEST_PORT) {
+      throw EngineFailure.fatal("invalid port " + highest + ": must not exceed " + HIGHEST_PORT);
+    }
   }
 
   /** Throws a fatal failure unless every host has the task's networks by itself. */
@@ -92,8 +101,10 @@ final class ContainerSpecTranslator {
     container.openStdin().ifPresent(request::withStdinOpen);
     container.stopSignal().filter(s -> !s.isEmpty()).ifPresent(request::withStopSignal);
     container.healthcheck().ifPresent(check -> request.withHealthcheck(healthCheck(check)));
-    List<PortBinding> ports = hostPorts();
-    request.withExposedPorts(ports.stream().map(PortBinding::getExposedPort).toList());
+    // An engine that shuts down stops its containers itself, and knows only this.
+    StopRule.of(assigned).seconds().ifPresent(request::withStopTimeout);
+    List<PortBinding> ports = hostPorts().stream().map(ContainerSpecTranslator::binding).toList();
+    request.withExposedPorts(ports.stream().map(PortBinding::getExposedPort).distinct().toList());
     request.withHostConfig(hostConfig(ports, files, selinux));
   }
 
@@ -121,7 +132,7 @@ final class ContainerSpecTranslator {
     container.init().ifPresent(host::withInit);
     container.readOnly().ifPresent(host::withReadonlyRootfs);
     container.sysctls().ifPresent(host::withSysctls);
-    container.oomScoreAdj().ifPresent(adj -> host.withOomScoreAdj(Math.toIntExact(adj)));
+    MountTranslator.raw(host, "OomScoreAdj", container.oomScoreAdj());
     List<Mount> mounts = new ArrayList<>();
     container.mountsOrEmpty().forEach(mount -> mounts.add(MountTranslator.translate(mount)));
     List<String> binds = new ArrayList<>();
@@ -160,7 +171,7 @@ final class ContainerSpecTranslator {
     container
         .hosts()
         .filter(hosts -> !hosts.isEmpty())
-        .map(hosts -> hosts.stream().map(ContainerSpecTranslator::extraHost))
+        .map(hosts -> hosts.stream().flatMap(ContainerSpecTranslator::extraHosts))
         .ifPresent(hosts -> host.withExtraHosts(hosts.toArray(String[]::new)));
     container
         .dnsConfig()
@@ -188,22 +199,20 @@ final class ContainerSpecTranslator {
               host.withMemory(bytes);
               spec.resources()
                   .flatMap(ResourceRequirements::swapBytes)
-                  .ifPresent(swap -> host.withMemorySwap(swap < 0 ? -1 : bytes + swap));
+                  .ifPresent(
+                      swap ->
+                          host.withMemorySwap(swap < 0 || bytes + swap < 0 ? -1 : bytes + swap));
             });
   }
 
-  /** One for each port of the container: as with SwarmKit the last that is published counts. */
-  private List<PortBinding> hostPorts() {
-    Map<ExposedPort, PortBinding> ports = new LinkedHashMap<>();
-    assigned.ports().stream()
+  List<PortConfig> hostPorts() {
+    return assigned.ports().stream()
         .filter(port -> port.publishModeOrDefault() == PublishMode.HOST)
-        .map(ContainerSpecTranslator::binding)
-        .forEach(binding -> ports.put(binding.getExposedPort(), binding));
-    return List.copyOf(ports.values());
+        .toList();
   }
 
   /** By name: the manager knows networks of the swarm by their ids. */
-  private List<String> networks() {
+  List<String> networks() {
     List<NetworkAttachment> attachments = assigned.task().attachmentsOrEmpty();
     if (!attachments.isEmpty()) {
       return attachments.stream().map(a -> a.network().name()).toList();
@@ -226,10 +235,12 @@ final class ContainerSpecTranslator {
     return new PortBinding(binding, exposed);
   }
 
-  /** From {@code IP name [aliases]} to {@code name:IP}; the aliases are dropped. */
-  private static String extraHost(String line) {
-    String[] parts = line.trim().split("\\s+");
-    return parts.length < 2 ? line : parts[1] + ":" + parts[0];
+  /** From {@code IP name [aliases]} to one {@code name:IP} for each name. */
+  private static Stream<String> extraHosts(String line) {
+    List<String> parts = List.of(line.trim().split("\\s+"));
+    return parts.size() < 2
+        ? Stream.of(line)
+        : parts.stream().skip(1).map(name -> name + ":" + parts.get(0));
   }
 
   private static HealthCheck healthCheck(Healthcheck check) {
@@ -239,7 +250,7 @@ final class ContainerSpecTranslator {
     check.timeout().map(Duration::toNanos).ifPresent(translated::withTimeout);
     check.startPeriod().map(Duration::toNanos).ifPresent(translated::withStartPeriod);
     check.startInterval().map(Duration::toNanos).ifPresent(translated::withStartInterval);
-    check.retries().map(Math::toIntExact).ifPresent(translated::withRetries);
+    MountTranslator.raw(translated, "Retries", check.retries());
     return translated;
   }
 
@@ -250,7 +261,7 @@ final class ContainerSpecTranslator {
   }
 
   /**
-   * Refuses a part of a volume on an engine that would mount all of it.
+   * Refuses a mount that the engine would give more access than the spec allows.
    *
    * @param api the engine's newest version; asked only if it matters
    */
@@ -262,6 +273,14 @@ final class ContainerSpecTranslator {
     if (subpath && api.get().filter(version -> version.isBelow("1.45")).isPresent()) {
       throw EngineFailure.fatal(
           "volume-subpath needs Docker Engine 26 or newer on the task's node");
+    }
+    boolean recursive =
+        container.mountsOrEmpty().stream()
+            .flatMap(mount -> mount.bindOptions().stream())
+            .anyMatch(options -> options.readOnlyForceRecursive().orElse(false));
+    if (recursive && api.get().filter(version -> version.isBelow("1.44")).isPresent()) {
+      throw EngineFailure.fatal(
+          "bind-recursive=readonly needs Docker Engine 25 or newer on the task's node");
     }
   }
 }

@@ -93,8 +93,9 @@ final class MountTranslator {
     Map<String, Object> fields = new LinkedHashMap<>();
     put(fields, "Propagation", options.propagation());
     put(fields, "NonRecursive", options.nonRecursive());
-    // What the reference does not hand on for services either: making the source, and the two
-    // kinds of read-only.
+    put(fields, "CreateMountpoint", options.createMountpoint());
+    put(fields, "ReadOnlyNonRecursive", options.readOnlyNonRecursive());
+    put(fields, "ReadOnlyForceRecursive", options.readOnlyForceRecursive());
     return fields;
   }
 

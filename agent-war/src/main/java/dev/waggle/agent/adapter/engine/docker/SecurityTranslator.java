@@ -34,9 +34,10 @@ final class SecurityTranslator {
         .credentialSpec()
         .ifPresent(
             credential -> {
-              credential.file().ifPresent(f -> options.add("credentialspec=file://" + f));
-              credential.registry().ifPresent(r -> options.add("credentialspec=registry://" + r));
-              credential.config().ifPresent(c -> options.add("credentialspec=config://" + c));
+              said(credential.file()).ifPresent(f -> options.add("credentialspec=file://" + f));
+              said(credential.registry())
+                  .ifPresent(r -> options.add("credentialspec=registry://" + r));
+              said(credential.config()).ifPresent(c -> options.add("credentialspec=config://" + c));
             });
     privileges.selinuxContext().ifPresent(context -> options.addAll(labels(context)));
     privileges.seccomp().flatMap(SecurityTranslator::seccomp).ifPresent(options::add);
@@ -56,11 +57,16 @@ final class SecurityTranslator {
       return List.of("label=disable");
     }
     List<String> labels = new ArrayList<>();
-    context.user().ifPresent(user -> labels.add("label=user:" + user));
-    context.role().ifPresent(role -> labels.add("label=role:" + role));
-    context.level().ifPresent(level -> labels.add("label=level:" + level));
-    context.type().ifPresent(type -> labels.add("label=type:" + type));
+    said(context.user()).ifPresent(user -> labels.add("label=user:" + user));
+    said(context.role()).ifPresent(role -> labels.add("label=role:" + role));
+    said(context.level()).ifPresent(level -> labels.add("label=level:" + level));
+    said(context.type()).ifPresent(type -> labels.add("label=type:" + type));
     return labels;
+  }
+
+  /** Clients written in Go send all words of a structure, also the empty ones. */
+  private static Optional<String> said(Optional<String> word) {
+    return word.filter(text -> !text.isEmpty());
   }
 
   private static Optional<String> seccomp(SeccompOptions seccomp) {

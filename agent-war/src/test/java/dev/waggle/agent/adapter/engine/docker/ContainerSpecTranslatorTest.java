@@ -4,12 +4,13 @@ import static dev.waggle.agent.core.TestTasks.assigned;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.AuthConfig;
-import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Ports;
+import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.command.CreateContainerCmdImpl;
+import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.ApiVersion;
@@ -25,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerSpecTranslatorTest {
   private static final ContainerSpec PLAIN = ContainerSpec.of("alpine:latest");
@@ -42,6 +45,16 @@ class ContainerSpecTranslatorTest {
         new CreateContainerCmdImpl(never -> null, new AuthConfig(), "alpine:latest");
     new ContainerSpecTranslator(task).fill(request, List.of(), false);
     return request;
+  }
+
+  /** The body as it goes to the engine. */
+  private static JsonNode sent(AssignedTask task) {
+    return DockerClientConfig.getDefaultObjectMapper().valueToTree(requestFor(task));
+  }
+
+  private static AssignedTask taskWith(String fields) {
+    String spec = "{'Image':'alpine',%s}".formatted(fields).replace('\'', '"');
+    return assigned(1, TaskState.RUNNING, EngineJson.api().fromJson(spec, ContainerSpec.class));
   }
 
   private static CreateContainerCmd requestGiven(ContainerSpec spec, GenericResource... given) {
@@ -97,21 +110,21 @@ class ContainerSpecTranslatorTest {
     String spec = "{\"Image\":\"alpine\",\"Hosts\":[\"10.0.0.7 db alias\"]}";
     ContainerSpec named =
         EngineJson.api().fromJson(spec.getBytes(StandardCharsets.UTF_8), ContainerSpec.class);
-    assertThat(hostConfigOf(named).getExtraHosts()).containsExactly("db:10.0.0.7");
+    assertThat(hostConfigOf(named).getExtraHosts())
+        .containsExactly("db:10.0.0.7", "alias:10.0.0.7");
   }
 
   @Test
-  void of_two_ports_of_the_host_for_one_port_of_the_container_the_last_counts() {
+  void one_port_of_the_container_may_have_several_of_the_host() {
     AssignedTask task =
         publishing(
             "{\"TargetPort\":80,\"PublishedPort\":8080,\"PublishMode\":\"host\"}",
             "{\"TargetPort\":80,\"PublishedPort\":53,\"PublishMode\":\"host\",\"Protocol\":\"udp\"}",
             "{\"TargetPort\":80,\"PublishedPort\":8081,\"PublishMode\":\"host\"}");
-    Map<ExposedPort, Ports.Binding[]> bindings = hostConfigOf(task).getPortBindings().getBindings();
-    assertThat(bindings)
-        .containsOnly(
-            Map.entry(ExposedPort.tcp(80), new Ports.Binding[] {Ports.Binding.bindPort(8081)}),
-            Map.entry(ExposedPort.udp(80), new Ports.Binding[] {Ports.Binding.bindPort(53)}));
+    assertThat(sent(task).at("/HostConfig/PortBindings/80~1tcp").findValuesAsText("HostPort"))
+        .containsExactly("8080", "8081");
+    assertThat(sent(task).at("/HostConfig/PortBindings/80~1udp").findValuesAsText("HostPort"))
+        .containsExactly("53");
   }
 
   @Test
@@ -145,5 +158,53 @@ class ContainerSpecTranslatorTest {
     translator.acceptEngine(() -> ApiVersion.parse("1.45"));
     assertThatThrownBy(() -> translator.acceptEngine(() -> ApiVersion.parse("1.44")))
         .hasMessageContaining("needs Docker Engine 26");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'StopGracePeriod':90500000000|/StopTimeout|90
+          'StopGracePeriod':0|/StopTimeout|0
+          'StopGracePeriod':9000000000000000000|/StopTimeout|2147483647
+          'OomScoreAdj':5000000000|/HostConfig/OomScoreAdj|5000000000
+          'Healthcheck':{'Retries':5000000000}|/Healthcheck/Retries|5000000000
+          'CapabilityAdd':['CAP_OF_TOMORROW']|/HostConfig/CapAdd|['CAP_OF_TOMORROW']
+          'Ulimits':[{'Name':'as','Hard':5000000000}]|/HostConfig/Ulimits/0/Hard|5000000000
+          'Privileges':{'SELinuxContext':{'User':'','Role':'','Type':'t','Level':''}}\
+          |/HostConfig/SecurityOpt|['label=type:t']
+          'Privileges':{'CredentialSpec':{'Config':'','File':'f','Registry':''}}\
+          |/HostConfig/SecurityOpt|['credentialspec=file://f']
+          'Mounts':[{'BindOptions':{'CreateMountpoint':true,'ReadOnlyNonRecursive':true}}]\
+          |/HostConfig/Mounts/0/BindOptions|{'CreateMountpoint':true,'ReadOnlyNonRecursive':true}
+          """)
+  void a_value_reaches_the_engine_as_it_was_meant(String fields, String place, String value) {
+    assertThat(sent(taskWith(fields)).at(place)).hasToString(value.replace('\'', '"'));
+  }
+
+  @Test
+  void without_a_grace_period_the_engine_keeps_its_own() {
+    assertThat(requestGiven(PLAIN).getStopTimeout()).isNull();
+  }
+
+  @Test
+  void a_port_that_cannot_exist_ends_the_task() {
+    AssignedTask task = publishing("{\"TargetPort\":4000000000,\"PublishMode\":\"host\"}");
+    assertThatThrownBy(new ContainerSpecTranslator(task)::accept)
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessageContaining("invalid port 4000000000");
+  }
+
+  @Test
+  void a_recursive_read_only_mount_is_refused_where_the_engine_would_leave_parts_writable() {
+    var translator =
+        new ContainerSpecTranslator(
+            taskWith("'Mounts':[{'BindOptions':{'ReadOnlyForceRecursive':true}}]"));
+
+    translator.acceptEngine(() -> ApiVersion.parse("1.44"));
+    assertThatThrownBy(() -> translator.acceptEngine(() -> ApiVersion.parse("1.43")))
+        .hasMessageContaining("needs Docker Engine 25");
   }
 }

@@ -104,7 +104,7 @@ class SwarmParityIT {
             "\"Command\":[\"sleep\",\"1000\"],\"Init\":false,\"Isolation\":\"default\","
                 + "\"Healthcheck\":{\"Test\":[\"CMD-SHELL\",\"true\"],\"Interval\":1000000000,"
                 + "\"Timeout\":2000000000,\"Retries\":4,\"StartPeriod\":5000000000},"
-                + "\"Hosts\":[\"10.0.0.7 db alias\",\"10.0.0.8 web\",\"::1 six\"],"
+                + "\"Hosts\":[\"10.0.0.7 db\",\"10.0.0.8 web\",\"::1 six\"],"
                 + "\"DNSConfig\":{\"Nameservers\":[\"10.9.9.9\"],\"Search\":[\"example.org\"],"
                 + "\"Options\":[\"timeout:3\"]}"),
         container("\"Command\":[\"sleep\",\"1000\"],\"Healthcheck\":{\"Test\":[\"NONE\"]}"),
@@ -178,6 +178,10 @@ class SwarmParityIT {
     ContainerView made =
         engine.create(new AssignedTask(again, service.name(), ports, Optional.empty()));
     JsonNode ours = socket.get("/containers/" + made.id() + "/json");
+    // Docker does not tell its engine the grace period.
+    assertThat(Optional.ofNullable(ours.withObject("/Config").remove("StopTimeout")))
+        .map(JsonNode::asInt)
+        .isEqualTo(Optional.of(3).filter(seconds -> spec.contains("StopGracePeriod")));
     assertThat(shown(ours, again)).isEqualTo(shown(theirs, task));
   }
 
