@@ -33,6 +33,7 @@ import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.spec.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -171,25 +172,18 @@ final class DeciderWorld {
   }
 
   void scale(String service, long replicas) {
-    change(
-        service,
-        s ->
-            SpecChange.to(
-                s, s.spec().withReplicas(replicas), s.bookkeeping().registryAuth(), context));
+    changeSpec(service, spec -> spec.withReplicas(replicas));
   }
 
   /** Changes the template of the tasks as the update command does. */
   void update(String service, UnaryOperator<TaskSpec> change) {
+    changeSpec(service, spec -> spec.withTaskTemplate(change.apply(spec.taskTemplateOrEmpty())));
+  }
+
+  void changeSpec(String service, UnaryOperator<ServiceSpec> change) {
     change(
         service,
-        s -> {
-          TaskSpec template = s.spec().taskTemplateOrEmpty();
-          return SpecChange.to(
-              s,
-              s.spec().withTaskTemplate(change.apply(template)),
-              s.bookkeeping().registryAuth(),
-              context);
-        });
+        s -> SpecChange.to(s, change.apply(s.spec()), s.bookkeeping().registryAuth(), context));
   }
 
   void constrain(String service, List<String> constraints) {

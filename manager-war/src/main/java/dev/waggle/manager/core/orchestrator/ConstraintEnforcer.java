@@ -21,6 +21,7 @@ import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.spec.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Evicts tasks whose node no longer meets their placement constraints or has become too small for
@@ -118,23 +120,37 @@ public final class ConstraintEnforcer implements Decider {
   }
 
   private static boolean meetsConstraintsInForce(ClusterState state, Node node, Task task) {
-    return ConstraintParser.parseAll(
-            specInForce(state, task).placementOrDefault().constraintsOrEmpty())
+    return specsInForce(state, task).anyMatch(spec -> meets(node, spec));
+  }
+
+  private static boolean meets(Node node, TaskSpec spec) {
+    return ConstraintParser.parseAll(spec.placementOrDefault().constraintsOrEmpty())
         .map(constraints -> ConstraintMatcher.matches(node, constraints))
         .orElse(true);
   }
 
   /**
-   * The service's current spec; the task's own while an update replaces tasks in its own order, and
-   * of what an update has left in its place because what should follow it failed.
+   * The service's current spec; the task's own of what an update has left in its place because what
+   * should follow it failed. An update replaces tasks in its own order, so meanwhile the task's own
+   * will do, too. And the previous one: the task may have stayed when its constraint was dropped.
    */
-  private static TaskSpec specInForce(ClusterState state, Task task) {
-    Optional<Service> service = task.serviceId().flatMap(state.services()::get);
-    return service
-        .filter(found -> !isUpdating(found))
-        .filter(found -> TaskDirt.isSameButForPlacement(state, found, task))
-        .map(found -> found.spec().taskTemplateOrEmpty())
-        .orElseGet(() -> ownSpec(state, task));
+  private static Stream<TaskSpec> specsInForce(ClusterState state, Task task) {
+    Service service = task.serviceId().flatMap(state.services()::get).orElse(null);
+    if (service == null) {
+      return Stream.of(ownSpec(state, task));
+    }
+    TaskSpec current = service.spec().taskTemplateOrEmpty();
+    if (!isUpdating(service) || isOfCurrentSpec(service, task)) {
+      return Stream.of(
+          TaskDirt.isSameButForPlacement(state, service, task) ? current : ownSpec(state, task));
+    }
+    return Stream.concat(
+        Stream.of(ownSpec(state, task), current),
+        service.previousSpec().map(ServiceSpec::taskTemplateOrEmpty).stream());
+  }
+
+  private static boolean isOfCurrentSpec(Service service, Task task) {
+    return task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
   }
 
   /** Also when the updater has yet to begin, and when it was paused on its way. */

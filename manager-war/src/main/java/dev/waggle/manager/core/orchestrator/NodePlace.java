@@ -6,7 +6,6 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;
@@ -64,16 +63,24 @@ record NodePlace(List<Task> all, List<Task> attempts) {
   private boolean isHeld(
       ClusterState state, Service service, Task newest, RestartRule rule, long nowMillis) {
     return newest.desiredState() != TaskState.REMOVE
-        && !isRollingBack(service)
+        && !isOwedRollback(service, newest)
         && !rule.mayRestart(state, newest, history(), nowMillis);
   }
 
-  static boolean isRollingBack(Service service) {
-    return service
-        .updateStatus()
-        .map(UpdateStatus::state)
-        .filter(UpdateState.ROLLBACK_STARTED::equals)
-        .isPresent();
+  /** A rollback refills a place whatever the policy says, but once: what it has made may end. */
+  static boolean isOwedRollback(Service service, Task newest) {
+    boolean isRollingBack =
+        service
+            .updateStatus()
+            .filter(status -> status.state() == UpdateState.ROLLBACK_STARTED)
+            .isPresent();
+    long begun =
+        service
+            .bookkeeping()
+            .updateRun()
+            .map(run -> run.begunAtMillis().orElse(Long.MAX_VALUE))
+            .orElse(Long.MAX_VALUE);
+    return isRollingBack && newest.bookkeeping().createdAtMillis() < begun;
   }
 
   /**

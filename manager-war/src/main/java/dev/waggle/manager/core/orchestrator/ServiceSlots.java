@@ -65,7 +65,7 @@ record ServiceSlots(SortedMap<Long, SlotView> all, SortedMap<Long, List<Task>> p
   private static boolean isHeld(
       ClusterState state, Service service, SlotView slot, RestartRule rule, long nowMillis) {
     return slot.newest().desiredState() != TaskState.REMOVE
-        && !NodePlace.isRollingBack(service)
+        && !NodePlace.isOwedRollback(service, slot.newest())
         && !rule.mayRestart(state, slot.newest(), slot.attempts(), nowMillis);
   }
 }

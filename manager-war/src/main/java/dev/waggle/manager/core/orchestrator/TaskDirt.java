@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.orchestrator;
 
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.schedule.FreeResources;
 import dev.waggle.manager.core.schedule.PlatformFilter;
 import dev.waggle.manager.core.state.ClusterState;
@@ -87,7 +88,14 @@ public final class TaskDirt {
       ClusterState state, Task task, TaskSpec made, TaskSpec wanted) {
     Placement placement = wanted.placementOrDefault();
     return SpecEquivalence.sameButForPlacement(made, wanted)
-        && (made.placementOrDefault().equals(placement) || suits(state, task, placement));
+        && (made.placementOrDefault().equals(placement) || mayStay(state, task, placement));
+  }
+
+  /** One that still waits for its node, or was evicted, is judged by the placement that it has. */
+  private static boolean mayStay(ClusterState state, Task task, Placement placement) {
+    return !task.state().isBefore(TaskState.ASSIGNED)
+        && !RestartRule.wasEvicted(task)
+        && suits(state, task, placement);
   }
 
   private static boolean suits(ClusterState state, Task task, Placement placement) {

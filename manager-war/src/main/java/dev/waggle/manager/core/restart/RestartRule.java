@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.RestartCondition;
 import dev.waggle.model.spec.RestartPolicy;
 import dev.waggle.model.spec.TaskSpec;
 import dev.waggle.model.task.TaskState;
@@ -110,6 +111,25 @@ public final class RestartRule {
       return 0;
     }
     return specOf(state, old).restartOrDefault().delayOrDefault().toMillis();
+  }
+
+  /** Whether the task has exited with 0 by itself, and its policy wants no other after that. */
+  public static boolean hasCompletedAsIntended(ClusterState state, Task task) {
+    return task.state() == TaskState.COMPLETE
+        && hasEndedByItself(task)
+        && specOf(state, task).restartOrDefault().conditionOrDefault() != RestartCondition.ANY;
+  }
+
+  /** Complete, failed or rejected; and nobody had told it to stop. */
+  public static boolean hasEndedByItself(Task task) {
+    boolean ended =
+        task.state() == TaskState.COMPLETE
+            || task.state() == TaskState.FAILED
+            || task.state() == TaskState.REJECTED;
+    return ended
+        && !wasEvicted(task)
+        && task.bookkeeping().desiredShutdownAtMillis().orElse(Long.MAX_VALUE)
+            >= task.bookkeeping().statusAppliedAtMillis();
   }
 
   /** Whether the constraint enforcer has ended the task; its container goes on until it stops. */

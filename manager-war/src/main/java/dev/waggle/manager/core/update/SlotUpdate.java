@@ -4,6 +4,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.orchestrator.UpdatableSlots;
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -32,13 +33,16 @@ record SlotUpdate(
           .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
           .thenComparing(Task::id);
 
-  /** The slots that have more than one wanted task, also on nodes that take no update now. */
+  /**
+   * The slots in which a task is wanted beside another, or beside a newer one that is done. Also on
+   * nodes that take no update now.
+   */
   static List<SlotUpdate> crowded(Draft draft, Service service) {
     ClusterState state = draft.state();
     return Place.group(service, state.tasksOf(service.id())).entrySet().stream()
         .map(
             slot -> new SlotUpdate(state, service, slot.getKey(), slot.getValue(), slot.getValue()))
-        .filter(slot -> slot.wanted().size() > 1)
+        .filter(slot -> slot.wanted().size() > (slot.isDone() ? 0 : 1))
         .toList();
   }
 
@@ -68,6 +72,14 @@ record SlotUpdate(
         .toList();
   }
 
+  /** Whether the newest task is clean, has completed, and was meant to. */
+  private boolean isDone() {
+    return attempts.stream()
+        .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
+        .filter(task -> RestartRule.hasCompletedAsIntended(state, task) && !isDirty(task))
+        .isPresent();
+  }
+
   /** Whether no task of the slot is what the spec asks for. */
   boolean isDirty() {
     return standing.stream().allMatch(this::isDirty);
@@ -92,18 +104,37 @@ record SlotUpdate(
   }
 
   /**
-   * Leaves one task in the slot: a clean one that runs, else the best that there is. As long as the
-   * clean one does not run, an earlier one may run beside it.
+   * Leaves one task in the slot: a clean one that runs, else the best that there is. Until the
+   * clean one runs or is done, an earlier one may run beside it, unless the run takes the slot
+   * anew.
    */
   void settle(Draft draft, DecisionContext context) {
     Optional<Task> next = wanted().stream().filter(t -> !isDirty(t)).max(RUNNING_THEN_NEW);
     Optional<Task> before =
-        next.filter(task -> task.state() == TaskState.RUNNING).isPresent()
+        isDone() || next.filter(task -> task.state() == TaskState.RUNNING).isPresent()
             ? Optional.empty()
             : serving();
     wanted().stream()
         .filter(task -> !next.equals(Optional.of(task)) && !before.equals(Optional.of(task)))
         .forEach(task -> stop(draft, context, task));
+    next.filter(task -> before.isPresent() && isLeftOver(task))
+        .ifPresent(task -> stop(draft, context, Trials.without(task)));
+  }
+
+  /**
+   * Whether a clean task that does not run beside an earlier one must give way, so that the slot is
+   * dirty and has its turn in the run. With stop-first it may wait for what the earlier one holds,
+   * such as a port. And a restart after an earlier run's failure would be watched by nobody.
+   */
+  private boolean isLeftOver(Task clean) {
+    return service
+        .bookkeeping()
+        .updateRun()
+        .filter(
+            run ->
+                !UpdateRules.of(service).isStartFirst()
+                    || (run.slots().isEmpty() && !Trials.isUndecided(clean)))
+        .isPresent();
   }
 
   /** The earlier task that serves, or soon may. */
@@ -115,8 +146,8 @@ record SlotUpdate(
   }
 
   /**
-   * Whether a task of the current spec has been in the slot after those that stand there, however
-   * it ended. One from before them is of a time to which a rollback has gone back since.
+   * Whether a task of the current spec has ended by itself in the slot after those that stand
+   * there. One from before them is of a time to which a rollback has gone back since.
    */
   boolean hasSeenCurrentSpec() {
     long current = service.bookkeeping().specVersion();
@@ -124,6 +155,7 @@ record SlotUpdate(
         standing.stream().mapToLong(task -> task.bookkeeping().createdAtMillis()).max().orElse(0);
     return attempts.stream()
         .filter(task -> task.bookkeeping().specVersion() == current)
+        .filter(RestartRule::hasEndedByItself)
         .anyMatch(task -> task.bookkeeping().createdAtMillis() > since);
   }
 

@@ -107,7 +107,7 @@ record Trials(
     if (known.ranAtMillis().isEmpty() && isUndecided(task) && task.state() == TaskState.RUNNING) {
       return with(task, known.withRanAtMillis(nowMillis));
     }
-    return known.endedAtMillis().isEmpty() && hasEndedByItself(task)
+    return known.endedAtMillis().isEmpty() && RestartRule.hasEndedByItself(task)
         ? with(task, known.withEndedAtMillis(task.bookkeeping().statusAppliedAtMillis()))
         : task;
   }
@@ -117,20 +117,13 @@ record Trials(
     return with(task, Trial.in(run.number()));
   }
 
-  private static Task with(Task task, Trial trial) {
-    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.of(trial)));
+  /** The task as one of no run. */
+  static Task without(Task task) {
+    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.empty()));
   }
 
-  /** Complete, failed or rejected; and nobody had told it to stop. */
-  private static boolean hasEndedByItself(Task task) {
-    boolean ended =
-        task.state() == TaskState.COMPLETE
-            || task.state() == TaskState.FAILED
-            || task.state() == TaskState.REJECTED;
-    return ended
-        && !RestartRule.wasEvicted(task)
-        && task.bookkeeping().desiredShutdownAtMillis().orElse(Long.MAX_VALUE)
-            >= task.bookkeeping().statusAppliedAtMillis();
+  private static Task with(Task task, Trial trial) {
+    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.of(trial)));
   }
 
   /** Until when the task takes one of the places that may be worked on at a time. */
@@ -173,6 +166,7 @@ record Trials(
   private boolean hasFailed(Task task) {
     Trial trial = trialOf(task);
     return trial.endedAtMillis().isPresent()
+        && !RestartRule.hasCompletedAsIntended(state, task)
         && trial.endedAtMillis().getAsLong() - rules.monitorMillis()
             <= trial.ranAtMillis().orElse(Long.MAX_VALUE);
   }
