@@ -87,7 +87,8 @@ final class EngineRunner implements AutoCloseable {
   /**
    * Begins an action.
    *
-   * @param whenDone told exactly once, on a thread of the runner's, also after {@link #cancel}
+   * @param whenDone told the end exactly once, on a thread of the runner's, also after {@link
+   *     #cancel}; before that, the progress of a pull
    */
   void begin(LocalTask task, TaskAction action, Consumer<StepOutcome> whenDone) {
     Operation operation = new Operation(task.id(), whenDone);
@@ -96,7 +97,8 @@ final class EngineRunner implements AutoCloseable {
     AssignedTask assigned = task.assigned();
     NodeSupply now = supply;
     if (action instanceof TaskAction.Prepare) {
-      operation.run(waits, () -> pulled(assigned), () -> prepare(assigned, now, operation));
+      operation.run(
+          waits, () -> pulled(assigned, whenDone), () -> prepare(assigned, now, operation));
     } else if (action instanceof TaskAction.Stop || action instanceof TaskAction.Remove) {
       operation.run(waits, () -> stop(assigned, action), operation::end);
     } else if (action instanceof TaskAction.Start) {
@@ -140,8 +142,8 @@ final class EngineRunner implements AutoCloseable {
     waits.shutdownNow();
   }
 
-  private StepOutcome pulled(AssignedTask task) {
-    engine.pull(task);
+  private StepOutcome pulled(AssignedTask task, Consumer<StepOutcome> told) {
+    engine.pull(task, told::accept);
     return StepOutcome.done();
   }
 
@@ -252,6 +254,8 @@ final class EngineRunner implements AutoCloseable {
   private static StepOutcome outcomeOf(Supplier<StepOutcome> work) {
     try {
       return work.get();
+    } catch (EngineFailure.Missing gone) {
+      return StepOutcome.done(); // the stepper decides whether it is created again
     } catch (EngineFailure failure) {
       return failure.isTemporary()
           ? StepOutcome.temporary(failure.text())

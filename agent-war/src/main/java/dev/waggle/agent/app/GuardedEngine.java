@@ -7,6 +7,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -59,7 +60,7 @@ public class GuardedEngine implements Engine {
     }
     return thrown instanceof TimeoutException
         ? "the engine does not answer in time"
-        : "the engine does not answer: "
+        : "internal error on this node: "
             + Optional.ofNullable(thrown.getMessage()).orElse(thrown.toString());
   }
 
@@ -84,8 +85,8 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  public void pull(AssignedTask task) {
-    engine().pull(task);
+  public void pull(AssignedTask task, Consumer<Progress> progress) {
+    engine().pull(task, progress);
   }
 
   @Override

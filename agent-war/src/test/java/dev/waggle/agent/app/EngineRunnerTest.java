@@ -140,7 +140,7 @@ class EngineRunnerTest {
         };
     start(runner, 1, outcomes::add);
     assertThat(outcome())
-        .isEqualTo(StepOutcome.temporary("the engine does not answer: breaker open"));
+        .isEqualTo(StepOutcome.temporary("internal error on this node: breaker open"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -63,7 +64,7 @@ final class WillingEngine implements Engine {
   public void accept(AssignedTask task) {}
 
   @Override
-  public void pull(AssignedTask task) {
+  public void pull(AssignedTask task, Consumer<Progress> progress) {
     pulling.add(task.id());
     await(pulls);
   }

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine;
 
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -25,8 +26,17 @@ public interface Engine {
   /** Refuses, by a fatal failure, a task that this engine can never run. Touches nothing. */
   void accept(AssignedTask task);
 
-  /** Gets the image, as far as it can; without time limit. That it is missing shows in create. */
-  void pull(AssignedTask task);
+  /**
+   * Gets the image, as far as it can; without time limit. That it is missing shows in create.
+   *
+   * @param progress told now and then, on the caller's thread, while the pull takes long
+   */
+  void pull(AssignedTask task, Consumer<Progress> progress);
+
+  /** The same without progress. */
+  default void pull(AssignedTask task) {
+    pull(task, progress -> {});
+  }
 
   /** Makes the container; one that is there already is returned as it is. */
   ContainerView create(AssignedTask task);
@@ -35,6 +45,7 @@ public interface Engine {
    * Starts the container, unless it was started before. Does not wait for its health.
    *
    * @param files all that the container sees of secrets and configs; kept in memory only
+   * @throws EngineFailure.Missing if the container was removed before it could start
    */
   ContainerView start(AssignedTask task, List<ContainerFile> files);
 

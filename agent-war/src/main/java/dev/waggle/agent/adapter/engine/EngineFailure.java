@@ -36,6 +36,17 @@ public abstract sealed class EngineFailure extends RuntimeException {
     }
   }
 
+  /** The container to start does not exist. Another one may be created. */
+  public static final class Missing extends EngineFailure {
+    private Missing(String text) {
+      super(text, null);
+    }
+  }
+
+  public static EngineFailure missing(String text) {
+    return new Missing(text);
+  }
+
   public static EngineFailure temporary(String text, Throwable cause) {
     return new Temporary(text, cause);
   }
@@ -68,7 +79,7 @@ public abstract sealed class EngineFailure extends RuntimeException {
 
   /** Whether the same is to be asked again. */
   public boolean isTemporary() {
-    return !(this instanceof Fatal);
+    return this instanceof Temporary || this instanceof Unclear;
   }
 
   /** Whether nothing listens at the engine's address. A lack of permission is not that. */

@@ -7,6 +7,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.id.NetworkId;
@@ -71,9 +72,9 @@ public final class NetworkedEngine implements Engine {
    * Waits here, where it takes no other task's turn to start, and asks no registry again and again.
    */
   @Override
-  public void pull(AssignedTask task) {
+  public void pull(AssignedTask task, Consumer<Progress> progress) {
     awaitRoom(task, ROOM);
-    engine.pull(task);
+    engine.pull(task, progress);
   }
 
   @Override

@@ -27,7 +27,7 @@ final class TaskRunner {
   static final long PASSING_MILLIS = 250;
 
   private LocalTask task;
-  private EngineView engine = EngineView.UNKNOWN;
+  private EngineView engine;
   private Optional<TaskAction> underWay = Optional.empty();
   private boolean cancelled;
   private boolean awaited;
@@ -35,6 +35,7 @@ final class TaskRunner {
 
   TaskRunner(LocalTask task) {
     this.task = task;
+    this.engine = EngineView.before(task.state());
   }
 
   /** A task that this node did not have; its state is what the managers know of it. */
@@ -89,6 +90,10 @@ final class TaskRunner {
   boolean finished(
       TaskAction action, StepOutcome outcome, Tick now, List<Effect> effects, StatusOutbox outbox) {
     if (!underWay.equals(Optional.of(action))) {
+      return false;
+    }
+    if (outcome instanceof StepOutcome.Progress progress) {
+      tell(TaskProgress.underWay(task.status(), progress), now, effects, outbox);
       return false;
     }
     underWay = Optional.empty();

@@ -10,7 +10,9 @@ import java.util.Optional;
  *
  * @param pid 0 if it does not run
  * @param exitCode of the last run; means something only once it has exited
+ * @param failedCheck the last health check that failed, with its output
  * @param error the engine's words on why it does not run
+ * @param stoppedByShutdown whether it ended with its engine or its machine
  * @param ports bound on this host
  */
 @RecordBuilder
@@ -20,7 +22,9 @@ public record ContainerView(
     long pid,
     long exitCode,
     Health health,
+    Optional<String> failedCheck,
     Optional<String> error,
+    boolean stoppedByShutdown,
     List<PortConfig> ports)
     implements ContainerViewBuilder.With {
   public ContainerView {
@@ -46,17 +50,29 @@ public record ContainerView(
 
   /** A container that was made and not started. */
   public static ContainerView created(String id) {
-    return new ContainerView(id, Phase.CREATED, 0, 0, Health.NONE, Optional.empty(), List.of());
+    return plain(id, Phase.CREATED, 0, 0);
   }
 
   /** A container that runs and has no health check. */
   public static ContainerView running(String id, long pid) {
-    return new ContainerView(id, Phase.RUNNING, pid, 0, Health.NONE, Optional.empty(), List.of());
+    return plain(id, Phase.RUNNING, pid, 0);
   }
 
   /** A container that has ended. */
   public static ContainerView exited(String id, long exitCode) {
+    return plain(id, Phase.EXITED, 0, exitCode);
+  }
+
+  private static ContainerView plain(String id, Phase phase, long pid, long exitCode) {
     return new ContainerView(
-        id, Phase.EXITED, 0, exitCode, Health.NONE, Optional.empty(), List.of());
+        id,
+        phase,
+        pid,
+        exitCode,
+        Health.NONE,
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        List.of());
   }
 }

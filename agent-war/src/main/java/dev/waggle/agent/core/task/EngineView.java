@@ -2,6 +2,7 @@ package dev.waggle.agent.core.task;
 
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 
 /**
@@ -14,11 +15,26 @@ import java.util.Optional;
  * @param mayStart whether a container that does not run may be prepared and started: not before the
  *     managers have said, in this process's life, what this node has to run, and with which
  *     credentials
+ * @param unstarted whether no container of the task has run, as far as is known. Only then may one
+ *     that was removed be created again
  */
 public record EngineView(
-    boolean looked, Optional<ContainerView> container, boolean revived, boolean mayStart) {
+    boolean looked,
+    Optional<ContainerView> container,
+    boolean revived,
+    boolean mayStart,
+    boolean unstarted) {
   /** Nothing asked yet, nothing allowed yet. */
-  public static final EngineView UNKNOWN = new EngineView(false, Optional.empty(), false, false);
+  public static final EngineView UNKNOWN =
+      new EngineView(false, Optional.empty(), false, false, false);
+
+  /**
+   * The same for a task in that state. The state STARTING is stored before a start is requested.
+   */
+  public static EngineView before(TaskState state) {
+    return new EngineView(
+        false, Optional.empty(), false, false, state.isBefore(TaskState.STARTING));
+  }
 
   /**
    * The same after the engine showed {@code container}; empty means that there is none. An earlier
@@ -30,7 +46,9 @@ public record EngineView(
         container
             .filter(shown -> shown.phase() == Phase.RUNNING && hasEnded(shown.id()))
             .isPresent();
-    return new EngineView(true, container.map(this::following), again, mayStart);
+    Optional<ContainerView> now = container.map(this::following);
+    return new EngineView(
+        true, now, again, mayStart, now.map(c -> c.phase() == Phase.CREATED).orElse(unstarted));
   }
 
   /** Whether something runs, whatever the task has come to. */
@@ -50,20 +68,19 @@ public record EngineView(
   }
 
   private ContainerView rememberingUnhealthy(ContainerView shown) {
-    boolean endedUnhealthy =
-        shown.phase() == Phase.EXITED
-            && container
-                .filter(c -> c.id().equals(shown.id()) && c.health() == Health.UNHEALTHY)
-                .isPresent();
-    return endedUnhealthy ? shown.withHealth(Health.UNHEALTHY) : shown;
+    return container
+        .filter(c -> c.id().equals(shown.id()) && c.health() == Health.UNHEALTHY)
+        .filter(c -> shown.phase() == Phase.EXITED)
+        .map(c -> shown.withHealth(Health.UNHEALTHY).withFailedCheck(c.failedCheck()))
+        .orElse(shown);
   }
 
   /** The same, no longer trusted: the engine is to be asked. */
   public EngineView toBeLookedAt() {
-    return new EngineView(false, Optional.empty(), false, mayStart);
+    return new EngineView(false, Optional.empty(), false, mayStart, unstarted);
   }
 
   public EngineView allowedToStart(boolean mayStart) {
-    return new EngineView(looked, container, revived, mayStart);
+    return new EngineView(looked, container, revived, mayStart, unstarted);
   }
 }

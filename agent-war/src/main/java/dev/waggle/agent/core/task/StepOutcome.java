@@ -3,7 +3,7 @@ package dev.waggle.agent.core.task;
 import dev.waggle.dispatch.Brief;
 import java.util.Optional;
 
-/** How an action of the engine ended. */
+/** How an action of the engine ended, or how far it is. */
 public sealed interface StepOutcome {
   /**
    * It was done.
@@ -23,6 +23,14 @@ public sealed interface StepOutcome {
       text = Brief.text(text);
     }
   }
+
+  /**
+   * It is still under way.
+   *
+   * @param message for the task's message
+   * @param trouble for the task's error
+   */
+  record Progress(String message, Optional<String> trouble) implements StepOutcome {}
 
   /** Done, and there is a container. */
   static StepOutcome done(ContainerView container) {

@@ -40,9 +40,16 @@ public final class TaskProgress {
       return done(status, TaskState.ACCEPTED, "accepted", engine, now);
     }
     if (action instanceof TaskAction.Prepare) {
-      return done(status, TaskState.READY, "prepared", engine, now);
+      return status.state() == TaskState.STARTING
+          ? done(status, TaskState.STARTING, "starting", engine, now)
+          : done(status, TaskState.READY, "prepared", engine, now);
     }
     return status;
+  }
+
+  /** The time stays: {@code service ps} shows how long the task has been in its state. */
+  public static TaskStatus underWay(TaskStatus status, StepOutcome.Progress progress) {
+    return status.withMessage(progress.message()).withErr(progress.trouble());
   }
 
   /** The status of a task that was to stop and has stopped. */

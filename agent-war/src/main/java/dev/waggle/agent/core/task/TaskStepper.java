@@ -3,7 +3,8 @@ package dev.waggle.agent.core.task;
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.model.task.TaskState;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The agent's state machine: one action at a time.
@@ -19,6 +20,7 @@ import java.util.Optional;
  *            runs, no verdict                       Await
  *            runs, unhealthy                        Stop       then as exited
  *            exited                                            RUNNING, or FAILED if never healthy
+ *            none, and none has run                 Prepare    (held until allowed)
  *            none                                              FAILED
  * RUNNING    not looked, or runs                    Await
  *            runs, unhealthy                        Stop       then as exited
@@ -30,7 +32,8 @@ import java.util.Optional;
  * READY                                                        STARTING (held until allowed)
  * </pre>
  *
- * A withdrawn task is removed whatever its state.
+ * A withdrawn task is removed whatever its state. Exit status 0 is COMPLETE only if the container
+ * ended by itself: not as unhealthy, and not by a shutdown of its engine.
  */
 public final class TaskStepper {
   private static final TaskAction NOTHING = new TaskAction.Nothing();
@@ -74,6 +77,9 @@ public final class TaskStepper {
     if (!engine.looked()) {
       return new TaskAction.Await();
     }
+    if (engine.container().isEmpty() && engine.unstarted()) {
+      return engine.mayStart() ? new TaskAction.Prepare() : NOTHING; // it was pruned
+    }
     if (engine.container().isEmpty()) {
       return TaskAction.Advance.failed(
           "starting container failed: No such container: " + task.id());
@@ -95,9 +101,8 @@ public final class TaskStepper {
   }
 
   private static boolean neverHealthy(ContainerView container) {
-    boolean checked =
-        container.health() == Health.STARTING || container.health() == Health.UNHEALTHY;
-    return checked && container.exitCode() != 0;
+    return container.health() == Health.UNHEALTHY
+        || container.health() == Health.STARTING && container.exitCode() != 0;
   }
 
   private static TaskAction running(EngineView engine) {
@@ -123,17 +128,21 @@ public final class TaskStepper {
   }
 
   private static TaskAction exited(ContainerView container) {
-    if (container.exitCode() == 0) {
+    boolean unhealthy = container.health() == Health.UNHEALTHY;
+    if (container.exitCode() == 0 && !unhealthy && !container.stoppedByShutdown()) {
       return TaskAction.Advance.to(TaskState.COMPLETE, "finished");
     }
-    Optional<String> cause =
-        container.health() == Health.UNHEALTHY
-            ? Optional.of("dockerexec: unhealthy container")
-            : container.error();
-    return TaskAction.Advance.failed(
-        "task: non-zero exit ("
-            + container.exitCode()
-            + ")"
-            + cause.map(text -> ": " + text).orElse(""));
+    List<String> reasons = new ArrayList<>();
+    if (container.exitCode() != 0) {
+      reasons.add("task: non-zero exit (" + container.exitCode() + ")");
+    }
+    container.error().ifPresent(reasons::add);
+    if (unhealthy) {
+      reasons.add("dockerexec: unhealthy container");
+      container.failedCheck().ifPresent(reasons::add); // last, as CheckOutput needs it
+    } else if (container.stoppedByShutdown()) {
+      reasons.add("the engine or its machine was shut down");
+    }
+    return TaskAction.Advance.failed(String.join(": ", reasons));
   }
 }

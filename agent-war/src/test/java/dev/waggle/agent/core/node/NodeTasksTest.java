@@ -7,6 +7,7 @@ import static dev.waggle.agent.core.TestTasks.id;
 import static dev.waggle.agent.core.TestTasks.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
@@ -30,6 +31,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeTasksTest {
   private static final ContainerView CREATED = ContainerView.created("c1");
@@ -134,6 +137,58 @@ class NodeTasksTest {
     assertThat(status().message()).contains("preparing");
     assertThat(status().err()).contains("No such image: alpine:latest");
     assertThat(status().containerStatus()).contains(new ContainerStatus("", 0, 0));
+  }
+
+  @Test
+  void a_pull_shows_its_progress_and_its_trouble_until_it_ends() {
+    set(assigned(1, TaskState.RUNNING));
+    finish(new TaskAction.Accept(), StepOutcome.done());
+    TaskStatus before = status();
+    millis += 5_000;
+    var progress = new StepOutcome.Progress("half", Optional.of("stalled"));
+    assertThat(begun(finish(new TaskAction.Prepare(), progress))).isEmpty();
+    assertThat(status()).isEqualTo(before.withMessage("half").withErr("stalled"));
+    assertThat(begun(finish(new TaskAction.Prepare(), StepOutcome.done(CREATED))))
+        .containsExactly(new TaskAction.Start());
+    assertThat(status().err()).isEmpty();
+  }
+
+  @Test
+  void a_container_that_was_pruned_before_its_start_is_created_again() {
+    set(assigned(1, TaskState.RUNNING));
+    finish(new TaskAction.Accept(), StepOutcome.done());
+    finish(new TaskAction.Prepare(), StepOutcome.done(CREATED));
+    assertThat(begun(finish(new TaskAction.Start(), StepOutcome.done())))
+        .containsExactly(new TaskAction.Prepare());
+    assertThat(begun(finish(new TaskAction.Prepare(), StepOutcome.done(CREATED.withId("c2")))))
+        .containsExactly(new TaskAction.Start());
+    assertThat(status().state()).isEqualTo(TaskState.STARTING);
+    assertThat(status().containerStatus()).contains(new ContainerStatus("c2", 0, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"READY, STARTING", "STARTING, FAILED"})
+  void after_a_restart_of_the_node_only_what_cannot_have_run_is_created_again(
+      TaskState kept, TaskState then) {
+    node = new NodeTasks(Optional.empty(), List.of(TestTasks.local(1, TaskState.RUNNING, kept)));
+    node.resume(now());
+    set(assigned(1, TaskState.RUNNING));
+    assertThat(begun(finish(new TaskAction.Await(), StepOutcome.done())))
+        .isEqualTo(then == TaskState.FAILED ? List.of() : List.of(new TaskAction.Prepare()));
+    assertThat(status().state()).isEqualTo(then);
+  }
+
+  @Test
+  void a_container_that_has_run_is_not_created_again() {
+    set(assigned(1, TaskState.RUNNING));
+    finish(new TaskAction.Accept(), StepOutcome.done());
+    finish(new TaskAction.Prepare(), StepOutcome.done(CREATED));
+    finish(
+        new TaskAction.Start(),
+        StepOutcome.done(RUNNING.withHealth(ContainerView.Health.STARTING)));
+    node.seen(id(1), Optional.empty(), now());
+    finish(new TaskAction.Await(), StepOutcome.done());
+    assertThat(status().state()).isEqualTo(TaskState.FAILED);
   }
 
   @Test

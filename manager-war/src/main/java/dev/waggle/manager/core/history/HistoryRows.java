@@ -22,6 +22,7 @@ import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -206,6 +207,7 @@ public final class HistoryRows {
     task.status()
         .err()
         .filter(text -> !text.isEmpty())
+        .map(CheckOutput::without)
         .map(text -> spec.map(known -> TaskErrors.hidden(text, known)).orElse(text))
         .ifPresent(words::add);
     task.status()

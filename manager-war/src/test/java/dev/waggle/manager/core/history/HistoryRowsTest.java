@@ -20,6 +20,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
@@ -128,7 +129,7 @@ class HistoryRowsTest {
                 .status()
                 .withState(TaskState.FAILED)
                 .withMessage("started")
-                .withErr("task: non-zero exit (137)")
+                .withErr(CheckOutput.appended("task: non-zero exit (137)", "the user's text"))
                 .withContainerStatus(new ContainerStatus("c", 1, 137)));
     assertThat(row(log.put(failed)).facts().message())
         .contains("started: task: non-zero exit (137): exit code 137");

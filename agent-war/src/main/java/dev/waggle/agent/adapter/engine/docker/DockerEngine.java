@@ -15,12 +15,14 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.lease.Tenants;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogWish;
@@ -69,7 +71,7 @@ public final class DockerEngine
 
   private final ContainerOwners owners;
   private final ContainerOutputs outputs;
-  private volatile boolean tellsPull;
+  private final EngineShutdown shutdown;
   private volatile Optional<JsonNode> described = Optional.empty();
   private volatile Optional<SocketMounts> sockets = Optional.empty();
   private volatile Optional<TaskNetworks> networks = Optional.empty();
@@ -104,13 +106,16 @@ public final class DockerEngine
     this.quick = clients.connection(Optional.of(QUICK));
     this.questions = new EngineQuestions(quick);
     this.owners = new ContainerOwners(questions);
+    this.shutdown = new EngineShutdown(clients, QUICK);
     this.outputs = new ContainerOutputs(questions, clients.address());
     DockerHttpClient unlimited = clients.connection(Optional.empty());
     this.patient = clients.client(unlimited);
     this.patientRequests = new NetworkRequests(unlimited, clients.mapper());
     this.images =
         new ImagePuller(
-            patient, questions, "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
+            new SharedPulls(unlimited, SharedPulls.MOMENT),
+            questions,
+            "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
   }
 
   /** From now on tasks that mount the engine's socket get this one. */
@@ -165,7 +170,6 @@ public final class DockerEngine
   public EngineFacts describe() {
     JsonNode info = questions.info();
     described = Optional.of(info);
-    tellsPull = EngineAnswers.tellsPull(info.path("ServerVersion").asText(""));
     return EngineAnswers.facts(info);
   }
 
@@ -179,8 +183,8 @@ public final class DockerEngine
   }
 
   @Override
-  public void pull(AssignedTask task) {
-    images.pull(task, new ContainerSpecTranslator(task).image());
+  public void pull(AssignedTask task, Consumer<Progress> progress) {
+    images.pull(task, progress);
   }
 
   @Override
@@ -198,7 +202,8 @@ public final class DockerEngine
     TaskRef ref = TaskRef.of(task);
     Optional<ContainerView> made =
         owners.known(ref).filter(id -> unstarted.remove(ref)).map(ContainerView::created);
-    ContainerView found = made.or(() -> inspect(ref)).orElseThrow(() -> missing(task));
+    ContainerView found =
+        made.or(() -> inspect(ref)).orElseThrow(() -> EngineFailure.missing(noContainer(task)));
     if (found.phase() != Phase.CREATED) {
       return found;
     }
@@ -214,17 +219,24 @@ public final class DockerEngine
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
     } catch (RuntimeException e) {
       EngineFailure refused = EngineAnswers.failure("starting container failed: ", e);
-      return runningAllTheSame(ref, TaskNetworks.judged(task, refused));
+      return runningAllTheSame(task, TaskNetworks.judged(task, refused));
     }
     return inspect(ref).orElseThrow(() -> missing(task));
   }
 
   /** A refused start is final only if nothing runs: else two containers would do one's work. */
-  private ContainerView runningAllTheSame(TaskRef task, EngineFailure refused) {
+  private ContainerView runningAllTheSame(AssignedTask task, EngineFailure refused) {
     if (refused.isTemporary()) {
       throw refused;
     }
-    return inspect(task).filter(view -> view.phase() == Phase.RUNNING).orElseThrow(() -> refused);
+    ContainerView view =
+        inspect(TaskRef.of(task)).orElseThrow(() -> EngineFailure.missing(noContainer(task)));
+    if (view.phase() == Phase.RUNNING) {
+      return view;
+    }
+    boolean beingPruned =
+        view.phase() == Phase.CREATED && refused.text().contains("marked for removal");
+    throw beingPruned ? EngineFailure.unclear(refused.text(), refused) : refused;
   }
 
   @Override
@@ -357,6 +369,7 @@ public final class DockerEngine
 
   @Override
   public void close() throws IOException {
+    images.close();
     quick.close();
     patient.close();
   }
@@ -398,7 +411,7 @@ public final class DockerEngine
       unstarted.add(ref);
       return ContainerView.created(id);
     } catch (NotFoundException e) {
-      throw notFound(translator.image(), e);
+      throw images.explain(task, EngineAnswers.failure("", e));
     } catch (ConflictException e) {
       // The name is taken: by somebody else's container, or by the call before this one, which goes
       // on though nobody waits for it. An engine takes the name first and shows the container last.
@@ -410,14 +423,6 @@ public final class DockerEngine
                       ? EngineAnswers.failure("", e)
                       : EngineFailure.unclear("the engine is still creating the container", e));
     }
-  }
-
-  /** Without an image newer engines' own swarms give the pull's error as the reason. */
-  private EngineFailure notFound(ImageRef image, NotFoundException refused) {
-    return (tellsPull ? images.whyNot(image) : Optional.<String>empty())
-        .filter(why -> !questions.hasImage(image.name()))
-        .map(why -> EngineFailure.fatal(why, refused))
-        .orElseGet(() -> EngineAnswers.failure("", refused));
   }
 
   private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> mounted) {
@@ -434,7 +439,12 @@ public final class DockerEngine
   private Optional<ContainerView> inspect(String id) {
     Optional<JsonNode> shown = questions.container(id);
     networks.ifPresent(own -> shown.ifPresent(own::check));
-    return shown.map(EngineAnswers::view);
+    return shown.map(this::view);
+  }
+
+  private ContainerView view(JsonNode shown) {
+    ContainerView view = EngineAnswers.view(shown);
+    return view.withStoppedByShutdown(view.phase() == Phase.EXITED && shutdown.hasStopped(shown));
   }
 
   /** Only a list that lacks it says that a container is gone. */
@@ -521,8 +531,12 @@ public final class DockerEngine
     }
   }
 
+  /** For a container that may have run: it is not created again. */
   private static EngineFailure missing(AssignedTask task) {
-    return EngineFailure.fatal(
-        "starting container failed: No such container: " + ContainerName.of(task));
+    return EngineFailure.fatal(noContainer(task));
+  }
+
+  private static String noContainer(AssignedTask task) {
+    return "starting container failed: No such container: " + ContainerName.of(task);
   }
 }

@@ -8,7 +8,6 @@ import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.core.task.ContainerView;
-import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
@@ -20,13 +19,13 @@ import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.spec.Resources;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The translation of the engine's responses into the agent's types. */
@@ -39,7 +38,6 @@ final class EngineAnswers {
   /** Containers of this product are not attached to it: its driver here is Docker's own. */
   private static final String OVERLAY = OverlayLabels.DRIVER;
 
-  private static final Pattern VERSION = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
   private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -58,19 +56,16 @@ final class EngineAnswers {
     }
     List<Throwable> causes = causes(thrown);
     String why = causes.get(causes.size() - 1).getMessage();
-    boolean answered = causes.stream().anyMatch(EngineAnswers::isMisread);
-    return answered
-        ? EngineFailure.unclear("the engine's answer cannot be read: " + why, thrown)
-        : EngineFailure.temporary(
-            "the engine does not answer" + (why == null ? "" : ": " + why), thrown);
-  }
-
-  /** All else is silence: no connection, a broken one, the end of our patience. */
-  private static boolean isMisread(Throwable cause) {
-    return cause instanceof JsonProcessingException
-        || cause instanceof IllegalArgumentException
-        || cause instanceof NullPointerException
-        || cause instanceof ClassCastException;
+    if (causes.stream().anyMatch(JsonProcessingException.class::isInstance)) {
+      return EngineFailure.unclear("the engine's answer cannot be read: " + why, thrown);
+    }
+    // A connection fails, or the wait for it is interrupted. All else is a fault of this process.
+    return causes.stream()
+            .anyMatch(
+                cause -> cause instanceof IOException || cause instanceof InterruptedException)
+        ? EngineFailure.temporary(
+            "the engine does not answer" + (why == null ? "" : ": " + why), thrown)
+        : EngineFailure.unclear("internal error on this node: " + thrown, thrown);
   }
 
   private static List<Throwable> causes(Throwable thrown) {
@@ -81,25 +76,6 @@ final class EngineAnswers {
     return causes;
   }
 
-  /**
-   * Whether a swarm of engines of that version says why an image could not be pulled, and not only
-   * that there is none: those from 29.7 on do.
-   */
-  static boolean tellsPull(String version) {
-    return isAtLeast(version, 29, 7);
-  }
-
-  /** False for a version that does not begin with numbers. */
-  private static boolean isAtLeast(String version, int wantedMajor, int wantedMinor) {
-    Matcher numbers = VERSION.matcher(version);
-    if (!numbers.lookingAt()) {
-      return false;
-    }
-    int major = Integer.parseInt(numbers.group(1));
-    return major > wantedMajor
-        || (major == wantedMajor && Integer.parseInt(numbers.group(2)) >= wantedMinor);
-  }
-
   static String id(JsonNode container) {
     return container.path("Id").asText("");
   }
@@ -107,13 +83,19 @@ final class EngineAnswers {
   /** Of a container as the engine shows it alone. */
   static ContainerView view(JsonNode container) {
     JsonNode state = container.path("State");
+    String status = state.path("Status").asText("");
+    boolean prunedUnstarted =
+        status.equals("removing") && ContainerStates.time(state.path("StartedAt")).isEmpty();
+    Phase phase = prunedUnstarted ? Phase.CREATED : phase(status);
     return new ContainerView(
         id(container),
-        phase(state.path("Status").asText("")),
+        phase,
         state.path("Pid").asLong(),
         state.path("ExitCode").asLong(),
-        health(state.path("Health").path("Status").asText("")),
-        text(state, "Error"),
+        ContainerStates.health(container, phase == Phase.EXITED),
+        ContainerStates.failedCheck(container),
+        ContainerStates.error(container),
+        false,
         ports(container.path("NetworkSettings").path("Ports")));
   }
 
@@ -182,15 +164,6 @@ final class EngineAnswers {
   static boolean runsWell(JsonNode listed) {
     return listed.path("State").asText("").equals("running")
         && !listed.path("Status").asText("").contains("(unhealthy)");
-  }
-
-  private static Health health(String status) {
-    return switch (status) {
-      case "starting" -> Health.STARTING;
-      case "healthy" -> Health.HEALTHY;
-      case "unhealthy" -> Health.UNHEALTHY;
-      default -> Health.NONE;
-    };
   }
 
   /**

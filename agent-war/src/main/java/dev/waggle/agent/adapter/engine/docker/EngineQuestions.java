@@ -90,6 +90,10 @@ final class EngineQuestions {
     return list("containers", "/containers/json", "all=true&filters=" + filters);
   }
 
+  Optional<JsonNode> network(String name) {
+    return ask(NETWORKS + "/" + name, "");
+  }
+
   Optional<JsonNode> exec(String id) {
     return ask("/exec/" + id + "/json", "");
   }

@@ -1,159 +1,99 @@
 package dev.waggle.agent.adapter.engine.docker;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
-import com.github.dockerjava.api.command.PullImageCmd;
-import com.github.dockerjava.api.model.AuthConfig;
-import com.github.dockerjava.api.model.PullResponseItem;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
+import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
-import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/**
- * The puller of images. Tasks that want the same one at the same time share a pull, and a pull goes
- * on when a task that waits for it is interrupted. Shared between threads.
- */
-final class ImagePuller {
+/** Decides whether a task's image is pulled, and says why it is missing. Shared between threads. */
+final class ImagePuller implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
+  private static final int MOST_KEPT = 1_000;
 
-  private static final int MOST_TOLD = 1_000;
-  private static final ObjectMapper JSON =
-      new ObjectMapper().configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
+  /** Registries redirect to signed URLs, and engines quote them. */
+  private static final Pattern QUERY = Pattern.compile("(https?://[^\\s\"?]*+\\?)[^\\s\"]*+");
 
-  private final DockerClient client;
+  private final SharedPulls pulls;
   private final EngineQuestions questions;
   private final boolean preferOffline;
-  private final Map<Wanted, CompletableFuture<Optional<String>>> underWay =
-      new ConcurrentHashMap<>();
 
-  private final Map<ImageRef, String> told = new ConcurrentHashMap<>();
-
-  private record Wanted(ImageRef image, Optional<String> auth) {
-    @Override
-    public String toString() {
-      return image.name();
-    }
-  }
+  /** The error of each image's last pull, or none. */
+  private final Map<WantedImage, Optional<String>> errors =
+      Collections.synchronizedMap(
+          new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<WantedImage, Optional<String>> eldest) {
+              return size() > MOST_KEPT;
+            }
+          });
 
   /**
-   * @param client one without a limit on the time between two answers
-   * @param questions for whether an image is there
-   * @param preferOffline whether an image that is there is never asked for again
+   * @param preferOffline whether images are never pulled
    */
-  ImagePuller(DockerClient client, EngineQuestions questions, boolean preferOffline) {
-    this.client = client;
+  ImagePuller(SharedPulls pulls, EngineQuestions questions, boolean preferOffline) {
+    this.pulls = pulls;
     this.questions = questions;
     this.preferOffline = preferOffline;
   }
 
-  /**
-   * Tries to get the newest image. That it could not be got is only logged: whether there is one to
-   * make a container of, the engine says then.
-   */
-  void pull(AssignedTask task, ImageRef image) {
-    if (preferOffline
-        || image.isBareId()
-        || image.hasDigest() && questions.hasImage(image.name())) {
+  /** Tries to get the newest image. A registry's refusal is only noted: the node may have one. */
+  void pull(AssignedTask task, Consumer<Progress> progress) {
+    ImageRef image = new ContainerSpecTranslator(task).image();
+    if (preferOffline || image.isBareId()) {
       return;
     }
-    Wanted wanted = new Wanted(image, task.registryAuth().filter(auth -> !auth.isBlank()));
-    CompletableFuture<Optional<String>> pull = underWay.computeIfAbsent(wanted, this::begin);
+    WantedImage wanted = wanted(task);
+    Optional<String> error =
+        image.hasDigest() && questions.hasImage(image.name())
+            ? Optional.empty()
+            : await(wanted, progress);
+    // Once for each reason: a registry that is away is away for every task.
+    if (!error.equals(errors.put(wanted, error))) {
+      error.ifPresent(
+          why -> LOG.log(Level.INFO, "image {0} could not be pulled: {1}", wanted, why));
+    }
+  }
+
+  /** What the engine's "not found" at a create means, given the pull before it. */
+  EngineFailure explain(AssignedTask task, EngineFailure notFound) {
+    WantedImage wanted = wanted(task);
+    Optional<String> error = errors.get(wanted);
+    if (error == null || questions.hasImage(wanted.name())) {
+      return notFound;
+    }
+    return error
+        .map(why -> EngineFailure.fatal(notFound.text() + ": the pull failed: " + why, notFound))
+        .orElseGet(
+            () -> EngineFailure.unclear("the image was removed after its pull: pulling it again"));
+  }
+
+  @Override
+  public void close() {
+    pulls.close();
+  }
+
+  private Optional<String> await(WantedImage wanted, Consumer<Progress> progress) {
     try {
-      pull.get();
+      return pulls
+          .await(wanted, () -> questions.hasImage(wanted.name()), progress)
+          .map(why -> QUERY.matcher(why).replaceAll("$1…"));
     } catch (InterruptedException e) {
       throw EngineFailure.interrupted(e);
-    } catch (ExecutionException e) {
-      throw new AssertionError("a pull ends with its error as a value", e);
+    } catch (RuntimeException e) {
+      throw EngineAnswers.failure("", e);
     }
   }
 
-  /** Why the image could not be got when it was last tried; empty if it could, or was not tried. */
-  Optional<String> whyNot(ImageRef image) {
-    return Optional.ofNullable(told.get(image));
-  }
-
-  private CompletableFuture<Optional<String>> begin(Wanted wanted) {
-    CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
-    // callers that wait for the pull go on once its outcome is known, not before
-    CompletableFuture<Optional<String>> known =
-        ended.thenApply(
-            error -> {
-              underWay.remove(wanted);
-              tell(wanted.image(), error);
-              return error;
-            });
-    PullImageCmd request = client.pullImageCmd(wanted.image().repository());
-    wanted.image().tag().ifPresent(request::withTag);
-    wanted.auth().flatMap(ImagePuller::authConfig).ifPresent(request::withAuthConfig);
-    request.exec(new Pull(ended));
-    return known;
-  }
-
-  /** Once for each reason: a registry that is away is away for every task. */
-  private void tell(ImageRef image, Optional<String> error) {
-    if (error.isEmpty()) {
-      told.remove(image);
-      return;
-    }
-    if (told.size() >= MOST_TOLD) {
-      told.clear();
-    }
-    if (!error.get().equals(told.put(image, error.get()))) {
-      LOG.log(Level.INFO, "image {0} could not be pulled: {1}", image.name(), error.get());
-    }
-  }
-
-  /** Credentials as clients send them; such that cannot be read count as none. */
-  private static Optional<AuthConfig> authConfig(String base64) {
-    try {
-      byte[] json = Base64.getUrlDecoder().decode(base64.replace('+', '-').replace('/', '_'));
-      return Optional.of(JSON.readValue(json, AuthConfig.class));
-    } catch (IOException | IllegalArgumentException e) {
-      LOG.log(Level.WARNING, "cannot read the registry credentials; pulling without them");
-      return Optional.empty();
-    }
-  }
-
-  private static final class Pull extends ResultCallback.Adapter<PullResponseItem> {
-    private final CompletableFuture<Optional<String>> ended;
-    private volatile @Nullable String error;
-
-    Pull(CompletableFuture<Optional<String>> ended) {
-      this.ended = ended;
-    }
-
-    @Override
-    public void onNext(PullResponseItem item) {
-      if (item.getErrorDetail() != null && item.getErrorDetail().getMessage() != null) {
-        error = item.getErrorDetail().getMessage();
-      }
-    }
-
-    @Override
-    public void onError(Throwable thrown) {
-      ended.complete(
-          Optional.of(
-              thrown instanceof RuntimeException refused
-                  ? EngineAnswers.failure("", refused).text()
-                  : String.valueOf(thrown.getMessage())));
-      // Not to super, which would log a stack trace of what is an everyday answer.
-    }
-
-    @Override
-    public void onComplete() {
-      ended.complete(Optional.ofNullable(error));
-      super.onComplete();
-    }
+  private static WantedImage wanted(AssignedTask task) {
+    return new WantedImage(new ContainerSpecTranslator(task).image().name(), task.registryAuth());
   }
 }

@@ -1,7 +1,5 @@
 package dev.waggle.agent.adapter.engine.docker;
 
-import java.util.Optional;
-
 /**
  * An image as a spec names it.
  *
@@ -13,7 +11,7 @@ record ImageRef(String name) {
   /** As the engine shows it: with {@code :latest} where neither tag nor digest was given. */
   static ImageRef of(String image) {
     ImageRef given = new ImageRef(image);
-    boolean whole = given.isBareId() || given.hasDigest() || given.tag().isPresent();
+    boolean whole = given.isBareId() || given.hasDigest() || given.hasTag();
     return whole ? given : new ImageRef(image + ":latest");
   }
 
@@ -26,15 +24,7 @@ record ImageRef(String name) {
     return name.contains(DIGEST_MARK);
   }
 
-  /** What to ask a registry for; with the digest, if there is one. */
-  String repository() {
-    return hasDigest() || tag().isEmpty() ? name : name.substring(0, name.lastIndexOf(':'));
-  }
-
-  /** The tag; empty if a digest decides. */
-  Optional<String> tag() {
-    int colon = name.lastIndexOf(':');
-    boolean tagged = !hasDigest() && colon > name.lastIndexOf('/');
-    return tagged ? Optional.of(name.substring(colon + 1)) : Optional.empty();
+  private boolean hasTag() {
+    return name.lastIndexOf(':') > name.lastIndexOf('/');
   }
 }

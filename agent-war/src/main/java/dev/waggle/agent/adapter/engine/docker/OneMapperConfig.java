@@ -7,6 +7,7 @@ import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.RemoteApiVersion;
 import com.github.dockerjava.core.SSLConfig;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration whose clients share a mapper. docker-java's own copies one each time it is asked,
@@ -56,9 +57,10 @@ final class OneMapperConfig implements DockerClientConfig {
     return given.getRegistryUrl();
   }
 
+  /** The node has no logins, and docker-java's search for one refuses valid names of images. */
   @Override
-  public AuthConfig effectiveAuthConfig(String imageName) {
-    return given.effectiveAuthConfig(imageName);
+  public @Nullable AuthConfig effectiveAuthConfig(String imageName) {
+    return null;
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.waggle.agent.adapter.engine.host.ProcStat;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.logs.LogWish;
 import dev.waggle.model.id.NodeId;
@@ -119,7 +120,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   @Override
-  public void pull(AssignedTask task) {
+  public void pull(AssignedTask task, Consumer<Progress> progress) {
     // The image is only a label.
   }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** An engine that answers each request as a test says, and remembers what it was asked. */
 final class AnsweringEngine implements DockerHttpClient {
   final List<String> asked = new CopyOnWriteArrayList<>();
+  final List<String> targets = new CopyOnWriteArrayList<>();
   final List<String> bodies = new CopyOnWriteArrayList<>();
   private String refused = "nothing at all";
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
@@ -40,6 +41,7 @@ final class AnsweringEngine implements DockerHttpClient {
   public Response execute(Request request) {
     String asking = request.method() + " " + request.path().replaceFirst("\\?.*", "");
     asked.add(asking);
+    targets.add(request.path());
     byte[] sent = request.bodyBytes();
     if (sent != null) {
       String body = new String(sent, StandardCharsets.UTF_8);

@@ -28,6 +28,7 @@ import dev.waggle.model.task.TaskState;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +106,7 @@ class DockerEngineIT extends EngineContractTest {
     assertThatThrownBy(() -> engine.create(task))
         .isInstanceOfSatisfying(
             EngineFailure.class, failure -> assertThat(failure.isTemporary()).isFalse())
-        .hasMessage("No such image: nosuch:1");
+        .hasMessageStartingWith("No such image: nosuch:1: the pull failed: ");
   }
 
   @Test
@@ -312,7 +313,12 @@ class DockerEngineIT extends EngineContractTest {
   @Test
   void a_watch_tells_when_the_engine_goes_away_and_its_containers_have_ended_then()
       throws IOException, InterruptedException {
-    AssignedTask task = running("sleep 1000");
+    AssignedTask task = running("trap 'exit 0' TERM; touch /tmp/ready; sleep 1000 & wait");
+    AssignedTask done = running("true");
+    assertThat(ended(done).stoppedByShutdown()).isFalse();
+    await()
+        .atMost(BUDGET)
+        .until(() -> Files.exists(Path.of("/proc/" + view(task).pid() + "/root/tmp/ready")));
     CountDownLatch broken = new CountDownLatch(1);
     Engine.Watch watch = engine.watch(TestTasks.NODE, changed -> {}, broken::countDown);
     dockerd.orElseThrow().restart();
@@ -320,7 +326,8 @@ class DockerEngineIT extends EngineContractTest {
     watch.close();
     ContainerView view = ended(task);
     assertThat(view.phase()).isEqualTo(Phase.EXITED);
-    assertThat(view.exitCode()).isNotZero();
+    assertThat(view.exitCode()).isZero();
+    assertThat(view.stoppedByShutdown()).isTrue();
   }
 
   private static final String USES =
@@ -400,11 +407,12 @@ class DockerEngineIT extends EngineContractTest {
           }
 
           @Override
-          public void close() throws IOException {
-            http.close();
+          public void close() {
+            // It stands for all connections of the engine, so it outlives each.
           }
         };
-    try (DockerEngine other = new DockerEngine(real.answeredBy(claiming), FILES);
+    try (http;
+        DockerEngine other = new DockerEngine(real.answeredBy(claiming), FILES);
         DockerClient client = dockerd.orElseThrow().client()) {
       ContainerView ended =
           endedOn(

@@ -197,27 +197,39 @@ class DockerEngineTest {
     assertThat(engine.create(task).id()).isEqualTo("c1");
   }
 
-  /** As the engine's own swarm has it. */
   @ParameterizedTest
   @CsvSource({
-    "20.10.24+dfsg1, No such image: alpine",
-    "28.5.2, No such image: alpine",
-    "29.6.1, No such image: alpine",
-    "29.7.0, unauthorized",
-    "29.10.0-rc.1, unauthorized",
-    "30.0.0, unauthorized"
+    "unauthorized, unauthorized",
+    "Get https://cdn.example/blob?Signature=abc failed, Get https://cdn.example/blob?… failed"
   })
-  void without_an_image_the_reason_is_the_one_of_the_engines_version(
-      String version, String reason) {
+  void without_an_image_the_task_says_why_the_pull_failed(String error, String shown) {
     answering
-        .answers("GET /info", 200, "{\"NCPU\":1,\"ServerVersion\":\"" + version + "\"}")
-        .answers("POST /images/create", 500, "{\"message\":\"unauthorized\"}")
+        .answers("POST /images/create", 500, "{\"message\":\"" + error + "\"}")
         .answers("POST /containers/create", 404, "{\"message\":\"No such image: alpine\"}");
-    engine.describe();
     engine.pull(task);
     assertThatThrownBy(() -> engine.create(task))
         .isInstanceOf(EngineFailure.Fatal.class)
-        .hasMessage(reason);
+        .hasMessage("No such image: alpine: the pull failed: " + shown);
+  }
+
+  @Test
+  void an_image_that_was_pruned_after_its_pull_is_pulled_again() {
+    answering.answers("POST /images/create", 200, "");
+    engine.pull(task);
+    assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
+  }
+
+  @Test
+  void a_start_during_a_prune_waits_for_its_end_and_then_misses_the_container() {
+    answering
+        .answers("POST /containers/create", 201, "{\"Id\":\"c1\"}")
+        .answers("POST /containers/c1/start", 409, "{\"message\":\"is marked for removal\"}");
+    engine.create(task);
+    shows("c1", "removing");
+    assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Unclear.class);
+    answering.answers("GET /containers/c1/json", 404, FAULT);
+    lists();
+    assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Missing.class);
   }
 
   @Test

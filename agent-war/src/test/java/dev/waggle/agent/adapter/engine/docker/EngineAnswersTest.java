@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.core.exception.InvalidRepositoryNameException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.model.spec.PortConfig;
 import java.io.IOException;
@@ -77,6 +78,9 @@ class EngineAnswersTest {
         .hasMessage("the engine's answer cannot be read: odd");
     assertThat(EngineAnswers.failure("", new IllegalArgumentException("port 1-2")))
         .isInstanceOf(EngineFailure.Unclear.class);
+    assertThat(EngineAnswers.failure("", new InvalidRepositoryNameException("odd name")))
+        .isInstanceOf(EngineFailure.Unclear.class)
+        .hasMessageStartingWith("internal error on this node: ");
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.waggle.agent.adapter.engine.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,29 +8,42 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.AuthConfig;
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
+import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.PrivateRegistry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Images that only those get who have the credentials, as a node pulls them for a task. */
 class PrivateRegistryIT {
   private static final Duration BUDGET = Duration.ofSeconds(120);
   private static final int PORT = 5000;
-  private static final String REPOSITORY = "127.0.0.1:" + PORT + "/tools/shell";
+  private static final String REPOSITORY = "127.0.0.1:" + PORT + "/my__tools/panel--shell";
   private static final String IMAGE = REPOSITORY + ":1";
 
   private static Optional<LocalDockerd> dockerd = Optional.empty();
@@ -52,22 +66,36 @@ class PrivateRegistryIT {
         Optional.of(
             PrivateRegistry.start(
                 started.directory().resolve("registry"), PORT, started.intoItsNetwork()));
-    AuthConfig user =
-        new AuthConfig()
-            .withUsername(PrivateRegistry.USER)
-            .withPassword(PrivateRegistry.PASSWORD)
-            .withRegistryAddress(running.get().name());
     try (DockerClient client = started.client()) {
       client.tagImageCmd(LocalDockerd.IMAGE, REPOSITORY, "1").exec();
-      await()
-          .atMost(BUDGET)
-          .ignoreExceptions()
-          .until(
-              () ->
-                  client.pushImageCmd(IMAGE).withAuthConfig(user).start().awaitCompletion()
-                      != null);
+      await().atMost(BUDGET).until(() -> push(IMAGE));
       digest = client.inspectImageCmd(IMAGE).exec().getRepoDigests().get(0);
     }
+  }
+
+  private static boolean push(String image) throws IOException {
+    try (DockerHttpClient http = clients().connection(Optional.empty());
+        Response response =
+            http.execute(
+                Request.builder()
+                    .method(Request.Method.POST)
+                    .path("/images/" + image + "/push")
+                    .putHeader("X-Registry-Auth", credentials().orElseThrow())
+                    .build())) {
+      return new String(response.getBody().readAllBytes(), UTF_8).contains("digest: sha256:");
+    }
+  }
+
+  private static EngineClients clients() {
+    return EngineClients.of(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory());
+  }
+
+  private static void inItsNetwork(String script) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(dockerd.orElseThrow().intoItsNetwork());
+    command.addAll(List.of("sh", "-ec", script, dockerd.orElseThrow().directory().toString()));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
   }
 
   @AfterAll
@@ -122,13 +150,14 @@ class PrivateRegistryIT {
     assertThat(engine.start(task).phase()).isEqualTo(Phase.RUNNING);
   }
 
-  private void assertMissing(String image, Optional<String> credentials) {
+  private void assertMissing(String image, Optional<String> credentials, String reason) {
     AssignedTask task = task(image, credentials);
     engine.pull(task);
     assertThatThrownBy(() -> engine.create(task))
         .isInstanceOfSatisfying(
             EngineFailure.class, failure -> assertThat(failure.isTemporary()).isFalse())
-        .hasMessage("No such image: " + image);
+        .hasMessageStartingWith("No such image: " + image + ": the pull failed: ")
+        .hasMessageContaining(reason);
   }
 
   @Test
@@ -136,11 +165,60 @@ class PrivateRegistryIT {
     assertRuns(IMAGE, credentials());
   }
 
+  /** As docker-py sends them from a credential helper, and as scripts write them. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"Username\":\"%s\",\"Password\":\"%s\",\"ServerAddress\":\"127.0.0.1:5000\"}",
+        "{\"username\":\"%s\",\"password\":\"%s\"}"
+      })
+  void so_do_credentials_in_other_forms(String form) {
+    byte[] json = form.formatted(PrivateRegistry.USER, PrivateRegistry.PASSWORD).getBytes(UTF_8);
+    assertRuns(IMAGE, Optional.of(Base64.getUrlEncoder().encodeToString(json)));
+  }
+
+  /** The connection that carries the layer goes dead for good, as behind a broken proxy. */
+  @Test
+  @Timeout(300)
+  void a_pull_that_stalls_in_a_layer_succeeds_at_the_next_attempt() throws Exception {
+    String large = REPOSITORY + ":large";
+    inItsNetwork(
+        "cd $0; head -c 3000000 /dev/urandom >blob; tar -c blob | docker -H unix://$0/docker.sock import - "
+            + large);
+    assertThat(push(large)).isTrue();
+    inItsNetwork(
+        """
+        docker -H unix://$0/docker.sock rmi %s
+        nft 'add table ip stall; add chain ip stall pick
+          add rule ip stall pick tcp sport %d quota over 1 mbytes ct mark set 1
+          add chain ip stall out { type filter hook output priority 0; }
+          add rule ip stall out jump pick; add rule ip stall out ct mark 1 drop'
+        """
+            .formatted(large, PORT));
+    BlockingQueue<Progress> reports = new LinkedBlockingQueue<>();
+    try (DockerHttpClient http = clients().connection(Optional.empty());
+        SharedPulls pulls = new SharedPulls(http, Duration.ofMillis(300))) {
+      var pull =
+          new FutureTask<>(
+              () -> pulls.await(new WantedImage(large, credentials()), () -> false, reports::add));
+      new Thread(pull).start();
+      Progress report = reports.take();
+      while (report.trouble().isEmpty() || !report.message().contains("0 of 1 layers")) {
+        report = reports.take();
+      }
+      inItsNetwork("nft flush chain ip stall pick");
+      assertThat(pull.get()).isEmpty();
+      assertThat(new EngineQuestions(http).hasImage(large)).isTrue();
+    } finally {
+      inItsNetwork("nft delete table ip stall");
+    }
+  }
+
   @Test
   void without_credentials_or_with_wrong_ones_there_is_no_image() {
-    assertMissing(IMAGE, Optional.empty());
-    assertMissing(IMAGE, Optional.of(running.orElseThrow().credentials("wrong")));
-    assertMissing(IMAGE, Optional.of("not base64 of anything"));
+    assertMissing(IMAGE, Optional.empty(), "no basic auth credentials");
+    assertMissing(IMAGE, Optional.of(running.orElseThrow().credentials("wrong")), "unauthorized");
+    assertMissing(IMAGE, Optional.of("not base64 of anything!"), "no basic auth credentials");
   }
 
   @Test
@@ -152,7 +230,7 @@ class PrivateRegistryIT {
 
   @Test
   void a_digest_that_the_registry_does_not_have_is_no_image() {
-    assertMissing(REPOSITORY + "@sha256:" + "0".repeat(64), credentials());
+    assertMissing(REPOSITORY + "@sha256:" + "0".repeat(64), credentials(), "manifest unknown");
   }
 
   @Test
@@ -162,6 +240,7 @@ class PrivateRegistryIT {
     try {
       assertRuns(IMAGE, credentials());
       assertRuns(IMAGE, Optional.empty());
+      assertMissing(REPOSITORY + ":2", credentials(), "connection refused");
     } finally {
       running.orElseThrow().launch();
     }

@@ -1,0 +1,82 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.core.task.ContainerView.Health;
+import dev.waggle.model.task.CheckOutput;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads from an inspect response how healthy a container is, and why it has exited. */
+final class ContainerStates {
+  private static final int DEFAULT_RETRIES = 3;
+  private static final int LONGEST_OUTPUT = 300;
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** Also the sequences that colour a terminal. An error is one line. */
+  private static final Pattern BLANK = Pattern.compile("(?:\\e\\[[0-9;]*m|[\\s\\p{C}\\p{Z}])++");
+
+  private ContainerStates() {}
+
+  /** An engine calls every exited container unhealthy that has a health check. */
+  static Health health(JsonNode container, boolean exited) {
+    JsonNode health = container.at("/State/Health");
+    int retries = container.at("/Config/Healthcheck/Retries").asInt();
+    boolean failing =
+        health.path("FailingStreak").asInt() >= (retries > 0 ? retries : DEFAULT_RETRIES);
+    return switch (health.path("Status").asText("")) {
+      case "starting" -> Health.STARTING;
+      case "healthy" -> Health.HEALTHY;
+      case "unhealthy" -> !exited || failing ? Health.UNHEALTHY : Health.STARTING;
+      default -> Health.NONE;
+    };
+  }
+
+  /** The last failed health check. Not its command, which may hold a password. */
+  static Optional<String> failedCheck(JsonNode container) {
+    Optional<JsonNode> last = Optional.empty();
+    for (JsonNode check : container.at("/State/Health/Log")) {
+      last = check.path("ExitCode").asInt() == 0 ? last : Optional.of(check);
+    }
+    return last.map(
+        check -> {
+          int code = check.path("ExitCode").asInt();
+          return CheckOutput.appended(
+              code < 0 ? "the health check did not finish" : "the health check exited with " + code,
+              end(check.path("Output").asText("")));
+        });
+  }
+
+  /** Programs print the reason last. */
+  private static String end(String output) {
+    String line = BLANK.matcher(output).replaceAll(" ").strip();
+    return line.codePointCount(0, line.length()) <= LONGEST_OUTPUT
+        ? line
+        : "…" + line.substring(line.offsetByCodePoints(line.length(), -LONGEST_OUTPUT));
+  }
+
+  /** The engine's own error, or the lack of memory that made the kernel kill a process. */
+  static Optional<String> error(JsonNode container) {
+    String error = container.at("/State/Error").asText("");
+    if (!error.isEmpty() || !container.at("/State/OOMKilled").asBoolean()) {
+      return Optional.of(error).filter(text -> !text.isEmpty());
+    }
+    long limit = container.at("/HostConfig/Memory").asLong();
+    return Optional.of(
+        limit > 0
+            ? "out of memory: the memory limit is " + limit / MEBIBYTE + " MiB"
+            : "out of memory: the task has no memory limit, and the node's memory ran out");
+  }
+
+  /** Empty for what is no time, and for Go's zero time, which means never. */
+  static Optional<Instant> time(JsonNode field) {
+    try {
+      return Optional.of(OffsetDateTime.parse(field.asText("")).toInstant())
+          .filter(time -> time.isAfter(Instant.EPOCH));
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
+  }
+}

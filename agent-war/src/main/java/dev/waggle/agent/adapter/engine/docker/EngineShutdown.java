@@ -1,0 +1,74 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.transport.DockerHttpClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Tells whether a container was stopped by its engine's shutdown. The engine keeps no record of
+ * that, and the node may have been down, too. So the evidence is that the container exited before
+ * the running engine started.
+ */
+final class EngineShutdown {
+  /** A clean exit, SIGKILL, SIGTERM, and what the engine writes after a power cut. */
+  private static final Set<Integer> EXIT_CODES = Set.of(0, 137, 143, 255);
+
+  private final EngineClients clients;
+  private final Duration timeout;
+
+  EngineShutdown(EngineClients clients, Duration timeout) {
+    this.clients = clients;
+    this.timeout = timeout;
+  }
+
+  /**
+   * Throws a temporary failure while the engine shuts down.
+   *
+   * @param container the inspect response of one that has exited
+   */
+  boolean hasStopped(JsonNode container) {
+    Optional<Instant> finished = ContainerStates.time(container.at("/State/FinishedAt"));
+    if (finished.isEmpty() || !EXIT_CODES.contains(container.at("/State/ExitCode").asInt())) {
+      return false;
+    }
+    // An engine that shuts down still answers on old connections, but takes no new one.
+    try (DockerHttpClient fresh = clients.connection(Optional.of(timeout))) {
+      EngineQuestions questions = new EngineQuestions(fresh);
+      return startOfEngine(questions).filter(finished.get()::isBefore).isPresent()
+          && !questions.info().path("LiveRestoreEnabled").asBoolean();
+    } catch (IOException e) {
+      throw EngineAnswers.failure("", new UncheckedIOException(e));
+    }
+  }
+
+  /**
+   * Each start creates the default bridge network again, if there is one, and the socket, unless
+   * systemd holds it. A time in the future is from before the clock was set back.
+   */
+  private Optional<Instant> startOfEngine(EngineQuestions questions) {
+    Optional<Instant> bridge =
+        questions.network("bridge").flatMap(shown -> ContainerStates.time(shown.path("Created")));
+    return Stream.concat(bridge.stream(), socketTime().stream())
+        .filter(Instant.now()::isAfter)
+        .max(Comparator.naturalOrder());
+  }
+
+  private Optional<Instant> socketTime() {
+    try {
+      return "unix".equals(clients.address().getScheme())
+          ? Optional.of(Files.getLastModifiedTime(Path.of(clients.address().getPath())).toInstant())
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.waggle.agent.adapter.engine.docker.pull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The progress of one pull, from the lines of the engine's stream. Shared between threads. */
+final class Layers {
+  private static final long MEGABYTE = 1_000_000;
+  private static final String DOWNLOADING = "Downloading";
+  private static final Set<String> DONE = Set.of("Pull complete", "Already exists");
+
+  private final Map<String, Layer> layers = new HashMap<>();
+
+  /**
+   * @param current the bytes or seconds of its present step
+   */
+  private record Layer(String status, long current, long downloaded) {
+    boolean isDone() {
+      return DONE.contains(status);
+    }
+  }
+
+  /** Returns whether the line shows progress. The containerd store repeats its lines in a stall. */
+  synchronized boolean take(JsonNode line) {
+    String id = line.path("id").asText("");
+    String status = line.path("status").asText("");
+    if (id.isEmpty() || status.startsWith("Pulling from")) {
+      return true;
+    }
+    long current = line.at("/progressDetail/current").asLong();
+    Layer before = layers.get(id);
+    long kept = before == null ? 0 : before.downloaded();
+    Layer now = new Layer(status, current, status.equals(DOWNLOADING) ? current : kept);
+    layers.put(id, now);
+    return !now.equals(before);
+  }
+
+  /** The ids of the layers that the node still lacks. */
+  synchronized Set<String> missing() {
+    return layers.keySet().stream()
+        .filter(id -> !layers.get(id).isDone())
+        .collect(Collectors.toSet());
+  }
+
+  /** For a task's message. The size of a layer is unknown until its download begins. */
+  synchronized String summary() {
+    if (layers.isEmpty()) {
+      return "pulling the image: waiting for the registry";
+    }
+    return "pulling the image: %s of %s layers complete, %s MB downloaded"
+        .formatted(
+            layers.values().stream().filter(Layer::isDone).count(),
+            layers.size(),
+            layers.values().stream().mapToLong(Layer::downloaded).sum() / MEGABYTE);
+  }
+}

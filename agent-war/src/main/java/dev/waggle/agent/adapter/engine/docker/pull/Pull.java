@@ -1,0 +1,108 @@
+package dev.waggle.agent.adapter.engine.docker.pull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
+import dev.waggle.node.Threads;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * One pull request, on a thread of its own. It does not use docker-java's command, which refuses
+ * some valid names and drops or adds fields of the credentials.
+ */
+final class Pull {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Layers layers = new Layers();
+  private final CompletableFuture<Optional<String>> error = new CompletableFuture<>();
+  private final Thread thread;
+  private final LongSupplier nanos;
+  private volatile long progressNanos;
+
+  Pull(DockerHttpClient http, WantedImage wanted, LongSupplier nanos) {
+    this.nanos = nanos;
+    progressNanos = nanos.getAsLong();
+    thread = Threads.daemon("waggle-pull", () -> run(http, wanted));
+  }
+
+  Pull start() {
+    thread.start();
+    return this;
+  }
+
+  Layers layers() {
+    return layers;
+  }
+
+  /** The engine's error, or none. Completes exceptionally if the connection fails. */
+  CompletableFuture<Optional<String>> error() {
+    return error;
+  }
+
+  /** The time since the last progress. */
+  Duration silence() {
+    return Duration.ofNanos(nanos.getAsLong() - progressNanos);
+  }
+
+  /** The interrupt closes the connection, and the engine then cancels the pull. */
+  void cancel() {
+    if (error.cancel(false)) {
+      thread.interrupt();
+    }
+  }
+
+  private void run(DockerHttpClient http, WantedImage wanted) {
+    Request.Builder request =
+        Request.builder()
+            .method(Request.Method.POST)
+            .path(
+                "/images/create?fromImage="
+                    + URLEncoder.encode(wanted.name(), StandardCharsets.UTF_8));
+    wanted.header().ifPresent(header -> request.putHeader("X-Registry-Auth", header));
+    try (Response response = http.execute(request.build())) {
+      InputStream body = response.getBody();
+      error.complete(response.getStatusCode() < 300 ? follow(body) : Optional.of(refusal(body)));
+    } catch (IOException e) {
+      error.completeExceptionally(new UncheckedIOException(e));
+    } catch (RuntimeException | Error e) {
+      error.completeExceptionally(e);
+    }
+  }
+
+  private Optional<String> follow(InputStream body) throws IOException {
+    Optional<String> failed = Optional.empty();
+    MappingIterator<JsonNode> lines = JSON.readerFor(JsonNode.class).readValues(body);
+    while (lines.hasNextValue()) {
+      JsonNode line = lines.nextValue();
+      if (line.has("errorDetail")) {
+        failed = Optional.of(line.at("/errorDetail/message").asText("no reason given"));
+      } else {
+        take(line);
+      }
+    }
+    return failed;
+  }
+
+  private void take(JsonNode line) {
+    long now = nanos.getAsLong();
+    if (layers.take(line)) {
+      progressNanos = now;
+    }
+  }
+
+  private static String refusal(InputStream body) throws IOException {
+    String text = new String(body.readAllBytes(), StandardCharsets.UTF_8).strip();
+    return text.startsWith("{") ? JSON.readTree(text).path("message").asText(text) : text;
+  }
+}

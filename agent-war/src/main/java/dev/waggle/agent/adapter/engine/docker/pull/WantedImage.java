@@ -1,0 +1,36 @@
+package dev.waggle.agent.adapter.engine.docker.pull;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * An image and the credentials to pull it with.
+ *
+ * @param name with a tag or a digest: else the engine would pull all tags
+ * @param credentials as the client sent them
+ */
+public record WantedImage(String name, Optional<String> credentials) {
+  private static final Logger LOG = System.getLogger(WantedImage.class.getName());
+
+  /** The same bytes, in the one form of Base64 that every engine reads. */
+  Optional<String> header() {
+    try {
+      return credentials
+          .map(sent -> sent.strip().replace('+', '-').replace('/', '_'))
+          .filter(sent -> !sent.isEmpty())
+          .map(Base64.getUrlDecoder()::decode)
+          .map(Base64.getUrlEncoder()::encodeToString);
+    } catch (IllegalArgumentException e) {
+      LOG.log(Level.WARNING, "the credentials for {0} are not Base64: pulling without them", name);
+      return Optional.empty();
+    }
+  }
+
+  /** Without the credentials. */
+  @Override
+  public String toString() {
+    return name;
+  }
+}
