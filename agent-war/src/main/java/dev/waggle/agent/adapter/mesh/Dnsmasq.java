@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
+import dev.waggle.node.Confinement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -91,9 +92,20 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     quiet.addAll(command);
     if (!Programs.run(quiet, "").isWell()) {
       command.set(0, "dnsmasq");
-      Programs.run(command, "").orThrow(); // to hear why
+      Programs.Ended loud = Programs.run(command, ""); // to hear why
+      if (!loud.isWell()) {
+        throw new NetworkFailure(whyNot(loud, HostNeeds.CONFINEMENT));
+      }
     }
     return find(pidFile).orElseThrow(() -> new NetworkFailure("dnsmasq exited immediately"));
+  }
+
+  static String whyNot(Programs.Ended failed, Confinement confinement) {
+    return confinement
+        .ofDnsmasq()
+        .filter(any -> failed.err().contains("Permission denied"))
+        .map(cause -> cause + ": " + Confinement.ALLOW_DNSMASQ)
+        .orElseGet(failed::complaint);
   }
 
   /** A number may be another program's by now: the command line tells. */

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.SampleRules;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
+import dev.waggle.node.Confinement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ import java.util.stream.Collectors;
  * What a host must have for the mesh. It is tried in a network namespace that ends with the trial.
  */
 final class HostNeeds {
+  static final Confinement CONFINEMENT =
+      new Confinement(file -> HostFiles.read(Path.of("/", file)));
+
   private static final int NET_ADMIN = 12;
   private static final int SYS_ADMIN = 21;
 
@@ -50,12 +54,17 @@ final class HostNeeds {
                                 + "): modprobe vxlan"))
         .or(
             () ->
-                refusal("nft", "-f -", SampleRules.script())
-                    .map(
-                        why ->
-                            "overlay networks need the kernel's nftables modules ("
-                                + why
-                                + "): modprobe nf_tables"));
+                refusal("nft", "-f -", SampleRules.script()).map(why -> noRules(why, CONFINEMENT)));
+  }
+
+  static String noRules(String why, Confinement confinement) {
+    return confinement
+        .ofRules(why)
+        .map(cause -> "no overlay networks: " + cause)
+        .orElse(
+            "overlay networks need the kernel's nftables modules ("
+                + why
+                + "): modprobe nf_tables");
   }
 
   static Optional<String> lack(boolean privileged, Predicate<String> installed) {

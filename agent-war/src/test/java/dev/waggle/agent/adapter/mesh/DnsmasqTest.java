@@ -2,6 +2,8 @@ package dev.waggle.agent.adapter.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.agent.os.Programs;
+import dev.waggle.node.Confinement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,5 +27,17 @@ class DnsmasqTest {
 
     Files.writeString(open, "pos:\t0\ninotify wd:1 ino:21e973 sdev:fe00000 mask:288\n");
     assertThat(Dnsmasq.lacksWatch(process, Duration.ZERO)).isFalse();
+  }
+
+  @Test
+  void a_start_that_apparmor_forbids_says_what_to_type() {
+    Programs.Ended denied =
+        new Programs.Ended("dnsmasq", 3, "", "failed to open pidfile a.pid: Permission denied");
+    Programs.Ended taken = new Programs.Ended("dnsmasq", 2, "", "Address already in use");
+    Confinement enforced = new Confinement(file -> "dnsmasq (enforce)\n");
+
+    assertThat(Dnsmasq.whyNot(denied, enforced)).contains("AppArmor", "local/usr.sbin.dnsmasq");
+    assertThat(Dnsmasq.whyNot(taken, enforced)).isEqualTo(taken.complaint());
+    assertThat(Dnsmasq.whyNot(denied, new Confinement(file -> ""))).isEqualTo(denied.complaint());
   }
 }

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.node.Confinement;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -18,5 +19,18 @@ class HostNeedsTest {
     assertThat(HostNeeds.lack(false, program -> false).orElseThrow())
         .contains("root", "--networks local", "mode=host")
         .doesNotContain("apt-get");
+  }
+
+  @Test
+  void an_unprivileged_container_is_not_sent_to_load_a_module() {
+    String denied = "Error: Could not process rule: Operation not permitted";
+    Confinement container = new Confinement(file -> "         0     100000      65536\n");
+    Confinement machine = new Confinement(file -> "         0          0 4294967295\n");
+
+    assertThat(HostNeeds.noRules(denied, container))
+        .contains("LXC", "VM", "--networks local")
+        .doesNotContain("modprobe");
+    assertThat(HostNeeds.noRules("Error: No such file", container)).contains("modprobe nf_tables");
+    assertThat(HostNeeds.noRules(denied, machine)).contains("modprobe nf_tables");
   }
 }
