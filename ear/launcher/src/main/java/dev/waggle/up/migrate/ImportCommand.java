@@ -86,7 +86,10 @@ public final class ImportCommand {
     List<Step> steps = planner.steps(importer.here());
     report.steps(steps);
     report.line("");
-    if (steps.stream().flatMap(step -> step.notes().stream()).anyMatch(n -> n.startsWith(" "))) {
+    List<String> credentials = ServiceNotes.onCredentials(steps);
+    credentials.forEach(report::line);
+    if (!credentials.isEmpty()
+        || steps.stream().flatMap(step -> step.notes().stream()).anyMatch(n -> n.startsWith(" "))) {
       report.line(
           "The docker lines are for this swarm: export DOCKER_HOST="
               + Text.quoted(UNIX + value("socket")));

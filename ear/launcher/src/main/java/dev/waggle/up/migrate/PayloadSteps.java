@@ -1,11 +1,8 @@
 package dev.waggle.up.migrate;
 
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.FileTarget;
-import dev.waggle.model.spec.SecretReference;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
@@ -14,13 +11,17 @@ import dev.waggle.up.migrate.Step.Action;
 import dev.waggle.up.migrate.Step.Kind;
 import dev.waggle.up.migrate.Step.Write;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The configs, which are copied, and the secrets, whose content no API returns. */
 final class PayloadSteps {
+  private static final int MACHINES_OFFERED = 2;
+
   private PayloadSteps() {}
 
   static List<Step> of(Inventory docker, Inventory here) {
@@ -73,32 +74,44 @@ final class PayloadSteps {
         .toList();
   }
 
+  /** One line for each of a few machines, because the first may be out of reach. */
   private static List<String> fetch(Secret secret, Inventory docker) {
-    for (Service service : docker.services()) {
-      Optional<Inventory.Placed> task =
-          docker.tasksOf(service).stream().filter(Inventory.Placed::running).findFirst();
-      for (SecretReference used : References.container(service.spec()).secretsOrEmpty()) {
-        if (task.isPresent() && used.secretId().equals(Optional.of(secret.key()))) {
-          return fetch(secret.spec(), used.file().flatMap(FileTarget::name).orElse(""), task.get());
-        }
-      }
+    Map<String, Inventory.Placed> byHost = new LinkedHashMap<>();
+    docker.services().stream()
+        .filter(
+            service ->
+                References.container(service.spec()).secretsOrEmpty().stream()
+                    .anyMatch(used -> used.secretId().equals(Optional.of(secret.key()))))
+        .flatMap(service -> docker.tasksOf(service).stream())
+        .filter(Inventory.Placed::running)
+        .forEach(task -> byHost.putIfAbsent(task.hostname(), task));
+    if (byHost.isEmpty()) {
+      return List.of("No running task has it. Use your own copy.");
     }
-    return List.of("No running task has it. Use your own copy.");
-  }
-
-  private static List<String> fetch(SecretSpec spec, String target, Inventory.Placed task) {
     List<String> notes = new ArrayList<>();
-    if (spec.templating().isPresent()) {
+    if (secret.spec().templating().isPresent()) {
       notes.add("It is a template. A task has only the result.");
     }
-    notes.add("If you have no copy, run on " + task.hostname() + ":");
-    notes.add(
-        "  docker exec -u 0 %s cat %s > %3$s || rm %3$s"
-            .formatted(
-                Text.quoted(task.container()),
-                Text.quoted(target.startsWith("/") ? target : "/run/secrets/" + target),
-                file(spec.nameOrEmpty())));
+    String lead = "If you have no copy, run as root on ";
+    for (Inventory.Placed task : byHost.values().stream().limit(MACHINES_OFFERED).toList()) {
+      notes.add(lead + task.hostname() + ":");
+      notes.add(fetch(secret, task));
+      lead = "Or on ";
+    }
     return notes;
+  }
+
+  /**
+   * From the file that the engine mounts into the task. The image may have no {@code cat}, {@code
+   * docker cp} gets an empty file, and below {@code /proc/PID/root} a link such as {@code /var/run}
+   * leads to the host's files. If the source is missing, {@code install} writes nothing.
+   */
+  private static String fetch(Secret secret, Inventory.Placed task) {
+    return "  install -m 600 \"$(dirname \"$(docker inspect -f '{{.HostnamePath}}' %s)\")\"/mounts/secrets/%s %s"
+        .formatted(
+            Text.quoted(task.container()),
+            Text.quoted(secret.key()),
+            file(secret.spec().nameOrEmpty()));
   }
 
   private static String file(String name) {

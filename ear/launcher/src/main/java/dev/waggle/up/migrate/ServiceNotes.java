@@ -5,6 +5,7 @@ import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The ways in which a copy of a service is not what ran in Docker. */
 final class ServiceNotes {
@@ -43,15 +45,29 @@ final class ServiceNotes {
     if (!unknown.isEmpty()) {
       notes.add("These fields are stored, but have no effect: " + String.join(", ", unknown) + ".");
     }
-    ImageReference.repository(References.container(old.spec()).imageOrEmpty())
-        .filter(repository -> !repository.startsWith("docker.io/library/"))
-        .ifPresent(
-            repository -> {
-              notes.add(
-                  "No API returns registry credentials. If its image needs them, log in and run:");
-              notes.add("  docker service update --detach --with-registry-auth " + old.name());
-            });
     return notes;
+  }
+
+  /** One note for all services that a plan creates: under each, it would bury the other notes. */
+  static List<String> onCredentials(List<Step> steps) {
+    String names =
+        steps.stream()
+            .filter(step -> step.service().filter(ServiceNotes::mayBePrivate).isPresent())
+            .map(step -> Text.quoted(step.subject().name()))
+            .collect(Collectors.joining(" "));
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            "No API returns registry credentials. If images need them, log in and run after --apply:",
+            "  for s in "
+                + names
+                + "; do docker service update --detach --with-registry-auth \"$s\"; done");
+  }
+
+  private static boolean mayBePrivate(ServiceSpec spec) {
+    return ImageReference.repository(References.container(spec).imageOrEmpty())
+        .filter(repository -> !repository.startsWith("docker.io/library/"))
+        .isPresent();
   }
 
   /** A newer Docker has fields that this version does not know, at any depth. */

@@ -126,10 +126,40 @@ class ImportPlanTest {
     assertThat(start(List.of(paused), "shop_db").action()).isEqualTo(Action.WAITS);
   }
 
-  /** {@code docker exec} prints some errors to stdout, where they would become the secret. */
   @Test
-  void a_failed_copy_of_a_secret_leaves_no_file() {
-    assertThat(said(PayloadSteps.toFetch(docker).get(0))).endsWith("|| rm token.secret");
+  void a_secret_is_copied_without_a_program_of_the_image_and_a_failure_costs_no_copy(
+      @TempDir Path dir) throws Exception {
+    Path mounted = Files.createDirectories(dir.resolve("data root/mounts/secrets"));
+    Files.writeString(mounted.resolve(docker.secrets().get(0).key()), "s3\0cret");
+    String line =
+        PayloadSteps.toFetch(docker).get(0).notes().stream()
+            .filter(note -> note.startsWith(" "))
+            .findFirst()
+            .orElseThrow();
+    String engine = "docker() { [ $1 = inspect ] && echo \"$PWD/data root/hostname\"; };";
+
+    assertThat(typed(dir, "docker() { false; };" + line)).isNotZero();
+    assertThat(dir.resolve("token.secret")).doesNotExist();
+    assertThat(typed(dir, engine + line)).isZero();
+    assertThat(typed(dir, "docker() { false; };" + line)).isNotZero();
+    assertThat(dir.resolve("token.secret")).hasContent("s3\0cret");
+  }
+
+  private static int typed(Path directory, String line) throws Exception {
+    return new ProcessBuilder("sh", "-c", line).directory(directory.toFile()).start().waitFor();
+  }
+
+  @Test
+  void registry_credentials_are_mentioned_once_for_all_services() throws Exception {
+    docker = edited("\"Image\":\"busybox", "\"Image\":\"team/busybox");
+
+    assertThat(plan()).noneMatch(step -> said(step).contains("registry"));
+    assertThat(ServiceNotes.onCredentials(plan()))
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains(" private", " shop_db", "--with-registry-auth");
+    assertThat(ServiceNotes.onCredentials(List.of())).isEmpty();
   }
 
   @ParameterizedTest
@@ -207,7 +237,6 @@ class ImportPlanTest {
       delimiter = '|',
       textBlock =
           """
-          "Image"|"Image"|private|--with-registry-auth private
           "Image"|"Image"|idle|only in tasks
           "Image"|"Image"|pinned|Change its stack file
           "Image"|"Image"|settings|--dispatcher-heartbeat 20000ms
@@ -239,7 +268,7 @@ class ImportPlanTest {
             "  docker secret create -l 'owner=Zoë'\\''s team' --template-driver golang token token.secret");
     assertThat(row(step(plan(without), "shop_db"))).endsWith("for secret token");
     assertThat(said(PayloadSteps.toFetch(docker).get(0)))
-        .contains("on host1", "docker exec -u 0 shop_db.1.", "cat /run/secrets/key > token.secret");
+        .contains("on host1", " shop_db.1.", " token.secret");
     assertThat(Text.quoted("a\n'$(b)\u001b")).isEqualTo("$'a\\u000a\\'$(b)\\u001b'");
   }
 
