@@ -9,6 +9,7 @@ import dev.waggle.agent.core.network.Shop;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +64,22 @@ class KernelHostsIT {
 
     world.sh("host1", "iptables -F DOCKER-USER; iptables -A DOCKER-USER" + STRANGER);
     onlyTheStrangerIsKeptOut();
+  }
+
+  @Test
+  void the_manuals_nftables_recipe_closes_a_port_without_docker_user() throws IOException {
+    String page = Files.readString(Path.of("../docs/networking.md"));
+    String recipe = page.substring(page.indexOf("nft -f - <<")).split("\n\n")[0];
+    portAnswers("host9", 1);
+
+    world.sh(
+        "host1",
+        recipe.replace("\n    ", "\n").replace("5432", "8080").replace("192.0.2.9", "10.71.0.3"));
+    look(1);
+
+    assertThat(world.peer("host9", "ask 10.71.0.1 8080")).isEqualTo("silence");
+    portAnswers("host3", 1);
+    portAnswers("host9", 3);
   }
 
   @ParameterizedTest

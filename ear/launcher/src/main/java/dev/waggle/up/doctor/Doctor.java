@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * {@code waggle doctor}: checks this machine, its node and the way to the other nodes. It changes
  * nothing, and needs no running node.
  *
- * <p>Arguments: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, and the options of the node that
- * are given, as {@code name=value}. Exit status 1 if a check has failed.
+ * <p>Arguments: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, {@code payara=MAJOR} of the build,
+ * {@code typed=} the name of the command, and the options of the node that are given, as {@code
+ * name=value}. Exit status 1 if a check has failed.
  */
 public final class Doctor {
   private static final int AT_ONCE = 64;
@@ -37,10 +38,17 @@ public final class Doctor {
     KnownSwarm swarm = KnownSwarm.read(data);
     RunningNode node = new RunningNode(options);
     List<Finding> findings = new ArrayList<>();
-    findings.add(Software.java(Runtime.version().feature(), System.getProperty("os.arch")));
+    int java = Runtime.version().feature();
+    findings.add(Software.java(java, System.getProperty("os.arch")));
+    findings.add(
+        Software.server(
+            Integer.parseInt(given.getOrDefault("payara", "6")),
+            java,
+            given.getOrDefault("typed", "").equals("bin/waggle")));
     findings.addAll(Software.engine(machine, options));
     if (options.usesMesh()) {
       findings.addAll(new MeshNeeds(machine).check());
+      UserChain.check(machine).ifPresent(findings::add);
     }
     findings.addAll(new OwnPorts(machine, options, swarm).check(node.runs()));
     findings.add(Disk.check(data));
@@ -62,7 +70,7 @@ public final class Doctor {
     List<Supplier<Finding>> remote = new ArrayList<>();
     others.managers().forEach(manager -> remote.add(() -> Clocks.against(manager)));
     remote.addAll(others.checks());
-    findings.addAll(together(remote));
+    findings.addAll(SilentMachines.merged(together(remote), swarm));
     return new Report(findings);
   }
 

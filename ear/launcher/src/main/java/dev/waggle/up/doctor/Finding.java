@@ -1,14 +1,36 @@
 package dev.waggle.up.doctor;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of one check.
  *
  * @param subject what was checked, or the name of another node
  * @param remedy lines to type
+ * @param unanswered present if it is about another machine's port, from which nothing came back
  */
-record Finding(Level level, String subject, String text, List<String> remedy) {
+record Finding(
+    Level level,
+    String subject,
+    String text,
+    List<String> remedy,
+    Optional<Unanswered> unanswered) {
+  /**
+   * A port that did not answer.
+   *
+   * @param noRoute whether the kernel found no way to its machine
+   */
+  record Unanswered(String port, boolean noRoute) {}
+
+  Finding(Level level, String subject, String text, List<String> remedy) {
+    this(level, subject, text, remedy, Optional.empty());
+  }
+
+  Finding unansweredAt(String port, boolean noRoute) {
+    return new Finding(level, subject, text, remedy, Optional.of(new Unanswered(port, noRoute)));
+  }
+
   /** How bad it is. */
   enum Level {
     OK,

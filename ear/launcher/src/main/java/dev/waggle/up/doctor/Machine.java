@@ -2,6 +2,7 @@ package dev.waggle.up.doctor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -9,7 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -72,38 +76,58 @@ record Machine(Path root, List<Path> path) {
     return path.stream().map(dir -> dir.resolve(name)).filter(Files::isExecutable).findFirst();
   }
 
-  /** Runs a program that says little. Returns its complaint; empty if it succeeded. */
+  /** Runs a program. Returns its complaint; empty if it succeeded. */
   Optional<String> refusal(List<String> command, String input) {
-    Optional<Path> program = program(command.get(0));
-    if (program.isEmpty()) {
-      return Optional.of(command.get(0) + ": not installed");
-    }
-    List<String> words = new ArrayList<>(command);
-    words.set(0, program.get().toString());
-    ProcessBuilder builder =
-        new ProcessBuilder(words).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    builder.environment().put("LC_ALL", "C");
-    try {
-      return complaint(builder.start(), input).map(why -> why.isEmpty() ? "it failed" : why);
-    } catch (IOException e) {
-      return Optional.of(command.get(0) + ": " + e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.of(command.get(0) + ": interrupted");
+    return run(command, input).complaint();
+  }
+
+  /** What a program prints; empty if it fails. */
+  String output(List<String> command) {
+    return run(command, "").output();
+  }
+
+  private record Ended(String output, Optional<String> complaint) {
+    static Ended badly(String why) {
+      return new Ended("", Optional.of(why.isEmpty() ? "it failed" : why));
     }
   }
 
-  private static Optional<String> complaint(Process process, String input)
-      throws IOException, InterruptedException {
+  private Ended run(List<String> command, String input) {
+    Optional<Path> program = program(command.get(0));
+    if (program.isEmpty()) {
+      return Ended.badly(command.get(0) + ": not installed");
+    }
+    List<String> words = new ArrayList<>(command);
+    words.set(0, program.get().toString());
+    ProcessBuilder builder = new ProcessBuilder(words);
+    builder.environment().put("LC_ALL", "C");
     try {
+      return ended(builder.start(), input);
+    } catch (TimeoutException e) {
+      return Ended.badly("no answer in " + LIMIT_SECONDS + " s");
+    } catch (IOException | ExecutionException e) {
+      return Ended.badly(command.get(0) + ": " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Ended.badly(command.get(0) + ": interrupted");
+    }
+  }
+
+  private static Ended ended(Process process, String input)
+      throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    try {
+      // Read meanwhile: a long listing would fill the pipe.
+      FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
+      Threads.daemon("waggle-doctor-pipe", output).start();
       feed(process, input);
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-        return Optional.of("no answer in " + LIMIT_SECONDS + " s");
+        throw new TimeoutException();
       }
       String said = new String(process.getErrorStream().readAllBytes(), UTF_8);
       return process.exitValue() == 0
-          ? Optional.empty()
-          : Optional.of(said.strip().lines().findFirst().orElse(""));
+          ? new Ended(
+              new String(output.get(LIMIT_SECONDS, TimeUnit.SECONDS), UTF_8), Optional.empty())
+          : Ended.badly(said.strip().lines().findFirst().orElse(""));
     } finally {
       process.destroyForcibly();
     }

@@ -5,6 +5,7 @@ import static dev.waggle.up.doctor.Finding.ok;
 import static dev.waggle.up.doctor.Finding.unknown;
 import static dev.waggle.up.doctor.Finding.warn;
 
+import dev.waggle.node.Confinement;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ final class MeshNeeds {
           Map.entry("conntrack", "conntrack"),
           Map.entry("dnsmasq", "dnsmasq-base"));
 
-  /** One rule for each module of nftables that the mesh uses. */
+  /** One rule for each module of nftables that the mesh uses, and one that rewrites a header. */
   private static final String RULES =
       """
       table ip trial {
@@ -42,6 +43,7 @@ final class MeshNeeds {
         chain filtered {
           type filter hook input priority 0;
           fib daddr type local meta l4proto tcp reject with tcp reset
+          ip saddr set 192.0.2.1
         }
       }
       table bridge trial {
@@ -53,13 +55,19 @@ final class MeshNeeds {
       """;
 
   private final Machine machine;
+  private final Confinement confinement;
 
   MeshNeeds(Machine machine) {
     this.machine = machine;
+    this.confinement = new Confinement(machine::read);
   }
 
   List<Finding> check() {
     List<Finding> findings = new ArrayList<>(List.of(programs()));
+    confinement
+        .ofDnsmasq()
+        .map(cause -> fail("programs", cause + ", so no name resolves", Confinement.ALLOW_DNSMASQ))
+        .ifPresent(findings::add);
     findings.addAll(kernel());
     findings.addAll(settings());
     return findings;
@@ -105,7 +113,12 @@ final class MeshNeeds {
     lack("veth", tried("ip", "link add trial type veth", "")).ifPresent(findings::add);
     lack("vxlan", tried("ip", "link add trial type vxlan id 1 dstport 4789", ""))
         .ifPresent(findings::add);
-    lack("nf_tables", tried("nft", "-f -", RULES)).ifPresent(findings::add);
+    Optional<String> noRules = tried("nft", "-f -", RULES);
+    noRules
+        .flatMap(confinement::ofRules)
+        .map(cause -> fail(KERNEL, cause))
+        .or(() -> lack("nf_tables", noRules))
+        .ifPresent(findings::add);
     if (!machine.has("proc/sys/net/bridge")) {
       // Not loaded here: it sends the frames of all bridges to the firewall.
       lack("br_netfilter", machine.refusal(List.of("modprobe", "--dry-run", "br_netfilter"), ""))

@@ -9,6 +9,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
+import dev.waggle.up.doctor.Finding.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The checks of Java, the engine and the {@code docker} command. */
+/** The checks of Java, the application server, the engine and the {@code docker} command. */
 final class Software {
   private static final Duration LIMIT = Duration.ofSeconds(15);
   private static final int OLDEST_ENGINE = 20;
+  private static final int FIXED_SERVER = 7;
+  private static final int JAVA_OF_FIXED_SERVER = 21;
+  private static final String SERVER = "server";
   private static final String ENGINE = "engine";
 
   private record Info(String serverVersion, Optional<Swarm> swarm) {}
@@ -35,14 +39,35 @@ final class Software {
     if (!Set.of("amd64", "aarch64").contains(arch)) {
       return fail("java", "a node needs a Java for x86_64 or aarch64, not " + arch, "uname -m");
     }
-    return version >= 21
-        ? ok("java", "Java " + version)
-        : warn(
-            "java",
-            "Java "
-                + version
-                + " works, but only with a server that gets no security fixes: use 21 or newer",
-            "apt-get install openjdk-21-jdk-headless   # from Debian 13 and Ubuntu 22.04 on");
+    return ok("java", "Java " + version);
+  }
+
+  /**
+   * The build decides which server runs, and a newer Java does not change that.
+   *
+   * @param payara the major version of the server that was built in
+   * @param rebuilds whether this is a clone, which builds the server that suits its Java
+   */
+  static Finding server(int payara, int java, boolean rebuilds) {
+    String server = "Payara Micro " + payara;
+    List<String> remedy = new ArrayList<>();
+    if (java < JAVA_OF_FIXED_SERVER) {
+      remedy.add("apt-get install openjdk-21-jdk-headless   # from Debian 13 and Ubuntu 22.04 on");
+    }
+    if (payara >= FIXED_SERVER) {
+      return remedy.isEmpty()
+          ? ok(SERVER, server)
+          : new Finding(Level.FAIL, SERVER, server + " needs Java 21 or newer", remedy);
+    }
+    remedy.add(
+        rebuilds
+            ? "bin/waggle prepare   # with Java 21 or newer, after this clone's nodes have stopped"
+            : "make dist   # in a clone, with JDK 21 or newer; then install that +java21 build");
+    return new Finding(
+        Level.WARN,
+        SERVER,
+        "this build has " + server + ", which gets no security fixes, whichever Java runs it",
+        remedy);
   }
 
   static List<Finding> engine(Machine machine, NodeOptions node) {

@@ -46,7 +46,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
           there("waggle doctor"),
           open("tcp", Integer.toString(at.port())));
     }
-    return closed(Level.FAIL, port, echo, open("tcp", Integer.toString(at.port())));
+    return closed(Level.FAIL, "tcp", port, echo, open("tcp", Integer.toString(at.port())));
   }
 
   /** The port by which managers tell a stopped node from a dead machine. */
@@ -55,6 +55,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
         ? Finding.ok(name, at.host() + " answers the managers' probes")
         : closed(
             Level.WARN,
+            "tcp",
             at + "/tcp (probes; without them a restart of the node moves its tasks)",
             echo,
             there(reset()));
@@ -68,13 +69,14 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
   /** It has not, although both machines have the network. */
   Finding carriesNothing(String purpose) {
     return Finding.fail(
-        name,
-        at
-            + "/udp ("
-            + purpose
-            + ") carries nothing: the machine is off, or a firewall on either side blocks it",
-        open("udp", Integer.toString(at.port())),
-        rule("udp", at.host(), Integer.toString(at.port())) + "   # here");
+            name,
+            at
+                + "/udp ("
+                + purpose
+                + ") carries nothing: the machine is off, or a firewall on either side blocks it",
+            open("udp", Integer.toString(at.port())),
+            rule("udp", at.host(), Integer.toString(at.port())) + "   # here")
+        .unansweredAt(at.port() + "/udp", false);
   }
 
   /**
@@ -97,15 +99,16 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     }
     if (echo == Echo.SILENCE && listens != Listens.NO) {
       return Finding.unknown(
-          name,
-          port
-              + " is silent: it is in use or blocked. Run this again when both have a task on such a network",
-          open);
+              name,
+              port
+                  + " is silent: it is in use or blocked. Run this again when both have a task on such a network",
+              open)
+          .unansweredAt(at.port() + "/udp", false);
     }
-    return closed(ifBlocked, port, echo, open);
+    return closed(ifBlocked, "udp", port, echo, open);
   }
 
-  private Finding closed(Level level, String port, Echo echo, String open) {
+  private Finding closed(Level level, String protocol, String port, Echo echo, String open) {
     String host = Finding.quoted(at.host());
     return switch (echo) {
       case NO_SUCH_HOST ->
@@ -118,10 +121,11 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
               List.of("ip route get " + host));
       default ->
           new Finding(
-              level,
-              name,
-              port + " is not reachable: the machine is off, or a firewall blocks it",
-              List.of(open));
+                  level,
+                  name,
+                  port + " is not reachable: the machine is off, or a firewall blocks it",
+                  List.of(open))
+              .unansweredAt(at.port() + "/" + protocol, echo == Echo.UNREACHABLE);
     };
   }
 

@@ -2,6 +2,10 @@ package dev.waggle.up.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.Confinement;
 import dev.waggle.up.doctor.Finding.Level;
 import dev.waggle.up.doctor.Probes.Echo;
 import dev.waggle.up.doctor.Verdicts.Firewall;
@@ -102,6 +106,110 @@ class DoctorTest {
     assertThat(text(new MeshNeeds(machine).check()))
         .contains("unknown kernel", "0 failed")
         .doesNotContain("ok kernel");
+  }
+
+  @Test
+  void an_unprivileged_container_is_named_if_its_kernel_rewrites_no_header() throws IOException {
+    programs("", "ip", "bridge", "nft", "conntrack", "dnsmasq", "wg", "modprobe");
+    file("proc/self/uid_map", "         0     100000      65536\n");
+    programs("", "unshare");
+    assertThat(text(new MeshNeeds(machine).check())).contains("0 failed");
+
+    programs("! grep -q 'saddr set' || { echo Operation not permitted >&2; exit 1; }", "unshare");
+    assertThat(text(new MeshNeeds(machine).check()))
+        .contains("FAIL kernel this kernel lets no unprivileged container", "--networks local")
+        .doesNotContain("modprobe");
+  }
+
+  @Test
+  void an_enforced_profile_of_dnsmasq_fails_until_the_printed_line_is_typed() throws IOException {
+    String profiles = "sys/kernel/security/apparmor/profiles";
+    file(profiles, "docker-default (enforce)\ndnsmasq (complain)\n");
+    assertThat(text(new MeshNeeds(machine).check())).doesNotContain("AppArmor");
+
+    file(profiles, "docker-default (enforce)\ndnsmasq (enforce)\n");
+    Path local = file("etc/apparmor.d/local/usr.sbin.dnsmasq", "# /run/waggle-networks/** r,\n");
+    assertThat(text(new MeshNeeds(machine).check()))
+        .contains("FAIL programs AppArmor", Confinement.ALLOW_DNSMASQ);
+
+    String first = Confinement.ALLOW_DNSMASQ.substring(0, Confinement.ALLOW_DNSMASQ.indexOf(';'));
+    programs(first.replace("/etc/", root + "/etc/"), "typed");
+    assertThat(machine.refusal(List.of("typed"), "")).isEmpty();
+    assertThat(local)
+        .content()
+        .endsWith("\n/run/waggle-networks/** r,\n/run/waggle-networks/*/*.pid rw,\n");
+    assertThat(text(new MeshNeeds(machine).check())).doesNotContain("AppArmor");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-j RETURN, FORWARD -j DOCKER, false, 0 warned",
+    "-i eth0 -j DROP, FORWARD -j DOCKER-USER, false, ok firewall",
+    "-i eth0 -j DROP, FORWARD -j DOCKER, false, WARN firewall nothing jumps",
+    "-i eth0 -j DROP, FORWARD -j DOCKER-USER, true, WARN firewall the engine uses nftables",
+  })
+  void rules_in_docker_user_that_do_not_or_will_not_work_are_found(
+      String rule, String jump, boolean nftables, String said) throws IOException {
+    // More than a pipe holds.
+    programs("seq 50000; echo '-A %s'; echo '-A DOCKER-USER %s'".formatted(jump, rule), "iptables");
+    programs(Boolean.toString(nftables), "nft");
+
+    assertThat(text(UserChain.check(machine).stream().toList())).contains(said);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6, 25, false, WARN, +java21",
+    "6, 17, false, WARN, openjdk-21",
+    "6, 25, true, WARN, bin/waggle prepare",
+    "7, 17, false, FAIL, openjdk-21",
+    "7, 21, false, OK, Payara Micro 7"
+  })
+  void the_server_of_the_build_is_judged_and_not_the_java(
+      int payara, int java, boolean clone, Level level, String said) {
+    Finding finding = Software.server(payara, java, clone);
+
+    assertThat(finding.level()).isEqualTo(level);
+    assertThat(text(List.of(finding))).contains(said);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, SILENCE, SILENCE, true",
+    "true, UNREACHABLE, UNREACHABLE, true",
+    "true, SILENCE, SILENCE, false",
+    "false, SILENCE, REFUSED, false"
+  })
+  void a_machine_that_is_off_is_one_finding_without_firewall_rules(
+      boolean heardByManagers, Echo cluster, Echo probe, boolean off) {
+    NodeId id = new NodeId("b".repeat(25));
+    Optional<String> none = Optional.empty();
+    NodeRow row = new NodeRow(id, "b", 2, "192.0.2.2", none, none, none, heardByManagers);
+    KnownSwarm swarm =
+        new KnownSwarm(
+            Optional.empty(),
+            List.of(),
+            NetworkTable.EMPTY.withNodes(List.of(row)),
+            List.of(),
+            none);
+    Verdicts port = new Verdicts("b", new Endpoint("192.0.2.2", 2377), Firewall.UFW, "192.0.2.1");
+    List<Finding> each =
+        List.of(
+            port.listener("cluster port", cluster),
+            port.probe(probe),
+            port.carriesNothing("overlays"),
+            port.datagram("tunnel", Echo.SILENCE, Listens.PERHAPS, Level.WARN));
+
+    List<Finding> merged = SilentMachines.merged(each, swarm);
+
+    if (off) {
+      assertThat(merged).hasSize(1);
+      assertThat(text(merged))
+          .contains("FAIL b nothing answers at 192.0.2.2", "docker node rm b")
+          .doesNotContain("ufw");
+    } else {
+      assertThat(merged).isEqualTo(each);
+    }
   }
 
   @Test

@@ -1,0 +1,42 @@
+package dev.waggle.up.doctor;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The check of the operator's rules in {@code DOCKER-USER}. An engine with the firewall backend
+ * nftables creates no jump to that chain, and an earlier one lasts only until the next boot.
+ */
+final class UserChain {
+  private static final String FIREWALL = "firewall";
+  private static final String CURE =
+      ": move them to nftables (networking.md, Closing a published port)";
+
+  private UserChain() {}
+
+  /** Empty if there are no such rules, or this user may not list them. */
+  static Optional<Finding> check(Machine machine) {
+    List<String> rules = machine.output(List.of("iptables", "-w", "-S")).lines().toList();
+    if (rules.stream().noneMatch(rule -> rule.matches("-A DOCKER-USER (?!-j RETURN$).*"))) {
+      return Optional.empty();
+    }
+    if (rules.stream().noneMatch(rule -> rule.matches("-A .* -[jg] DOCKER-USER"))) {
+      return Optional.of(
+          Finding.warn(
+              FIREWALL,
+              "nothing jumps to DOCKER-USER, so its rules close no port" + CURE,
+              "iptables -I FORWARD -j DOCKER-USER   # until the next boot"));
+    }
+    boolean engineUsesNftables =
+        machine.refusal(List.of("nft", "list", "table", "ip", "docker-bridges"), "").isEmpty();
+    return Optional.of(
+        engineUsesNftables
+            ? Finding.warn(
+                FIREWALL,
+                "the engine uses nftables, so the rules in DOCKER-USER end with the next boot,"
+                    + " unless you have saved the jump to them"
+                    + CURE,
+                "iptables -S DOCKER-USER")
+            : Finding.ok(FIREWALL, "the rules in DOCKER-USER are in effect"));
+  }
+}
