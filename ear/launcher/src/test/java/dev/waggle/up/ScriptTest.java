@@ -109,6 +109,40 @@ class ScriptTest {
     assertThat(ended.status()).isEqualTo(2);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "backup --help, backup, use the node in, --listen",
+    "help restore, restore, --check, --unlock-key",
+    "client add -h, client, client revoke, --listen",
+    "node --help, node, --heap SIZE, Run console",
+    "doctor --help, doctor, --listen ADDR:PORT, JAVA_HOME",
+    "prepare --help, prepare, class archive, --data-dir",
+  })
+  void a_commands_help_is_about_that_command(
+      String typed, String command, String said, String unsaid) throws Exception {
+    Ended ended = waggle(List.of(typed.split(" ")));
+
+    assertThat(ended.lines())
+        .filteredOn(line -> line.startsWith("  waggle "))
+        .isNotEmpty()
+        .allMatch(line -> line.startsWith("  waggle " + command));
+    assertThat(String.join("\n", ended.lines())).contains(said).doesNotContain(unsaid);
+    assertThat(ended.status()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup dir --keep 0, --keep needs a number",
+    "restore file --keep 2, unknown option",
+    "help frobnicate, unknown command"
+  })
+  void a_bad_count_or_topic_is_one_line_and_status_2(String typed, String line) throws Exception {
+    Ended ended = waggle(List.of(typed.split(" ")));
+
+    assertThat(ended.lines()).singleElement().asString().contains(line);
+    assertThat(ended.status()).isEqualTo(2);
+  }
+
   @Test
   void an_unknown_command_is_one_line_and_status_2() throws Exception {
     Ended ended = waggle(List.of("frobnicate"));

@@ -22,6 +22,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,7 +55,15 @@ public final class BackupCommand {
     String target = given.getOrDefault("target", "");
     try {
       switch (given.getOrDefault("verb", "")) {
-        case "backup" -> command.backup(Path.of(target), given.containsKey("unlock-key"));
+        case "backup" -> {
+          boolean byUnlockKey = given.containsKey("unlock-key");
+          Optional<Integer> keep = option.apply("keep").map(Integer::valueOf);
+          if (keep.isPresent()) {
+            command.backup(new Series(Path.of(target), keep.get()), Instant.now(), byUnlockKey);
+          } else {
+            command.backup(Path.of(target), byUnlockKey);
+          }
+        }
         case "rejoin" -> command.rejoin(target);
         default -> {
           if (given.containsKey("check")) {
@@ -67,6 +76,29 @@ public final class BackupCommand {
     } catch (Failure | BadBackup e) {
       System.err.println("waggle: " + e.getMessage());
       System.exit(1);
+    }
+  }
+
+  /** Nothing is deleted until the new backup is complete and on the disk. */
+  void backup(Series series, Instant now, boolean byUnlockKey) throws Failure {
+    Path file = series.next(now);
+    backup(file, byUnlockKey);
+    for (Path old : series.surplus(file, BackupCommand::isIntact)) {
+      try {
+        Files.deleteIfExists(old);
+      } catch (IOException e) {
+        throw Failure.of("the backup is written, but cannot delete " + old, e);
+      }
+      out.println("Deleted " + old + ".");
+    }
+  }
+
+  private static boolean isIntact(Path file) {
+    try {
+      BackupFile.of(mapped(file));
+      return true;
+    } catch (Failure | BadBackup e) {
+      return false;
     }
   }
 
@@ -101,6 +133,9 @@ public final class BackupCommand {
   private static void requireReplaceable(Path file) throws Failure {
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       return;
+    }
+    if (Files.isDirectory(file)) {
+      throw new Failure(file + " is a directory: name a file, or add --keep N");
     }
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
         || !BackupHeader.hasMagic(mapped(file))) {

@@ -21,8 +21,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,61 @@ class BackupCommandTest {
     assertThat(dir).isDirectoryNotContaining("glob:**.part");
     command().check(file);
     assertThat(printed.toString(UTF_8)).contains("is an intact backup of 1970");
+  }
+
+  private void takes(Series series, int day, String status, byte[] body) throws Exception {
+    CompletableFuture<Void> sent = responds(status, body);
+    try {
+      command().backup(series, Instant.EPOCH.plus(Duration.ofDays(day - 1L)), false);
+    } finally {
+      sent.join();
+    }
+  }
+
+  private static String ofDay(int day) {
+    return "swarm-197001%02dT000000Z.bak".formatted(day);
+  }
+
+  @Test
+  void a_series_keeps_the_newest_and_a_failed_backup_costs_none() throws Exception {
+    Path kept = dir.resolve("kept");
+    byte[] whole = backup(100);
+    for (int day = 1; day <= 3; day++) {
+      takes(new Series(kept, 2), day, "200 OK", whole);
+    }
+    assertThat(kept.toFile().list()).containsExactlyInAnyOrder(ofDay(2), ofDay(3));
+    assertThat(Files.getPosixFilePermissions(kept))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+
+    Series one = new Series(kept, 1);
+    assertThatThrownBy(() -> takes(one, 4, "200 OK", Arrays.copyOf(whole, 120)))
+        .hasMessageContaining("incomplete");
+    assertThatThrownBy(() -> takes(one, 5, "503 No", "{\"message\":\"no\"}".getBytes(UTF_8)))
+        .hasMessage("no");
+    assertThat(kept.toFile().list()).containsExactlyInAnyOrder(ofDay(2), ofDay(3));
+  }
+
+  @Test
+  void a_series_neither_counts_nor_deletes_damaged_later_or_other_files() throws Exception {
+    Path kept = Files.createDirectory(dir.resolve("kept"));
+    byte[] whole = backup(100);
+    for (String name : List.of(ofDay(1), ofDay(2), ofDay(9), "before-upgrade.bak")) {
+      Files.write(kept.resolve(name), whole);
+    }
+    Files.write(kept.resolve(ofDay(3)), Arrays.copyOf(whole, 120));
+    Files.createSymbolicLink(kept.resolve(ofDay(4)), kept.resolve(ofDay(1)));
+
+    takes(new Series(kept, 2), 5, "200 OK", whole);
+
+    assertThat(kept.toFile().list())
+        .containsExactlyInAnyOrder(
+            ofDay(2), ofDay(3), ofDay(4), ofDay(5), ofDay(9), "before-upgrade.bak");
+  }
+
+  @Test
+  void a_series_is_not_begun_on_a_disk_that_is_not_mounted() {
+    assertThatThrownBy(() -> new Series(dir.resolve("mnt/backups"), 2).next(Instant.EPOCH))
+        .hasMessageContaining("no such file or directory");
   }
 
   @Test
