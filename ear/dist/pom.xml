@@ -15,7 +15,9 @@
 
   <properties>
     <waggle.root>${project.basedir}/../..</waggle.root>
-    <waggle.maintainer>The Waggle project &lt;waggle@example.org&gt;</waggle.maintainer>
+    <!-- The project has no address. Whoever hands the package on sets both: docs/installing.md. -->
+    <waggle.maintainer>Whoever built this package &lt;&gt;</waggle.maintainer>
+    <waggle.homepage/>
     <dist.dir>${waggle.root}/target/dist</dist.dir>
     <dist.version>${project.version}${waggle.variant}</dist.version>
     <stage>${project.build.directory}/stage</stage>
@@ -89,7 +91,7 @@
                   <fileset dir="${waggle.root}" includes="README.md docs/"/>
                 </copy>
                 <copy todir="${stage}/tree/share/waggle">
-                  <fileset dir="src" includes="waggle.service waggle.default"/>
+                  <fileset dir="src" includes="*.service *.timer waggle.default"/>
                 </copy>
                 <java classname="dev.waggle.dist.Stage" fork="true" failonerror="true">
                   <classpath refid="maven.runtime.classpath"/>
@@ -99,6 +101,7 @@
                   <arg value="${project.build.outputTimestamp}"/>
                   <arg value="${waggle.maintainer}"/>
                   <arg value="${lit-html.version}"/>
+                  <arg value="${waggle.homepage}"/>
                 </java>
                 <copy file="${stage}/tree/share/doc/waggle/sbom.cdx.json"
                       tofile="${dist.dir}/waggle-${dist.version}.cdx.json" overwrite="true"/>
@@ -165,19 +168,33 @@
                 <data>
                   <type>directory</type>
                   <src>${stage}/tree/share</src>
-                  <excludes>waggle/waggle.service</excludes>
+                  <excludes>waggle/*.service,waggle/*.timer</excludes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share</prefix>
                   </mapper>
                 </data>
                 <data>
-                  <type>file</type>
-                  <src>src/waggle.service</src>
+                  <type>directory</type>
+                  <src>src</src>
+                  <includes>*.service,*.timer</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/lib/systemd/system</prefix>
                   </mapper>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${stage}/changelog.gz</src>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share/doc/waggle</prefix>
+                  </mapper>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>src/deb/lintian-overrides</src>
+                  <dst>/usr/share/lintian/overrides/waggle</dst>
                 </data>
                 <data>
                   <type>link</type>

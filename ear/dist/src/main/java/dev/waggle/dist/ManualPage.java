@@ -23,6 +23,11 @@ final class ManualPage {
       .TP
       .IR /var/cache/waggle ", " \\(ti/.cache/waggle
       The class archives of root and of other users. They can be deleted at any time.
+      .TP
+      .IR /var/backups/waggle ", " /etc/waggle\\-backup.passphrase
+      The backups of
+      .BR waggle\\-backup.timer ,
+      which is off until you enable it, and the passphrase that you give it. A purge keeps both.
       .SH EXAMPLES
       .EX
       systemctl enable \\-\\-now waggle

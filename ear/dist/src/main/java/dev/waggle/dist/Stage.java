@@ -9,10 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -24,7 +27,7 @@ import java.util.zip.ZipOutputStream;
  * STAGE/control}.
  *
  * <p>Arguments: the checkout, STAGE, the version, the build's fixed time, the package's maintainer,
- * the version of lit-html.
+ * the version of lit-html, the package's homepage or an empty word.
  */
 public final class Stage {
   private final Path checkout;
@@ -47,7 +50,8 @@ public final class Stage {
     stage.describeCommands();
     stage.describeLibraries(List.of(Library.of("npm", "lit-html", arguments[5])));
     stage.writeChecksums();
-    stage.writeControl(directory.resolve("control"), arguments[4]);
+    stage.writeControl(directory.resolve("control"), arguments[4], arguments[6]);
+    stage.writeChangelog(directory.resolve("changelog.gz"), arguments[4]);
   }
 
   /** The server writes this jar while it is unpacked, with the time of day. */
@@ -91,7 +95,7 @@ public final class Stage {
         output(lib, Stream.concat(Stream.of("cksum"), files(lib).stream()).toList()));
   }
 
-  private void writeControl(Path control, String maintainer) throws IOException {
+  private void writeControl(Path control, String maintainer, String homepage) throws IOException {
     Path sources = checkout.resolve("ear/dist/src/deb");
     String payara = Files.readString(tree.resolve("lib/server/domain.ready")).strip();
     Map<String, String> values =
@@ -100,6 +104,8 @@ public final class Stage {
             version,
             "@MAINTAINER@",
             maintainer,
+            "Homepage: @HOMEPAGE@\n",
+            homepage.isEmpty() ? "" : "Homepage: " + homepage + "\n",
             "@PAYARA@",
             payara,
             "@JAVA@",
@@ -118,13 +124,47 @@ public final class Stage {
     }
   }
 
+  /** Debian wants one in every package. What each version changes is in the manual. */
+  private void writeChangelog(Path file, String maintainer) throws IOException {
+    String date =
+        DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss '+0000'", Locale.ENGLISH)
+            .format(time);
+    write(
+        file,
+        """
+        waggle (%s) unstable; urgency=medium
+
+          * See /usr/share/doc/waggle/docs/upgrading.md for what has changed.
+
+         -- %s  %s
+        """
+            .formatted(version, maintainer, date));
+  }
+
   private void write(String name, String text) throws IOException {
-    Path file = tree.resolve(name);
+    write(tree.resolve(name), text);
+  }
+
+  private static void write(Path file, String text) throws IOException {
     Files.createDirectories(file.getParent());
-    try (OutputStream plain = Files.newOutputStream(file);
-        OutputStream out = name.endsWith(".gz") ? new GZIPOutputStream(plain) : plain) {
-      out.write(text.getBytes(UTF_8));
+    byte[] bytes = text.getBytes(UTF_8);
+    Files.write(file, file.toString().endsWith(".gz") ? gzipped(bytes) : bytes);
+  }
+
+  /** As {@code gzip -9n}, which Debian's policy asks for. */
+  private static byte[] gzipped(byte[] plain) throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out =
+        new GZIPOutputStream(packed) {
+          {
+            def.setLevel(Deflater.BEST_COMPRESSION);
+          }
+        }) {
+      out.write(plain);
     }
+    byte[] bytes = packed.toByteArray();
+    bytes[8] = 2; // the header's flag for that level, which the JDK never sets
+    return bytes;
   }
 
   private static List<String> files(Path directory) throws IOException {

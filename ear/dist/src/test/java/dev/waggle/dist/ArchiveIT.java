@@ -50,6 +50,7 @@ class ArchiveIT {
       user.run("docker swarm init --advertise-addr 127.0.0.1");
       user.run("docker service create -d --no-resolve-image --name hello any sleep 600");
       user.until("docker service ls", "1/1");
+      theTimersCommandKeepsSeveralBackups(user, data);
       user.run("docker swarm leave --force");
     } finally {
       node.descendants().forEach(ProcessHandle::destroy);
@@ -57,6 +58,55 @@ class ArchiveIT {
       node.waitFor();
     }
     assertThat(node.exitValue()).isEqualTo(143);
+  }
+
+  /** The unit's own line, with settings as {@code /etc/default/waggle} would give them. */
+  private static void theTimersCommandKeepsSeveralBackups(Shell user, Path data) {
+    String run =
+        """
+        cd; unit=%1$s/share/waggle/waggle-backup.service; unset DOCKER_HOST
+        export $(sed -n 's/^Environment=//p' $unit) WAGGLE_DATA_DIR=%2$s
+        export WAGGLE_BACKUP_DIR=kept WAGGLE_BACKUP_KEEP=2 WAGGLE_BACKUP_KEY=${WAGGLE_BACKUP_KEY/\\/etc/.}
+        eval "$(sed -n 's|^ExecStart=/usr|%1$s|p' $unit)"
+        """
+            .formatted(tree, data);
+    user.run("cd; echo correct horse >waggle-backup.passphrase");
+    user.run(run);
+    user.run(
+        "cd ~/kept; mv swarm-* swarm-20200101T000000Z.bak; cp swarm-* swarm-20210101T000000Z.bak");
+    assertThat(user.run(run)).contains("Deleted kept/swarm-20200101T000000Z.bak");
+    String kept = user.run("ls -A ~/kept");
+    assertThat(kept).hasLineCount(2);
+
+    user.run("echo short >~/waggle-backup.passphrase");
+    assertThat(user.refusal(run)).contains("passphrase");
+    assertThat(user.run("ls -A ~/kept")).isEqualTo(kept);
+  }
+
+  @Test
+  void the_package_has_its_units_a_changelog_and_no_invented_address() {
+    assertThat(HERE.run("dpkg-deb -c '%s'", PACKAGE))
+        .contains("system/waggle.service", "system/waggle-backup.service")
+        .contains("system/waggle-backup.timer", "doc/waggle/changelog.gz")
+        .doesNotContain(".wants");
+    assertThat(HERE.run("dpkg-deb -f '%s'", PACKAGE)).doesNotContain("example.", "@HOMEPAGE@");
+    assertThat(tree.resolve("share/waggle/waggle.service"))
+        .content()
+        .contains("\nOOMScoreAdjust=-500\n");
+  }
+
+  @Test
+  void no_link_of_the_shipped_pages_leads_out_of_them() {
+    assertThat(
+            HERE.run(
+                """
+                cd %s/share/doc/waggle
+                grep -roE --include='*.md' '\\]\\([^)#: ]+[)#]' . | while IFS=: read -r page link; do
+                  [ -e "${page%%/*}/${link:2:-1}" ] || echo "$page $link"
+                done
+                """,
+                tree))
+        .isEmpty();
   }
 
   @Test
@@ -78,8 +128,10 @@ class ArchiveIT {
             HERE.run(
                 """
                 cd %s
-                sed "s|/usr/bin/waggle|$PWD/bin/waggle|" share/waggle/waggle.service >../waggle.service
-                systemd-analyze verify --man=no ../waggle.service
+                for unit in share/waggle/*.{service,timer}; do
+                  sed "s|/usr/bin/waggle|$PWD/bin/waggle|" $unit >../${unit##*/}
+                done
+                systemd-analyze verify --man=no ../*.{service,timer}
                 zcat share/man/man1/waggle.1.gz | groff -man -Tutf8 -ww -z
                 """,
                 tree))

@@ -94,6 +94,8 @@ class DebianIT {
 
     assertThat(said).contains("systemctl enable --now waggle", "export " + HOST);
     assertThat(root.attempt("systemctl is-active waggle").output()).isEqualTo("inactive");
+    assertThat(root.attempt("systemctl is-enabled waggle-backup.timer").output())
+        .isEqualTo("disabled");
     assertThat(root.run("systemd-analyze verify waggle.service; dpkg --verify waggle")).isEmpty();
     assertThat(root.run(KERNEL + "; pgrep -a java || true")).isEmpty();
     assertThat(root.run("stat -c %a /etc/default/waggle")).isEqualTo("600");
@@ -166,6 +168,24 @@ class DebianIT {
 
   @Test
   @Order(4)
+  void the_backup_timer_works_as_the_manual_says() throws IOException {
+    assertThat(root.attempt("systemctl start waggle-backup").status()).isNotZero();
+    root.until("journalctl -u waggle-backup", "cannot read /etc/waggle-backup.passphrase");
+
+    root.run(documented("backup.md", "(umask 077;"));
+
+    assertThat(root.run("systemctl list-timers")).contains("waggle-backup.timer");
+    assertThat(
+            root.run(
+                """
+                waggle restore --check "$(ls /var/backups/waggle/* | tail -n 1)" \\
+                  --passphrase-file /etc/waggle-backup.passphrase
+                """))
+        .contains("is an intact backup");
+  }
+
+  @Test
+  @Order(5)
   void an_upgrade_restarts_the_node_and_no_container() {
     String pid = root.run("systemctl show -P MainPID waggle");
     String resolvers = root.run(RESOLVERS);
@@ -192,7 +212,7 @@ class DebianIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void a_removal_keeps_the_data_and_the_containers() {
     assertThat(root.run("apt-get remove -qq -y waggle")).contains("data stays in /var/lib/waggle");
     assertThat(
@@ -212,7 +232,7 @@ class DebianIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void a_purge_leaves_alone_what_another_installation_runs_or_ran_last() {
     String purge = "/var/lib/dpkg/info/waggle.postrm purge";
     assertThat(root.attempt(purge).output()).contains("a node runs on this host", "is kept");
@@ -233,7 +253,7 @@ class DebianIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void a_purge_deletes_the_node_and_nothing_of_the_administrators() {
     root.run(
         """
@@ -254,7 +274,8 @@ class DebianIT {
     assertThat(
             root.run(
                 "find /etc /usr /var/cache -path /var/cache/man -prune -o -name '*waggle*' -print; find /run/waggle* -type f"))
-        .isEmpty();
+        .isEqualTo("/etc/waggle-backup.passphrase");
+    assertThat(root.run("ls /var/backups/waggle")).contains(".bak");
     assertThat(
             root.run(
                 "docker restart mine >/dev/null; docker ps -a --format '{{.Names}}'; docker volume ls -q"))
@@ -262,7 +283,7 @@ class DebianIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void an_ordinary_user_runs_waggle_up_from_an_installation() {
     root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
     try {
@@ -275,14 +296,11 @@ class DebianIT {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void the_image_runs_a_swarm_with_a_published_port() throws IOException {
     HERE.run("DOCKER_HOST=%s '%s/ear/dist/image' '%s'", machine.engine(), Shell.ROOT, PACKAGE);
-    String page = Files.readString(Shell.ROOT.resolve("docs/installing.md"));
     String documented =
-        page.substring(page.indexOf("docker run -d --name waggle"))
-            .split("\n\n")[0]
-            .split("\n *docker exec")[0];
+        documented("installing.md", "docker run -d --name waggle").split("\n *docker exec")[0];
     root.run("rm -rf /var/lib/waggle\n" + documented);
     root.until("docker logs waggle", "the engine answers");
     root.run(
@@ -293,12 +311,19 @@ class DebianIT {
         """);
     root.until(PAGE, "served");
     containers = root.run(CONTAINERS);
+    assertThat(root.run("nft list ruleset")).as("the host's nft").contains("table ip waggle");
 
     root.run("docker stop waggle; docker rm waggle\n" + documented);
 
     root.until("docker exec waggle docker node ls", "Ready");
     root.until(PAGE, "served");
     assertThat(root.run(CONTAINERS)).isEqualTo(containers);
+  }
+
+  /** The lines of a page from these words to the next empty line. */
+  private static String documented(String name, String first) throws IOException {
+    String page = Files.readString(Shell.ROOT.resolve("docs").resolve(name));
+    return page.substring(page.indexOf(first)).split("\n\n")[0];
   }
 
   private void assertUndisturbed() {

@@ -7,5 +7,7 @@ shift 2
 read -r stat <"/proc/$$/stat"
 printf '%s\n' "$stat" >"$dir/started/task.new"
 mv "$dir/started/task.new" "$dir/started/task"
+# The node's protection from the OOM killer is not for its tasks.
+echo 0 2>/dev/null >"/proc/$$/oom_score_adj"
 cd "$where" || exit 126
 exec "$@" 3<"$dir/env"

@@ -50,6 +50,19 @@ class RootProcessesIT {
     assertThat(new ProcessLaunch(roots, "host", missing).command()).endsWith("exit 0");
   }
 
+  /** The node's is raised here, because root may lack the capability to lower it. */
+  @Test
+  void a_task_does_not_inherit_the_nodes_oom_score() {
+    Engine engine =
+        new ProcessEngine(data.resolve("tasks"), "boot", List.of("choom", "-n", "50", "--"));
+    AssignedTask task = task(shell("exit $((7 + $(cat /proc/self/oom_score_adj)))"));
+    TaskRef ref = TaskRef.of(task);
+    engine.create(task);
+    engine.start(task);
+    await().until(() -> engine.inspect(ref).orElseThrow().phase() == Phase.EXITED);
+    assertThat(engine.inspect(ref).orElseThrow().exitCode()).isEqualTo(7);
+  }
+
   @Test
   void on_a_full_disk_a_task_loses_output_and_nothing_else() throws IOException {
     try (SmallDisk disk = SmallDisk.mount(data.resolve("small"), 256)) {
