@@ -40,8 +40,9 @@ final class Layers {
 
   /** The ids of the layers that the node still lacks. */
   synchronized Set<String> missing() {
-    return layers.keySet().stream()
-        .filter(id -> !layers.get(id).isDone())
+    return layers.entrySet().stream()
+        .filter(layer -> !layer.getValue().isDone())
+        .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
 
