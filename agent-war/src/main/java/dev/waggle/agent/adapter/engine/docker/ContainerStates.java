@@ -20,8 +20,11 @@ final class ContainerStates {
 
   private ContainerStates() {}
 
-  /** An engine calls every exited container unhealthy that has a health check. */
-  static Health health(JsonNode container, boolean exited) {
+  /**
+   * An engine calls a container unhealthy whenever it stops checking it: at its exit, and from a
+   * pause until the next good check. Only failed checks are a verdict.
+   */
+  static Health health(JsonNode container) {
     JsonNode health = container.at("/State/Health");
     int retries = container.at("/Config/Healthcheck/Retries").asInt();
     boolean failing =
@@ -29,7 +32,7 @@ final class ContainerStates {
     return switch (health.path("Status").asText("")) {
       case "starting" -> Health.STARTING;
       case "healthy" -> Health.HEALTHY;
-      case "unhealthy" -> !exited || failing ? Health.UNHEALTHY : Health.STARTING;
+      case "unhealthy" -> failing ? Health.UNHEALTHY : Health.STARTING;
       default -> Health.NONE;
     };
   }

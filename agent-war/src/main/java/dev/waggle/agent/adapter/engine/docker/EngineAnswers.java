@@ -92,7 +92,7 @@ final class EngineAnswers {
         phase,
         state.path("Pid").asLong(),
         state.path("ExitCode").asLong(),
-        ContainerStates.health(container, phase == Phase.EXITED),
+        ContainerStates.health(container),
         ContainerStates.failedCheck(container),
         ContainerStates.error(container),
         false,
