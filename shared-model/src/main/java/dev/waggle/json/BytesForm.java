@@ -4,10 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.waggle.model.spec.Payload;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;
 
-/** Bytes: base64 text with padding; in the log as they are. */
+/** Bytes: base64 text with padding; in the log as they are. A list of numbers is read, too. */
 record BytesForm(boolean payload) implements Form {
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {
@@ -32,10 +33,28 @@ record BytesForm(boolean payload) implements Form {
     if (in.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT) {
       return wrap(in.getBinaryValue());
     }
+    if (in.currentToken() == JsonToken.START_ARRAY) {
+      return wrap(numbers(in));
+    }
     if (in.currentToken() != JsonToken.VALUE_STRING) {
       throw Mismatch.at(in, goType());
     }
     return wrap(decode(in.getText()));
+  }
+
+  /** Docker.DotNet sends the data of a secret or config so. */
+  private static byte[] numbers(JsonParser in) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    while (in.nextToken() != JsonToken.END_ARRAY) {
+      if (!in.currentToken().isNumeric()) {
+        throw Mismatch.at(in, "uint8");
+      }
+      if (in.getNumberType() != JsonParser.NumberType.INT || in.getIntValue() >>> 8 != 0) {
+        throw Mismatch.number(in, "uint8");
+      }
+      bytes.write(in.getIntValue());
+    }
+    return bytes.toByteArray();
   }
 
   /** Line breaks are skipped, as the reference decoder does. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordForm implements Form {
   private static final String BOOKKEEPING = "bookkeeping";
+
+  /**
+   * dockerode repeats a request's query in its body, and makes the next query from the spec that it
+   * has read. Kept, these would override what its caller asks for the next time.
+   */
+  private static final Set<String> QUERY_PARAMETERS =
+      Set.of(
+          "version",
+          "rollback",
+          "registryAuthFrom",
+          "rotateWorkerToken",
+          "rotateManagerToken",
+          "rotateManagerUnlockKey");
 
   private final Class<?> type;
   private final boolean log;
@@ -88,8 +102,11 @@ final class RecordForm implements Form {
 
   private static void writeFlat(Extra extra, JsonGenerator out) throws IOException {
     for (Map.Entry<String, String> e : extra.fields().entrySet()) {
-      out.writeFieldName(e.getKey());
-      out.writeRawValue(e.getValue());
+      // Version 0.2 has stored them.
+      if (!QUERY_PARAMETERS.contains(e.getKey())) {
+        out.writeFieldName(e.getKey());
+        out.writeRawValue(e.getValue());
+      }
     }
   }
 
@@ -120,7 +137,7 @@ final class RecordForm implements Form {
 
   private void readUnknown(JsonParser in, String name, Map<String, String> unknown)
       throws IOException {
-    if (extra < 0 || in.currentToken() == JsonToken.VALUE_NULL) {
+    if (extra < 0 || in.currentToken() == JsonToken.VALUE_NULL || QUERY_PARAMETERS.contains(name)) {
       in.skipChildren();
     } else {
       unknown.put(Unicode.repaired(name), ExtraForm.canonical(in));
