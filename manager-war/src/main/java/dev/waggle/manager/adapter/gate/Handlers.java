@@ -41,6 +41,7 @@ import dev.waggle.manager.adapter.gate.network.NetworkPrune;
 import dev.waggle.manager.adapter.gate.network.NetworkRemoval;
 import dev.waggle.manager.adapter.gate.network.ShownContainers;
 import dev.waggle.manager.adapter.gate.network.StandaloneContainers;
+import dev.waggle.manager.adapter.gate.network.TaskFilter;
 import dev.waggle.manager.adapter.gate.network.TopNetworks;
 import dev.waggle.node.SharedSocket;
 import java.util.List;
@@ -100,6 +101,9 @@ final class Handlers {
             engine("POST /networks/prune", NetworkPrune::handle),
             engine("POST /networks/*/disconnect", new NetworkDisconnect()),
             engine("GET /containers/json", new ContainerList(networks)),
+
+            // Containers that are tasks
+            engine("GET /containers/json", new TaskFilter()),
 
             // The swarm's names and ids of a container's networks
             engine("GET /containers/json", new ShownContainers(networks, true)),

@@ -16,6 +16,7 @@ public final class ServerSyntax {
   private static final Pattern ONE_TYPE = Pattern.compile(TYPE);
   private static final Pattern TYPES = Pattern.compile(TYPE + "(?: *+, *+" + TYPE + ")*+");
   private static final Pattern NOT_IN_PATHS = Pattern.compile("[\"<>\\[\\]^`{|}]");
+  private static final Pattern SLASHES = Pattern.compile("//+");
 
   private ServerSyntax() {}
 
@@ -29,7 +30,10 @@ public final class ServerSyntax {
                 400, "unsupported Content-Type header (" + type + "): must be 'application/json'"));
   }
 
-  /** Escapes the path, and takes out the media types that cannot be read. */
+  /**
+   * Escapes the path, and takes out the media types that cannot be read. Doubled slashes become
+   * one, as {@link RequestPath} has read them.
+   */
   public static HttpRequest repaired(HttpRequest head) {
     HttpHeaders headers = head.headers();
     if (!ONE_TYPE.matcher(headers.get(HttpHeaderNames.CONTENT_TYPE, "")).matches()) {
@@ -41,7 +45,7 @@ public final class ServerSyntax {
     String[] parts = head.uri().split("\\?", 2);
     parts[0] =
         NOT_IN_PATHS
-            .matcher(parts[0])
+            .matcher(SLASHES.matcher(parts[0]).replaceAll("/"))
             .replaceAll(sign -> URLEncoder.encode(sign.group(), StandardCharsets.UTF_8));
     return head.setUri(String.join("?", parts));
   }

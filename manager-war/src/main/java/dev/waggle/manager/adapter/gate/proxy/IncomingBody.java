@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.gate.upstream.BackHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -14,6 +15,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * connection takes it. Touched by the client connection's event loop only.
  */
 final class IncomingBody {
+  private static final Set<HttpMethod> WITHOUT_BODY =
+      Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.DELETE);
+
   private final Exchange exchange;
   private final FrontHandler front;
   private final HttpRequest request;
@@ -126,6 +131,18 @@ final class IncomingBody {
     outgoing.replace(whole);
     if (HttpUtil.isContentLengthSet(request)) {
       HttpUtil.setContentLength(request, whole.length);
+    }
+  }
+
+  /**
+   * Drops the whole body of a read or a removal. Docker ignores it; the server would refuse the
+   * request without a reason.
+   */
+  void dropIfMeaningless() {
+    if (WITHOUT_BODY.contains(request.method()) && !admission.isEmpty()) {
+      HttpUtil.setTransferEncodingChunked(request, false);
+      HttpUtil.setContentLength(request, 0);
+      outgoing.replace(new byte[0]);
     }
   }
 

@@ -184,6 +184,7 @@ final class Routing implements HandlerChain.Client {
   }
 
   private void sendToManager(Route route) {
+    body.dropIfMeaningless();
     // Again, because the body may have taken longer than the session.
     if (asked.caller() instanceof Caller.Person person
         && !asked.context().trust().people().holds(person)) {

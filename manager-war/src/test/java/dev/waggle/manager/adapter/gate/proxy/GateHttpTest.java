@@ -65,6 +65,32 @@ class GateHttpTest {
   }
 
   @Test
+  void the_server_gets_a_path_without_doubled_slashes() throws IOException {
+    try (Wire wire = node.connect()) {
+      assertThat(wire.get("//v1.44//nodes?a=b//c").text())
+          .startsWith("server one\nGET /v1.44/nodes?a=b//c\n");
+    }
+  }
+
+  @Test
+  void the_server_gets_no_body_with_a_read_or_a_removal() throws IOException {
+    try (Wire wire = node.connect()) {
+      for (String method : List.of("DELETE", "GET")) {
+        for (String body :
+            List.of(
+                "Content-Length: 2\r\n\r\n{}",
+                "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n")) {
+          wire.send(method + " /services/web HTTP/1.1\r\nHost: x\r\n" + body);
+          assertThat(wire.answer().text())
+              .startsWith("server one\n" + method + " /services/web")
+              .endsWith("body 0\n")
+              .doesNotContain("chunked");
+        }
+      }
+    }
+  }
+
+  @Test
   void one_connection_carries_a_thousand_requests() throws IOException {
     try (Wire wire = node.connect()) {
       for (int i = 0; i < 1000; i++) {

@@ -1,0 +1,67 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.FilterJson;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code docker ps --filter is-task=}. To the engine no container is a task, and it has no filter
+ * for a missing label. So the gate filters the engine's list.
+ */
+public record TaskFilter() implements Handler {
+  private static final String IS_TASK = "is-task";
+  private static final Set<String> YES = Set.of("true", "1");
+  private static final Set<String> NO = Set.of("false", "0");
+
+  @Override
+  public boolean applies(ApiRequest request) {
+    return request.target().contains(IS_TASK);
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    Map<String, List<String>> filters =
+        new LinkedHashMap<>(FilterJson.parse(request.value("filters")).orElse(Map.of()));
+    List<String> values = filters.getOrDefault(IS_TASK, List.of());
+    boolean tasks = values.stream().anyMatch(YES::contains);
+    if (tasks == values.stream().anyMatch(NO::contains)) {
+      return NextHop.unchanged(); // the engine says what is wrong
+    }
+    filters.remove(IS_TASK);
+    ApiRequest others = with(request, "filters", EngineJson.api().toJson(filters));
+    String limit = request.value("limit");
+    boolean limited = limit.matches("[1-9]\\d{0,8}");
+    // The limit counts after the filter, and with one the engine lists stopped containers, too.
+    String target = (limited ? with(with(others, "limit", "0"), "all", "1") : others).target();
+    return request
+        .upstreams()
+        .engine(HttpMethod.GET, target)
+        .thenApply(
+            answer ->
+                NextHop.json(
+                    JsonTree.parseList(answer.required()).stream()
+                        .filter(container -> isTask(container) == tasks)
+                        .limit(limited ? Long.parseLong(limit) : Long.MAX_VALUE)
+                        .toList()));
+  }
+
+  private static ApiRequest with(ApiRequest request, String parameter, String value) {
+    return request.with(request.targetWith(parameter, value), request.body());
+  }
+
+  /** As {@link InspectedContainer#isTask}, of a listed container. */
+  private static boolean isTask(@Nullable Object container) {
+    String task = JsonTree.text(container, "Labels", "com.docker.swarm.task.name");
+    return JsonTree.list(JsonTree.at(container, "Names")).contains("/" + task);
+  }
+}
