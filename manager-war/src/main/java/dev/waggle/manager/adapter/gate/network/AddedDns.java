@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +19,14 @@ import org.jspecify.annotations.Nullable;
  * tool that recreates a container from its inspection would keep the host's nameservers for ever.
  */
 public final class AddedDns {
-  /** On a standalone container, as JSON: the settings that its user gave, and the added file. */
+  /** On a standalone container, as JSON: the settings that its user gave, and the additions. */
   public static final String LABEL = "dev.waggle.dns";
 
   private static final List<String> SETTINGS = List.of("Dns", "DnsOptions");
   private static final String FILE = "File";
+
+  /** The nameservers that the engine got. A committed image passes the label on, but not these. */
+  private static final String FILLED = "Filled";
 
   private AddedDns() {}
 
@@ -42,12 +46,19 @@ public final class AddedDns {
     }
     Map<String, @Nullable Object> noted = new LinkedHashMap<>();
     SETTINGS.forEach(setting -> noted.put(setting, asked.get(setting)));
+    noted.put(FILLED, filled.get("Dns"));
     JsonTree.list(filled.get("Binds")).stream()
         .filter(bind -> !JsonTree.list(asked.get("Binds")).contains(bind))
         .forEach(bind -> noted.put(FILE, source(bind)));
     Map<String, @Nullable Object> labels = JsonTree.object(given);
     labels.put(LABEL, EngineJson.api().toJson(noted));
     request.put("Labels", labels);
+  }
+
+  /** Whether an inspected or listed container has the label, also after it left its overlays. */
+  static boolean isNoted(Map<String, @Nullable Object> container) {
+    return JsonTree.at(container, "Labels", LABEL) != null
+        || JsonTree.at(container, "Config", "Labels", LABEL) != null;
   }
 
   /**
@@ -66,7 +77,7 @@ public final class AddedDns {
       List<String> added = new ArrayList<>(gateways);
       added.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
       remove(host, "Dns", added::contains, true);
-    } else {
+    } else if (!gateways.isEmpty() || Objects.equals(noted.get(FILLED), host.get("Dns"))) {
       SETTINGS.forEach(setting -> host.replace(setting, noted.get(setting)));
     }
     Predicate<Object> isAdded =

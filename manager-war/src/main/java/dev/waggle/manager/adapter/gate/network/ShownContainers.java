@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The containers in an engine's answer, with the swarm's names and ids in place of the stand-ins'.
- * The answer streams, and containers that are on no network of the swarm keep their bytes.
+ * The answer streams, and containers that never were on a network of the swarm keep their bytes.
  *
  * @param inLists whether the answer has lists of containers, or is one
  */
@@ -85,7 +85,9 @@ public record ShownContainers(KnownNetworks known, boolean inLists) implements H
                             .orElseGet(() -> lookup.find(id, name)))
                 .thenAccept(meant -> meant.ifPresent(network -> found.put(name, network)));
       }
-      return done.thenApply(all -> found.isEmpty() ? json : rewritten(container, found));
+      return done.thenApply(
+          all ->
+              found.isEmpty() && !AddedDns.isNoted(container) ? json : rewritten(container, found));
     }
 
     private byte[] rewritten(

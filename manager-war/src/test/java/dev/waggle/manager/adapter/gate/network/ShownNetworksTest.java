@@ -124,6 +124,19 @@ class ShownNetworksTest {
   }
 
   @Test
+  void a_container_that_has_left_its_last_overlay_shows_no_added_nameserver() throws IOException {
+    String container = "{'HostConfig':{'Dns':%s},'Config':{'Labels':{%s}},%s}";
+    String noted = "'dev.waggle.dns':'{\\'Dns\\':[],\\'Filled\\':[\\'10.0.4.1\\']}'";
+    String own = "'NetworkSettings':{'Networks':{'mine':{'NetworkID':'abc'}}}";
+
+    assertThat(shown("/containers/c/json", container.formatted("['10.0.4.1']", noted, own)))
+        .isEqualTo(container.formatted("[]", "", own));
+    assertThat(shown("/containers/c/json", container.formatted("['1.1.1.1']", noted, own)))
+        .as("the label is that of an image that was committed from such a container")
+        .isEqualTo(container.formatted("['1.1.1.1']", "", own));
+  }
+
+  @Test
   void a_task_is_shown_by_the_state_without_a_request_to_this_engine() throws IOException {
     Network ingress = new NetworkedSwarm().with("n1").network("ingress");
     Task task =
