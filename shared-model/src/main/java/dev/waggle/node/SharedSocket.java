@@ -5,13 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The node's socket for containers that ask for the engine's: it serves both the swarm and the
- * engine, as an engine in swarm mode does. A container keeps the file that was mounted, while each
- * start of the node makes a new socket; so it is given the directory, and a link into that where it
- * looks for the socket. Immutable.
+ * engine, as an engine in swarm mode does. {@link SocketPlan} says how a container gets it.
+ * Immutable.
  *
  * @param data the node's data directory
  * @param engine the engine's own socket
@@ -20,12 +20,14 @@ public record SharedSocket(Path data, Path engine) {
   /** On a container: where its links are, so that a copy of it can be given them again. */
   public static final String LABEL = "dev.waggle.socket";
 
-  /** Where a container has the directory. */
+  /** Where a container with links has the directory. */
   public static final String INSIDE = "/run/waggle";
+
+  /** Where a container that has the socket itself has the directory, to mount the next one from. */
+  public static final String SPARE = "/.waggle";
 
   private static final String NAME = "sock";
   private static final int BLOCK = 512;
-  private static final int LONGEST_NAME = 100;
 
   /** The directory that containers are given; it is there when the node's socket for them is. */
   public Path directory() {
@@ -37,13 +39,42 @@ public record SharedSocket(Path data, Path engine) {
     return directory().resolve(NAME);
   }
 
-  /** Whether a container that mounts this path of the host asks for the engine's socket. */
+  /** The socket as a container sees it that has the directory at this place. */
+  public static String fileIn(String directory) {
+    return directory + "/" + NAME;
+  }
+
+  /**
+   * Whether a container that mounts this path of the host asks for the engine's socket. A tool that
+   * hands its own on may name what its link points to, or the source of its mount.
+   */
   public boolean isAskedFor(String source) {
-    if (!source.startsWith("/") || !Files.isDirectory(directory())) {
-      return false;
-    }
-    Path real = real(Path.of(source));
-    return real.equals(real(engine)) || real.equals(real(data.resolve("waggle.sock")));
+    return isOffered(source)
+        && (source.equals(fileIn(INSIDE))
+            || Stream.of(engine, file(), data.resolve("waggle.sock"))
+                .anyMatch(socket -> isSame(source, socket)));
+  }
+
+  /** Whether a mount's source is this path, by whatever name. */
+  public static boolean isSame(String source, Path path) {
+    return source.startsWith("/") && real(Path.of(source)).equals(real(path));
+  }
+
+  /** The name of the engine's socket, if this path of the host is its directory. */
+  Optional<String> nameIn(String source) {
+    Path socket = isOffered(source) ? real(engine) : Path.of("/");
+    return Optional.ofNullable(socket.getParent())
+        .filter(parent -> isSame(source, parent))
+        .map(parent -> parent.relativize(socket).toString());
+  }
+
+  private boolean isOffered(String source) {
+    return source.startsWith("/") && Files.isDirectory(directory());
+  }
+
+  /** Whether the node is root, and so can mount its next socket in containers that run. */
+  public boolean canBeRemounted() {
+    return number("unix:uid").equals(Optional.of(0));
   }
 
   /** Also of a socket that is not there at the moment. */
@@ -58,25 +89,6 @@ public record SharedSocket(Path data, Path engine) {
   }
 
   /**
-   * Whether a link can be there: in a file system that is the container's own and can be written
-   * to. Elsewhere only the socket itself can be mounted, which lasts until the node is restarted.
-   *
-   * @param mounted where the container has other mounts
-   */
-  public static boolean takesLink(String target, Collection<String> mounted, boolean readOnly) {
-    String place = plain(target);
-    return !readOnly
-        && place.getBytes(StandardCharsets.UTF_8).length <= LONGEST_NAME
-        && mounted.stream().map(SharedSocket::plain).noneMatch(m -> place.startsWith(m + "/"));
-  }
-
-  /** Most images have the one as a link to the other. */
-  private static String plain(String target) {
-    Path path = Path.of("/", target).normalize();
-    return path.startsWith("/var/run") ? path.toString().substring("/var".length()) : path + "";
-  }
-
-  /**
    * A tar archive with the link, to be unpacked at the root of the container. The link is of the
    * socket's group: some images look at that to let their user in.
    */
@@ -85,11 +97,11 @@ public record SharedSocket(Path data, Path engine) {
     put(tar, 0, Path.of("/").relativize(Path.of("/", target).normalize()).toString());
     put(tar, 100, "0000777");
     put(tar, 108, "0000000");
-    put(tar, 116, "%07o".formatted(group()));
+    put(tar, 116, "%07o".formatted(number("unix:gid").orElse(0)));
     put(tar, 124, "00000000000");
     put(tar, 136, "00000000000");
     put(tar, 148, "        2");
-    put(tar, 157, INSIDE + "/" + NAME);
+    put(tar, 157, fileIn(INSIDE));
     put(tar, 257, "ustar\00000");
     int sum = 0;
     for (int i = 0; i < BLOCK; i++) {
@@ -99,11 +111,11 @@ public record SharedSocket(Path data, Path engine) {
     return tar.array();
   }
 
-  private int group() {
+  private Optional<Integer> number(String attribute) {
     try {
-      return (int) Files.getAttribute(file(), "unix:gid");
+      return Optional.of((Integer) Files.getAttribute(file(), attribute));
     } catch (IOException | UnsupportedOperationException e) {
-      return 0;
+      return Optional.empty();
     }
   }
 

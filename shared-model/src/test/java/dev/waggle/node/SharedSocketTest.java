@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class SharedSocketTest {
 
@@ -25,24 +22,11 @@ class SharedSocketTest {
     assertThat(socket.isAskedFor(run + "/docker.sock")).isTrue();
     assertThat(socket.isAskedFor(dir + "/var/docker.sock")).as("by a link").isTrue();
     assertThat(socket.isAskedFor(dir + "/waggle.sock")).as("the node's own").isTrue();
+    assertThat(socket.isAskedFor(dir + "/api/sock")).as("from an inspect").isTrue();
+    assertThat(socket.isAskedFor("/run/waggle/sock")).as("from a container's link").isTrue();
     assertThat(socket.isAskedFor(run + "/containerd.sock")).isFalse();
     assertThat(socket.isAskedFor(run.toString())).isFalse();
     assertThat(socket.isAskedFor("docker.sock")).as("a volume").isFalse();
     assertThat(socket.isAskedFor("")).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "/var/run/docker.sock, /data, false, true",
-    "/var/run/docker.sock, /data, true, false",
-    "/var/run/docker.sock, /run, false, false",
-    "/run/docker.sock, /var/run, false, false",
-    "/var/run/docker.sock, /var, false, true",
-    "/var/run/docker.sock, /var/running, false, true",
-    "/tools/docker.sock, /tools/, false, false"
-  })
-  void a_link_can_be_where_the_container_writes_to_its_own_files(
-      String target, String other, boolean readOnly, boolean link) {
-    assertThat(SharedSocket.takesLink(target, List.of(target, other), readOnly)).isEqualTo(link);
   }
 }

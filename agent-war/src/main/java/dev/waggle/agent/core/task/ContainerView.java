@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param failedCheck the last health check that failed, with its output
  * @param error the engine's words on why it does not run
  * @param stoppedByShutdown whether it ended with its engine or its machine
+ * @param defect why the node must stop it, and its task has failed however it exits
  * @param ports bound on this host
  */
 @RecordBuilder
@@ -25,6 +26,7 @@ public record ContainerView(
     Optional<String> failedCheck,
     Optional<String> error,
     boolean stoppedByShutdown,
+    Optional<String> defect,
     List<PortConfig> ports)
     implements ContainerViewBuilder.With {
   public ContainerView {
@@ -73,6 +75,7 @@ public record ContainerView(
         Optional.empty(),
         Optional.empty(),
         false,
+        Optional.empty(),
         List.of());
   }
 }

@@ -18,12 +18,12 @@ import java.util.List;
  *            created                                Start      (held until allowed)
  *            runs, healthy or without health check             RUNNING
  *            runs, no verdict                       Await
- *            runs, unhealthy                        Stop       then as exited
+ *            runs, unhealthy or defective           Stop       then as exited
  *            exited                                            RUNNING, or FAILED if never healthy
  *            none, and none has run                 Prepare    (held until allowed)
  *            none                                              FAILED
  * RUNNING    not looked, or runs                    Await
- *            runs, unhealthy                        Stop       then as exited
+ *            runs, unhealthy or defective           Stop       then as exited
  *            exited                                            COMPLETE or FAILED
  *            none, or never started                            FAILED
  * state at desired                                  Nothing
@@ -33,7 +33,7 @@ import java.util.List;
  * </pre>
  *
  * A withdrawn task is removed whatever its state. Exit status 0 is COMPLETE only if the container
- * ended by itself: not as unhealthy, and not by a shutdown of its engine.
+ * ended by itself: not as unhealthy or defective, and not by a shutdown of its engine.
  */
 public final class TaskStepper {
   private static final TaskAction NOTHING = new TaskAction.Nothing();
@@ -93,6 +93,9 @@ public final class TaskStepper {
   }
 
   private static TaskAction startedOrNot(ContainerView container) {
+    if (container.defect().isPresent()) {
+      return new TaskAction.Stop();
+    }
     return switch (container.health()) {
       case UNHEALTHY -> new TaskAction.Stop();
       case STARTING -> new TaskAction.Await();
@@ -120,7 +123,8 @@ public final class TaskStepper {
     if (container.phase() == Phase.CREATED) {
       return TaskAction.Advance.failed("the container was never started");
     }
-    return container.health() == Health.UNHEALTHY ? new TaskAction.Stop() : new TaskAction.Await();
+    boolean unfit = container.health() == Health.UNHEALTHY || container.defect().isPresent();
+    return unfit ? new TaskAction.Stop() : new TaskAction.Await();
   }
 
   private static TaskAction started() {
@@ -128,6 +132,9 @@ public final class TaskStepper {
   }
 
   private static TaskAction exited(ContainerView container) {
+    if (container.defect().isPresent()) {
+      return TaskAction.Advance.failed(container.defect().get());
+    }
     boolean unhealthy = container.health() == Health.UNHEALTHY;
     if (container.exitCode() == 0 && !unhealthy && !container.stoppedByShutdown()) {
       return TaskAction.Advance.to(TaskState.COMPLETE, "finished");

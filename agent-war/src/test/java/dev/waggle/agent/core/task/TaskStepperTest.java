@@ -126,6 +126,18 @@ class TaskStepperTest {
   }
 
   @Test
+  void a_defective_container_is_stopped_and_its_task_failed_however_it_exits() {
+    Optional<String> defect = Optional.of("it has lost its socket");
+    for (TaskState own : List.of(TaskState.STARTING, TaskState.RUNNING)) {
+      assertThat(next(TaskState.RUNNING, own, showing(RUNNING.withDefect(defect))))
+          .isEqualTo(new TaskAction.Stop());
+    }
+    ContainerView stopped = ContainerView.exited("c1", 0).withDefect(defect);
+    assertThat(next(TaskState.RUNNING, TaskState.RUNNING, showing(stopped)))
+        .isEqualTo(TaskAction.Advance.failed("it has lost its socket"));
+  }
+
+  @Test
   void the_exit_code_decides_between_complete_and_failed() {
     assertThat(next(TaskState.RUNNING, TaskState.RUNNING, showing(ContainerView.exited("c1", 0))))
         .isEqualTo(TaskAction.Advance.to(TaskState.COMPLETE, "finished"));

@@ -140,7 +140,7 @@ final class ContainerSpecTranslator {
       if (selinux) {
         binds.add(MountTranslator.labelledFile(files.get(place), filePlaces().get(place)));
       } else {
-        mounts.add(MountTranslator.file(files.get(place), filePlaces().get(place)));
+        mounts.add(MountTranslator.payload(files.get(place), filePlaces().get(place)));
       }
     }
     host.withMounts(mounts);

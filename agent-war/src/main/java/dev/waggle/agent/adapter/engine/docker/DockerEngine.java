@@ -3,7 +3,6 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
@@ -32,8 +31,6 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Network;
 import dev.waggle.node.SharedSocket;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -53,8 +50,6 @@ import java.util.function.Supplier;
 /** The runtime that runs tasks as containers of a Docker Engine, through docker-java. */
 public final class DockerEngine
     implements Engine, TaskOutput.Source, TaskContainers, AutoCloseable {
-  private static final Logger LOG = System.getLogger(DockerEngine.class.getName());
-
   /** How long the engine may take to begin an answer that needs no waiting for anything. */
   private static final Duration QUICK = Duration.ofSeconds(30);
 
@@ -67,7 +62,7 @@ public final class DockerEngine
 
   private final NetworkRequests patientRequests;
   private final ImagePuller images;
-  private final MemoryFiles files;
+  private final TaskFiles files;
 
   private final ContainerOwners owners;
   private final ContainerOutputs outputs;
@@ -79,8 +74,8 @@ public final class DockerEngine
   /** Made by this process and never asked to start: what the engine would show is known. */
   private final Set<TaskRef> unstarted = ConcurrentHashMap.newKeySet();
 
-  /** Made with the engine's own socket, since it could not mount this node's. */
-  private final Set<TaskRef> withTheEngines = ConcurrentHashMap.newKeySet();
+  /** Remembered after the container's end, when it gives the task's error. */
+  private final Map<TaskRef, String> defects = new ConcurrentHashMap<>();
 
   /** Starts that this process has asked for: what the engine tells of them is known. */
   private final Set<TaskId> starting = ConcurrentHashMap.newKeySet();
@@ -101,7 +96,7 @@ public final class DockerEngine
   }
 
   DockerEngine(EngineClients clients, MemoryFiles files) {
-    this.files = files;
+    this.files = new TaskFiles(files);
     this.clients = clients;
     this.quick = clients.connection(Optional.of(QUICK));
     this.questions = new EngineQuestions(quick);
@@ -120,7 +115,7 @@ public final class DockerEngine
 
   /** From now on tasks that mount the engine's socket get this one. */
   public DockerEngine sharing(SharedSocket socket) {
-    sockets = Optional.of(new SocketMounts(socket));
+    sockets = Optional.of(new SocketMounts(socket, questions));
     return this;
   }
 
@@ -191,7 +186,9 @@ public final class DockerEngine
   public ContainerView create(AssignedTask task) {
     new ContainerSpecTranslator(task).acceptEngine(questions::highestApi);
     try {
-      return made(task, TaskRef.of(task));
+      return sockets
+          .map(own -> own.create(task, change -> made(task, change)))
+          .orElseGet(() -> made(task, request -> {}));
     } catch (RuntimeException e) {
       throw TaskNetworks.judged(task, EngineAnswers.failure("", e));
     }
@@ -207,13 +204,11 @@ public final class DockerEngine
     if (found.phase() != Phase.CREATED) {
       return found;
     }
-    files.write(ref, contents, confinement(contents.size()));
+    files.write(ref, found.id(), contents, confinement(contents.size()));
     starting.add(ref.task());
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));
-      if (!withTheEngines.contains(ref)) {
-        sockets.ifPresent(own -> own.link(task, patient, found.id()));
-      }
+      sockets.ifPresent(own -> own.link(task, patient, found.id()));
       patient.startContainerCmd(found.id()).exec();
     } catch (NotModifiedException e) {
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
@@ -234,9 +229,12 @@ public final class DockerEngine
     if (view.phase() == Phase.RUNNING) {
       return view;
     }
-    boolean beingPruned =
-        view.phase() == Phase.CREATED && refused.text().contains("marked for removal");
-    throw beingPruned ? EngineFailure.unclear(refused.text(), refused) : refused;
+    if (view.phase() == Phase.CREATED && refused.text().contains("marked for removal")) {
+      throw EngineFailure.unclear(refused.text(), refused); // it is being pruned
+    }
+    files.discard(
+        TaskRef.of(task), view.id(), new ContainerSpecTranslator(task).filePlaces().size());
+    throw refused;
   }
 
   @Override
@@ -246,12 +244,11 @@ public final class DockerEngine
 
   @Override
   public Optional<ContainerView> inspect(TaskRef task) {
-    Optional<ContainerView> view =
-        owners.known(task).flatMap(this::inspect).or(() -> find(task).flatMap(this::inspect));
-    if (view.filter(seen -> seen.phase() == Phase.EXITED).isPresent()) {
-      files.remove(task); // it is never started again
-    }
-    return view;
+    return owners
+        .known(task)
+        .flatMap(questions::container)
+        .or(() -> find(task).flatMap(questions::container))
+        .map(shown -> view(task, shown));
   }
 
   @Override
@@ -291,13 +288,16 @@ public final class DockerEngine
     owners.forget(task);
     starting.remove(task.task());
     unstarted.remove(task);
-    withTheEngines.remove(task);
+    defects.remove(task);
+    sockets.ifPresent(own -> own.forget(task));
   }
 
   @Override
   public Set<TaskId> tasksOf(NodeId node) {
     Set<TaskId> tasks = new TreeSet<>(files.tasksOf(node));
-    containers(node).keySet().forEach(ref -> tasks.add(ref.task()));
+    Map<TaskRef, JsonNode> listed = containers(node);
+    listed.forEach(files::followListed);
+    listed.keySet().forEach(ref -> tasks.add(ref.task()));
     return tasks;
   }
 
@@ -318,7 +318,8 @@ public final class DockerEngine
         .forEach(
             (ref, listed) -> {
               if (EngineAnswers.runs(listed)) {
-                tasks.put(ref.task(), EngineAnswers.runsWell(listed));
+                tasks.put(
+                    ref.task(), EngineAnswers.runsWell(listed) && socketDefect(listed).isEmpty());
               }
             });
     return tasks;
@@ -369,6 +370,7 @@ public final class DockerEngine
 
   @Override
   public void close() throws IOException {
+    sockets.ifPresent(SocketMounts::close);
     images.close();
     quick.close();
     patient.close();
@@ -378,30 +380,12 @@ public final class DockerEngine
     return networks.filter(any -> TaskNetworks.areNeededBy(task));
   }
 
-  private ContainerView made(AssignedTask task, TaskRef ref) {
-    Optional<SocketMounts> own = sockets.filter(shared -> shared.isAskedBy(task));
-    try {
-      return made(task, ref, own);
-    } catch (BadRequestException refused) {
-      if (own.isEmpty()) {
-        throw refused;
-      }
-      ContainerView made = made(task, ref, Optional.empty()); // a fault of the task is told again
-      LOG.log(
-          Level.WARNING,
-          "the engine cannot mount this node''s API socket, so task {0} gets the engine''s own socket: {1}",
-          ref.task(),
-          refused.getMessage());
-      withTheEngines.add(ref);
-      return made;
-    }
-  }
-
-  private ContainerView made(AssignedTask task, TaskRef ref, Optional<SocketMounts> own) {
+  private ContainerView made(AssignedTask task, Consumer<CreateContainerCmd> change) {
+    TaskRef ref = TaskRef.of(task);
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
     int needed = translator.filePlaces().size();
     CreateContainerCmd request = request(translator, files.reserve(ref, needed));
-    own.ifPresent(shared -> shared.swap(task, request));
+    change.accept(request);
     try {
       String id =
           networksOf(task)
@@ -436,15 +420,16 @@ public final class DockerEngine
     return files == 0 ? Confinement.NONE : Confinement.of(questions.info());
   }
 
-  private Optional<ContainerView> inspect(String id) {
-    Optional<JsonNode> shown = questions.container(id);
-    networks.ifPresent(own -> shown.ifPresent(own::check));
-    return shown.map(this::view);
+  private ContainerView view(TaskRef task, JsonNode shown) {
+    networks.ifPresent(own -> own.check(shown));
+    ContainerView view = EngineAnswers.view(shown);
+    files.follow(task, shown).or(() -> socketDefect(shown)).ifPresent(it -> defects.put(task, it));
+    return view.withDefect(Optional.ofNullable(defects.get(task)))
+        .withStoppedByShutdown(view.phase() == Phase.EXITED && shutdown.hasStopped(shown));
   }
 
-  private ContainerView view(JsonNode shown) {
-    ContainerView view = EngineAnswers.view(shown);
-    return view.withStoppedByShutdown(view.phase() == Phase.EXITED && shutdown.hasStopped(shown));
+  private Optional<String> socketDefect(JsonNode container) {
+    return sockets.flatMap(own -> own.defectOf(EngineAnswers.id(container)));
   }
 
   /** Only a list that lacks it says that a container is gone. */

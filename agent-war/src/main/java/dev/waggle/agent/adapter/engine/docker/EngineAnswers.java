@@ -96,6 +96,7 @@ final class EngineAnswers {
         ContainerStates.failedCheck(container),
         ContainerStates.error(container),
         false,
+        Optional.empty(),
         ports(container.path("NetworkSettings").path("Ports")));
   }
 

@@ -94,6 +94,12 @@ final class EngineQuestions {
     return ask(NETWORKS + "/" + name, "");
   }
 
+  /** The running containers with a mount whose source or target is one of these paths. */
+  List<JsonNode> runningWith(List<String> mounts) {
+    String filters = JSON.valueToTree(Map.of("volume", mounts)).toString();
+    return list("containers", "/containers/json", "filters=" + filters);
+  }
+
   Optional<JsonNode> exec(String id) {
     return ask("/exec/" + id + "/json", "");
   }

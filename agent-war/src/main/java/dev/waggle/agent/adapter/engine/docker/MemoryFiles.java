@@ -25,8 +25,8 @@ import java.util.TreeSet;
 
 /**
  * Files with the bytes of secrets and configs, on a file system that is in memory only: {@code
- * <base>/<node>/<task>/<place>}. They are there before the container is made, empty, and get their
- * bytes before it is started; they go when it has ended. Nobody else can read the directory.
+ * <base>/<node>/<task>/<place>}. {@link TaskFiles} says when they have bytes. Nobody else can read
+ * the directory.
  */
 final class MemoryFiles {
   private static final int OTHERS_READ = 0b100;
@@ -68,6 +68,11 @@ final class MemoryFiles {
   /** Says where the files are, and no more: containers that were made before know them by path. */
   private static boolean isCalledRoot() {
     return "root".equals(System.getProperty("user.name"));
+  }
+
+  /** Where the files of a task are, or would be. */
+  Optional<Path> directoryOf(TaskRef task) {
+    return found().map(base -> base.resolve(task.node().value()).resolve(task.task().value()));
   }
 
   /** Makes so many empty files for a task, for the engine to find; gives their paths. */

@@ -72,6 +72,16 @@ final class MountTranslator {
   }
 
   /**
+   * The same for a secret or config. From 25 on an engine makes a bind recursively read-only, which
+   * keeps the {@code noexec} of the host's {@code /run}. The older way clears it.
+   */
+  static com.github.dockerjava.api.model.Mount payload(Path source, String target) {
+    var mount = file(source, target);
+    raw(mount, "BindOptions", Optional.of(Map.of("ReadOnlyNonRecursive", true)));
+    return mount;
+  }
+
+  /**
    * The same as a bind that the engine gives the container's own SELinux label at each start. Only
    * the old form with colons can ask for that.
    */

@@ -2,52 +2,92 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.model.HostConfig;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.host.Proc;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.spec.BindOptions;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Mount;
 import dev.waggle.model.spec.MountType;
 import dev.waggle.model.spec.TaskSpec;
 import dev.waggle.node.SharedSocket;
+import dev.waggle.node.SocketPlan;
+import dev.waggle.node.SocketPlan.Bind;
 import java.io.ByteArrayInputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Gives tasks that mount the engine's socket the node's own, see {@link SharedSocket}. */
-record SocketMounts(SharedSocket shared) {
+/** Gives tasks that mount the engine's socket the node's own, see {@link SocketPlan}. */
+final class SocketMounts implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(SocketMounts.class.getName());
 
-  /** Whether the task mounts the engine's socket. */
-  boolean isAskedBy(AssignedTask task) {
-    return !asked(task).isEmpty();
+  private final SharedSocket shared;
+  private final SocketKeeper keeper;
+
+  /** Made with the engine's own socket, since it could not mount this node's. */
+  private final Set<TaskRef> withTheEngines = ConcurrentHashMap.newKeySet();
+
+  /** Starts a {@link SocketKeeper}. */
+  SocketMounts(SharedSocket shared, EngineQuestions questions) {
+    this.shared = shared;
+    this.keeper = new SocketKeeper(shared, questions, Proc.HOST);
+    keeper.start();
   }
 
-  /** Puts it in the place of the engine's, in a request that is filled in already. */
-  void swap(AssignedTask task, CreateContainerCmd request) {
-    List<String> asked = asked(task);
-    if (asked.isEmpty()) {
-      return;
-    }
-    List<String> linked = linked(task);
-    HostConfig host = Objects.requireNonNull(request.getHostConfig());
-    List<com.github.dockerjava.api.model.Mount> mounts = new ArrayList<>();
-    for (com.github.dockerjava.api.model.Mount mount : Objects.requireNonNull(host.getMounts())) {
-      String target = String.valueOf(mount.getTarget());
-      if (!asked.contains(target)) {
-        mounts.add(mount);
-      } else if (!linked.contains(target)) {
-        mounts.add(MountTranslator.file(shared.file(), target));
+  /** Why the container is of no use any more; empty if it is. */
+  Optional<String> defectOf(String container) {
+    return Optional.of("the container lost the API socket when its node or engine restarted")
+        .filter(any -> keeper.hasLost(container));
+  }
+
+  @Override
+  public void close() {
+    keeper.close();
+  }
+
+  /**
+   * Creates the task's container.
+   *
+   * @param send fills in a request, lets its argument change it, and sends it
+   */
+  <T> T create(AssignedTask task, Function<Consumer<CreateContainerCmd>, T> send) {
+    SocketPlan plan = plan(task);
+    try {
+      return send.apply(request -> apply(plan, request));
+    } catch (BadRequestException refused) {
+      if (plan.equals(SocketPlan.NONE)) {
+        throw refused;
       }
+      T made = send.apply(request -> {}); // a fault of the task is told again
+      LOG.log(
+          Level.WARNING,
+          "the engine cannot mount this node''s API socket, so task {0} gets the engine''s own socket: {1}",
+          task.id(),
+          refused.getMessage());
+      withTheEngines.add(TaskRef.of(task));
+      return made;
     }
-    if (!linked.isEmpty()) {
-      mounts.add(MountTranslator.file(shared.directory(), SharedSocket.INSIDE));
-    }
-    host.withMounts(mounts);
   }
 
   /** Makes the links, in a container that has not been started; again if they are there. */
   void link(AssignedTask task, DockerClient client, String container) {
-    for (String target : linked(task)) {
+    if (withTheEngines.contains(TaskRef.of(task))) {
+      return;
+    }
+    for (String target : plan(task).links()) {
       client
           .copyArchiveToContainerCmd(container)
           .withTarInputStream(new ByteArrayInputStream(shared.link(target)))
@@ -56,28 +96,37 @@ record SocketMounts(SharedSocket shared) {
     }
   }
 
-  private List<String> asked(AssignedTask task) {
-    return container(task).mountsOrEmpty().stream()
-        .filter(mount -> mount.kind().filter(MountType.BIND::equals).isPresent())
-        .filter(mount -> shared.isAskedFor(mount.source().orElse("")))
-        .map(SocketMounts::target)
-        .toList();
+  void forget(TaskRef task) {
+    withTheEngines.remove(task);
   }
 
-  private List<String> linked(AssignedTask task) {
-    ContainerSpec container = container(task);
-    List<String> targets = container.mountsOrEmpty().stream().map(SocketMounts::target).toList();
-    return asked(task).stream()
-        .filter(
-            target -> SharedSocket.takesLink(target, targets, container.readOnly().orElse(false)))
-        .toList();
+  private SocketPlan plan(AssignedTask task) {
+    ContainerSpec container = task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    List<Bind> mounts = container.mountsOrEmpty().stream().map(SocketMounts::bind).toList();
+    return SocketPlan.of(shared, mounts, container.readOnly().orElse(false), false);
   }
 
-  private static String target(Mount mount) {
-    return mount.target().orElse("");
+  private static Bind bind(Mount mount) {
+    boolean bind = mount.kind().filter(MountType.BIND::equals).isPresent();
+    return Bind.of(
+        mount.source().filter(any -> bind).orElse(""),
+        mount.target().orElse(""),
+        mount.bindOptions().flatMap(BindOptions::propagation).orElse(""));
   }
 
-  private static ContainerSpec container(AssignedTask task) {
-    return task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+  private static void apply(SocketPlan plan, CreateContainerCmd request) {
+    if (plan.equals(SocketPlan.NONE)) {
+      return;
+    }
+    HostConfig host = Objects.requireNonNull(request.getHostConfig());
+    var mounts = new ArrayList<>(Objects.requireNonNull(host.getMounts()));
+    mounts.removeIf(mount -> plan.dropped().contains(String.valueOf(mount.getTarget())));
+    plan.added().forEach(it -> mounts.add(MountTranslator.file(Path.of(it.source()), it.target())));
+    host.withMounts(mounts);
+    if (!plan.links().isEmpty()) {
+      Map<String, String> labels = new LinkedHashMap<>(Objects.requireNonNull(request.getLabels()));
+      labels.put(SharedSocket.LABEL, String.join(",", plan.links()));
+      request.withLabels(labels);
+    }
   }
 }

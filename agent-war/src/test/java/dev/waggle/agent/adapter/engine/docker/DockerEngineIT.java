@@ -7,14 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.transport.DockerHttpClient;
 import dev.waggle.agent.adapter.engine.Engine;
-import dev.waggle.agent.adapter.engine.EngineContractTest;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
@@ -22,12 +19,10 @@ import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,8 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DockerEngineIT extends EngineContractTest {
-  private static final MemoryFiles FILES = MemoryFiles.ofHost();
+class DockerEngineIT extends MountScenes {
   private static Optional<LocalDockerd> dockerd = Optional.empty();
   private static Optional<DockerEngine> connected = Optional.empty();
 
@@ -71,6 +65,11 @@ class DockerEngineIT extends EngineContractTest {
   @Override
   protected Engine engine() {
     return engine;
+  }
+
+  @Override
+  LocalDockerd dockerd() {
+    return dockerd.orElseThrow();
   }
 
   @Override
@@ -328,130 +327,5 @@ class DockerEngineIT extends EngineContractTest {
     assertThat(view.phase()).isEqualTo(Phase.EXITED);
     assertThat(view.exitCode()).isZero();
     assertThat(view.stoppedByShutdown()).isTrue();
-  }
-
-  private static final String USES =
-      "\"Secrets\":[{\"File\":{\"Name\":\"db\",\"UID\":\"0\",\"GID\":\"0\",\"Mode\":292},"
-          + "\"SecretID\":\"1\",\"SecretName\":\"db\"}],"
-          + "\"Configs\":[{\"File\":{\"Name\":\"/etc/sub/app.conf\",\"UID\":\"100\",\"GID\":\"101\","
-          + "\"Mode\":256},\"ConfigID\":\"2\",\"ConfigName\":\"app\"}]";
-
-  private static ContainerFile file(int place, int uid, int gid, int mode, String text) {
-    return new ContainerFile(
-        place, uid, gid, mode, Payload.of(text.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private AssignedTask startedWith(String script, String secret) {
-    AssignedTask task = task(shellWith(script, USES));
-    engine.pull(task);
-    engine.create(task);
-    engine.start(task, List.of(file(0, 0, 0, 0444, secret), file(1, 100, 101, 0400, "listen")));
-    return task;
-  }
-
-  @Test
-  void secrets_and_configs_are_files_in_memory_that_the_container_can_only_read() {
-    AssignedTask task =
-        startedWith(
-            "set -e; test \"$(cat /run/secrets/db)\" = hunter2;"
-                + " test \"$(cat /etc/sub/app.conf)\" = listen;"
-                + " test \"$(stat -c '%u %g %a' /run/secrets/db)\" = '0 0 444';"
-                + " test \"$(stat -c '%u %g %a' /etc/sub/app.conf)\" = '100 101 400';"
-                + " test \"$(stat -f -c %T /run/secrets/db)\" = tmpfs;"
-                + " ! { echo x > /run/secrets/db; } 2>/dev/null;"
-                + " ! rm /etc/sub/app.conf 2>/dev/null",
-            "hunter2");
-    assertThat(ended(task).exitCode()).isZero();
-    assertThat(FILES.tasksOf(TestTasks.NODE)).as("files of ended tasks").doesNotContain(task.id());
-  }
-
-  /** Runs a script that uses the files to its end, on another engine than the one of this class. */
-  private ContainerView endedOn(DockerEngine other, String script) {
-    AssignedTask task = task(shellWith(script, USES));
-    other.create(task);
-    other.start(task, List.of(file(0, 0, 0, 0400, "hunter2"), file(1, 100, 101, 0400, "listen")));
-    return await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> other.inspect(TaskRef.of(task)).orElseThrow(), v -> v.phase() == Phase.EXITED);
-  }
-
-  @Test
-  void with_remapped_users_secrets_and_configs_have_the_owner_of_the_spec()
-      throws IOException, InterruptedException {
-    LocalDockerd remapped = LocalDockerd.startRemapped();
-    try (DockerEngine other = new DockerEngine(remapped.address(), remapped.directory(), FILES)) {
-      String script =
-          "set -e; grep -q 300000 /proc/self/uid_map;"
-              + " test \"$(cat /run/secrets/db)\" = hunter2;"
-              + " test \"$(stat -c '%u %g %a' /etc/sub/app.conf)\" = '100 101 400'";
-      assertThat(endedOn(other, script).exitCode()).isZero();
-    } finally {
-      remapped.close();
-    }
-  }
-
-  /** The engine is real, and only said to have SELinux: it takes the binds, and labels nothing. */
-  @Test
-  void with_selinux_secrets_and_configs_are_binds_that_the_engine_labels() throws IOException {
-    EngineClients real =
-        EngineClients.of(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory());
-    DockerHttpClient http = real.connection(Optional.empty());
-    DockerHttpClient claiming =
-        new DockerHttpClient() {
-          @Override
-          public Response execute(Request request) {
-            return request.path().equals("/info")
-                ? new AnsweringEngine.Answer(
-                    200, "{\"NCPU\":1,\"SecurityOptions\":[\"name=selinux\"]}")
-                : http.execute(request);
-          }
-
-          @Override
-          public void close() {
-            // It stands for all connections of the engine, so it outlives each.
-          }
-        };
-    try (http;
-        DockerEngine other = new DockerEngine(real.answeredBy(claiming), FILES);
-        DockerClient client = dockerd.orElseThrow().client()) {
-      ContainerView ended =
-          endedOn(
-              other,
-              "test \"$(cat /run/secrets/db)\" = hunter2 && ! touch /run/secrets/db 2>/dev/null");
-      assertThat(ended.exitCode()).isZero();
-      assertThat(client.inspectContainerCmd(ended.id()).exec().getMounts())
-          .extracting(InspectContainerResponse.Mount::getMode)
-          .containsExactly("ro,Z", "ro,Z");
-    }
-  }
-
-  @Test
-  void a_container_that_is_not_started_has_files_without_bytes_and_may_be_started_by_another()
-      throws IOException {
-    AssignedTask task = task(shellWith("cat /run/secrets/db | grep -q '^hunter2$'", USES));
-    engine.pull(task);
-    engine.create(task);
-    engine.create(task);
-    assertThat(FILES.reserve(TaskRef.of(task), 2)).allMatch(path -> path.toFile().length() == 0);
-    try (DockerEngine restarted =
-        new DockerEngine(
-            dockerd.orElseThrow().address(), dockerd.orElseThrow().directory(), FILES)) {
-      restarted.start(task, List.of(file(0, 0, 0, 0444, "hunter2"), file(1, 0, 0, 0444, "listen")));
-    }
-    assertThat(ended(task).exitCode()).isZero();
-  }
-
-  @Test
-  void files_go_with_their_task_and_are_found_without_a_container() {
-    AssignedTask task = startedWith("sleep 100", "hunter2");
-    assertThat(FILES.tasksOf(TestTasks.NODE)).contains(task.id());
-    engine.remove(TaskRef.of(task), new StopRule(Optional.of(Duration.ZERO)));
-    assertThat(FILES.tasksOf(TestTasks.NODE)).doesNotContain(task.id());
-
-    AssignedTask stray = task(shell("true"));
-    FILES.reserve(TaskRef.of(stray), 1);
-    assertThat(engine.tasksOf(TestTasks.NODE)).contains(stray.id());
-    engine.remove(TaskRef.of(stray), StopRule.DEFAULT);
-    assertThat(engine.tasksOf(TestTasks.NODE)).doesNotContain(stray.id());
   }
 }

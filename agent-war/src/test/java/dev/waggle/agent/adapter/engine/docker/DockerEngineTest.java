@@ -117,7 +117,9 @@ class DockerEngineTest {
         .last()
         .asString()
         .contains("\"/data\"", "\"" + socket.directory() + "\"", "\"/run/waggle\"")
-        .doesNotContain("/run/engine.sock", "docker.sock");
+        .contains("\"dev.waggle.socket\":\"/var/run/docker.sock\"")
+        .containsOnlyOnce("docker.sock")
+        .doesNotContain("/run/engine.sock");
 
     engine.start(tool);
     assertThat(answering.asked)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The creation of a container that takes the engine several requests: it has several networks on an
- * engine below API 1.44, or it mounts the engine's socket.
+ * engine below API 1.44, it mounts the engine's socket, or it takes the volumes of another.
  *
  * @param socket this node's socket for containers, once it is open
  */
@@ -30,26 +30,36 @@ public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) impleme
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     Map<String, @Nullable Object> fields = JsonTree.parse(request.body());
+    return socket
+        .get()
+        .map(ours -> new SocketLinks(request.upstreams(), ours).donors(fields))
+        .orElseGet(() -> CompletableFuture.completedFuture(Map.of()))
+        .thenCompose(donors -> create(request, fields, donors));
+  }
+
+  private CompletableFuture<NextHop> create(
+      ApiRequest request, Map<String, @Nullable Object> fields, Map<String, Object> donors) {
     if (request.lacks(SEVERAL_NETWORKS) && ContainerEndpoints.areNew(fields)) {
       ContainerEndpoints endpoints = new ContainerEndpoints(fields, request.upstreams());
       byte[] first = endpoints.withFirstOnly();
-      return withSocket(request, first)
+      return changed(request, first, donors)
           .orElseGet(() -> request.upstreams().engine(HttpMethod.POST, request.target(), first))
           .thenCompose(endpoints::connectOthers)
           .thenApply(NextHop.Answered::new);
     }
-    return withSocket(request, request.body())
+    return changed(request, request.body(), donors)
         .map(created -> created.<NextHop>thenApply(NextHop.Answered::new))
         .orElseGet(NextHop::unchanged);
   }
 
-  /** Creates the container if it mounts the engine's socket. */
-  private Optional<CompletableFuture<DockerAnswer>> withSocket(ApiRequest request, byte[] body) {
+  /** Creates the container if the request had to be changed. */
+  private Optional<CompletableFuture<DockerAnswer>> changed(
+      ApiRequest request, byte[] body, Map<String, Object> donors) {
     return socket
         .get()
         .flatMap(
             ours ->
-                ContainerRequest.of(body, ours)
+                ContainerRequest.of(body, ours, donors)
                     .map(
                         container ->
                             new SocketLinks(request.upstreams(), ours)

@@ -5,9 +5,11 @@ import static dev.waggle.manager.adapter.gate.http.JsonTree.object;
 import static dev.waggle.manager.adapter.gate.http.JsonTree.text;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.node.SharedSocket;
-import java.nio.file.Path;
+import dev.waggle.node.SocketPlan;
+import dev.waggle.node.SocketPlan.Bind;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,116 +18,120 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request to make a container that asks for the engine's socket, with this node's in its place,
- * see {@link SharedSocket}.
+ * see {@link SocketPlan}; or for the volumes of a task, see {@link TaskVolumes}.
  *
  * @param asked the request's body as it came
  * @param body the new one
  * @param links where the container is to have links, once it is made
  */
 record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
-  /** Empty for one that has nothing to do with the socket: the engine gets it as it is. */
-  static Optional<ContainerRequest> of(byte[] json, SharedSocket socket) {
+  /** Where nearly all tools have it. Tasks of 0.2 have links, but no label that names them. */
+  private static final String USUAL_LINK = "/var/run/docker.sock";
+
+  /**
+   * Empty for one that has nothing to do with the socket or a task: the engine gets it as it is.
+   *
+   * @param donors by their entries in its {@code VolumesFrom}, as the engine shows them
+   */
+  static Optional<ContainerRequest> of(byte[] json, SharedSocket socket, Map<String, ?> donors) {
     try {
-      Map<String, @Nullable Object> container = object(EngineJson.api().fromJson(json, Map.class));
-      Mounts mounts = new Mounts(container, socket);
-      List<String> links = mounts.isChanged() ? mounts.links() : linksBefore(container, mounts);
-      return mounts.isChanged() || !links.isEmpty()
-          ? Optional.of(new ContainerRequest(json, EngineJson.api().toJsonBytes(container), links))
-          : Optional.empty();
-    } catch (MalformedJsonException | IllegalArgumentException e) {
+      return changed(json, socket, donors);
+    } catch (InvalidPathException e) {
       return Optional.empty(); // the engine says what is wrong with it
     }
   }
 
-  /** Some tools recreate a container from what the engine tells of the old one. */
-  private static List<String> linksBefore(Map<String, @Nullable Object> container, Mounts mounts) {
-    return object(container.get("Labels")).get(SharedSocket.LABEL) instanceof String links
-            && mounts.targets().contains(SharedSocket.INSIDE)
-        ? List.of(links.split(","))
+  private static Optional<ContainerRequest> changed(
+      byte[] json, SharedSocket socket, Map<String, ?> donors) {
+    Map<String, @Nullable Object> container = JsonTree.parse(json);
+    Map<String, @Nullable Object> host = object(container.get("HostConfig"));
+    List<String> own = mountsOf(host).stream().map(Bind::target).toList();
+    boolean spelledOut = TaskVolumes.spellOut(host, donors, own);
+    List<Bind> mounts = mountsOf(host);
+    object(container.get("Volumes")).keySet().forEach(target -> mounts.add(new Bind("", target)));
+    // Some tools recreate a container from what the engine tells of the old one.
+    askAgain(links(text(container, "Labels", SharedSocket.LABEL), mounts), socket, mounts);
+    donors.values().forEach(donor -> inherit(donor, socket, mounts));
+
+    // After a reboot the engine starts such a container before the node has a new socket.
+    boolean early = !List.of("", "no").contains(text(host, "RestartPolicy", "Name"));
+    boolean readOnly = Boolean.TRUE.equals(host.get("ReadonlyRootfs"));
+    SocketPlan plan = SocketPlan.of(socket, mounts, readOnly, early && !socket.canBeRemounted());
+    if (!spelledOut && plan.equals(SocketPlan.NONE)) {
+      return Optional.empty();
+    }
+    apply(plan, host);
+    container.put("HostConfig", host);
+    if (!plan.links().isEmpty()) {
+      Map<String, @Nullable Object> labels = object(container.get("Labels"));
+      labels.put(SharedSocket.LABEL, String.join(",", plan.links()));
+      container.put("Labels", labels);
+    }
+    return Optional.of(
+        new ContainerRequest(json, EngineJson.api().toJsonBytes(container), plan.links()));
+  }
+
+  /** In all forms that a request can have them. */
+  private static List<Bind> mountsOf(Map<String, ?> host) {
+    List<Bind> mounts = new ArrayList<>();
+    for (Object mount : list(host.get("Mounts"))) {
+      String source = text(mount, "Type").equals("bind") ? text(mount, "Source") : "";
+      mounts.add(Bind.of(source, text(mount, "Target"), text(mount, "BindOptions", "Propagation")));
+    }
+    for (Object bind : list(host.get("Binds"))) {
+      mounts.add(Bind.of(part(bind, 0), part(bind, 1), part(bind, 2)));
+    }
+    object(host.get("Tmpfs")).keySet().forEach(target -> mounts.add(new Bind("", target)));
+    return mounts;
+  }
+
+  /** The engine hands on a container's mounts, but not its links. */
+  private static void inherit(@Nullable Object donor, SharedSocket socket, List<Bind> mounts) {
+    List<Bind> inherited = new ArrayList<>();
+    boolean ours = false;
+    for (Object mount : list(JsonTree.at(donor, "Mounts"))) {
+      inherited.add(Bind.of("", text(mount, "Destination"), text(mount, "Propagation")));
+      ours |= SharedSocket.isSame(text(mount, "Source"), socket.directory());
+    }
+    mounts.addAll(inherited);
+    if (ours) {
+      String label = text(donor, "Config", "Labels", SharedSocket.LABEL);
+      askAgain(links(label.isEmpty() ? USUAL_LINK : label, inherited), socket, mounts);
+    }
+  }
+
+  /** The label alone says nothing: {@code docker commit} copies it into an image. */
+  private static List<String> links(String label, List<Bind> mounts) {
+    return !label.isEmpty() && mounts.stream().anyMatch(mount -> mount.isAt(SharedSocket.INSIDE))
+        ? List.of(label.split(","))
         : List.of();
   }
 
-  /** The mounts of a container, in both forms that a request can have them. */
-  private static final class Mounts {
-    private final SharedSocket socket;
-    private final boolean readOnly;
-    private final boolean startsWithTheEngine;
-    private final List<String> targets = new ArrayList<>();
-    private final List<String> links = new ArrayList<>();
-    private final List<Object> mounts = new ArrayList<>();
-    private boolean changed;
-
-    /** Changes the container if it asks for the socket. */
-    Mounts(Map<String, @Nullable Object> container, SharedSocket socket) {
-      this.socket = socket;
-      Map<String, @Nullable Object> host = object(container.get("HostConfig"));
-      this.readOnly = Boolean.TRUE.equals(host.get("ReadonlyRootfs"));
-      Object restart = object(host.get("RestartPolicy")).getOrDefault("Name", "");
-      this.startsWithTheEngine = !List.of("", "no").contains(restart);
-      List<?> askedBinds = list(host.get("Binds"));
-      List<?> askedMounts = list(host.get("Mounts"));
-      askedBinds.forEach(bind -> targets.add(part(bind, 1)));
-      askedMounts.forEach(mount -> targets.add(text(mount, "Target")));
-      targets.addAll(object(host.get("Tmpfs")).keySet());
-      targets.addAll(object(container.get("Volumes")).keySet());
-
-      List<Object> binds = new ArrayList<>();
-      for (Object mount : askedMounts) {
-        boolean bind = text(mount, "Type").equals("bind");
-        take(bind ? text(mount, "Source") : "", text(mount, "Target"), mount, mounts);
-      }
-      for (Object bind : askedBinds) {
-        take(part(bind, 0), part(bind, 1), bind, binds);
-      }
-      if (!links.isEmpty()) {
-        mounts.add(mount(socket.directory(), SharedSocket.INSIDE));
-        Map<String, @Nullable Object> labels = object(container.get("Labels"));
-        labels.put(SharedSocket.LABEL, String.join(",", links));
-        container.put("Labels", labels);
-      }
-      if (changed) {
-        host.put("Binds", binds);
-        host.put("Mounts", mounts);
-        container.put("HostConfig", host);
+  private static void askAgain(List<String> links, SharedSocket socket, List<Bind> mounts) {
+    for (String link : links) {
+      if (mounts.stream().noneMatch(mount -> mount.isAt(link))) {
+        mounts.add(new Bind(socket.file().toString(), link));
       }
     }
+  }
 
-    private void take(String source, String target, Object asked, List<Object> kept) {
-      boolean takesLink = SharedSocket.takesLink(target, targets, readOnly);
-      // After a reboot the engine starts its containers before there is a socket of the node's.
-      if (!socket.isAskedFor(source) || !takesLink && startsWithTheEngine) {
-        kept.add(asked);
-        return;
-      }
-      changed = true;
-      if (takesLink) {
-        links.add(target);
-      } else {
-        mounts.add(mount(socket.file(), target));
-      }
+  private static void apply(SocketPlan plan, Map<String, @Nullable Object> host) {
+    List<@Nullable Object> binds = new ArrayList<>(list(host.get("Binds")));
+    binds.removeIf(bind -> plan.dropped().contains(part(bind, 1)));
+    List<@Nullable Object> mounts = new ArrayList<>(list(host.get("Mounts")));
+    mounts.removeIf(mount -> plan.dropped().contains(text(mount, "Target")));
+    for (Bind bind : plan.added()) {
+      mounts.add(
+          Map.of(
+              "Type", "bind", "Source", bind.source(), "Target", bind.target(), "ReadOnly", true));
     }
+    host.put("Binds", binds);
+    host.put("Mounts", mounts);
+  }
 
-    boolean isChanged() {
-      return changed;
-    }
-
-    List<String> links() {
-      return links;
-    }
-
-    List<String> targets() {
-      return targets;
-    }
-
-    private static Map<String, Object> mount(Path source, String target) {
-      return Map.of(
-          "Type", "bind", "Source", source.toString(), "Target", target, "ReadOnly", true);
-    }
-
-    /** Of {@code source:target:options}. */
-    private static String part(@Nullable Object bind, int index) {
-      String[] parts = String.valueOf(bind).split(":", -1);
-      return index < parts.length ? parts[index] : "";
-    }
+  /** Of {@code source:target:options}. */
+  private static String part(@Nullable Object bind, int index) {
+    String[] parts = String.valueOf(bind).split(":", -1);
+    return index < parts.length ? parts[index] : "";
   }
 }

@@ -7,11 +7,47 @@ import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.node.SharedSocket;
 import io.netty.handler.codec.http.HttpMethod;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The links to the node's socket in a new container, made before the client knows of it. */
 record SocketLinks(Upstreams upstreams, SharedSocket socket) {
+  /** Further ones are left to the engine. */
+  private static final int MOST_DONORS = 32;
+
+  /** An id or a name, as the engine allows them, and perhaps a mode. */
+  private static final Pattern DONOR = Pattern.compile("/?([a-zA-Z0-9][\\w.-]*)(:.*)?");
+
+  /**
+   * The containers of a request's {@code VolumesFrom}, as the engine shows them. For one that it
+   * does not show, it refuses the request.
+   */
+  CompletableFuture<Map<String, Object>> donors(Map<String, @Nullable Object> request) {
+    CompletableFuture<Map<String, Object>> shown = completedFuture(new LinkedHashMap<>());
+    List<?> names = JsonTree.list(JsonTree.at(request, "HostConfig", "VolumesFrom"));
+    for (Object name : names.subList(0, Math.min(names.size(), MOST_DONORS))) {
+      Matcher donor = DONOR.matcher(String.valueOf(name));
+      if (donor.matches()) {
+        shown = shown.thenCompose(others -> add(donor, others));
+      }
+    }
+    return shown;
+  }
+
+  private CompletableFuture<Map<String, Object>> add(Matcher donor, Map<String, Object> others) {
+    return upstreams
+        .engine(HttpMethod.GET, "/containers/" + donor.group(1) + "/json")
+        .thenApply(
+            shown -> {
+              others.put(donor.group(), JsonTree.parse(shown));
+              return others;
+            });
+  }
 
   /**
    * Creates the container with its links, and gives the client's answer.

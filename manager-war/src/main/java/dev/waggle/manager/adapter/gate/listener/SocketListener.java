@@ -145,11 +145,16 @@ public final class SocketListener {
         .fileKey();
   }
 
-  /** Removes the socket, then ends the connections: new clients see at once that it is shut. */
+  /**
+   * Removes the socket, then ends the connections: new clients see at once that it is shut. The
+   * file of the one for containers stays: without it the engine could not start those that mount
+   * it.
+   */
   public synchronized void close() {
     closed = true;
     try {
-      if (file.isPresent() && Files.exists(socket) && key(socket).equals(file.get())) {
+      boolean removes = file.isPresent() && asOpenAs.isEmpty();
+      if (removes && Files.exists(socket) && key(socket).equals(file.get())) {
         Files.delete(socket);
       }
     } catch (IOException e) {

@@ -223,6 +223,9 @@ class SocketListenerTest {
       assertThat(bodies.get(0)).contains(socket.directory().toString());
       assertThat(bodies.get(1)).startsWith("var/run/docker.sock\0").contains("/run/waggle/sock\0");
 
+      client.post("/containers/create", "{\"HostConfig\":{\"VolumesFrom\":[\"/tool:ro\"]}}");
+      assertThat(node.engine.seen).contains("GET /containers/tool/json HTTP/1.1");
+
       linked.set(500);
       assertThat(client.post("/containers/create", asks).status()).isEqualTo(500);
       assertThat(node.engine.seen).last().isEqualTo("DELETE /containers/c1?force=1&v=1 HTTP/1.1");
@@ -234,6 +237,8 @@ class SocketListenerTest {
       assertThat(client.post("/containers/create", "{\"Image\" : 1}").status()).isEqualTo(201);
       assertThat(bodies).last().as("as it came").isEqualTo("{\"Image\" : 1}");
     }
+    node.gate.close();
+    assertThat(socket.file()).as("for containers that start before the node").exists();
   }
 
   @Test

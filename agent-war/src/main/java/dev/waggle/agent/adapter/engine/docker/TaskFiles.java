@@ -1,0 +1,176 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The life of a task's {@link MemoryFiles}. The engine mounts a container's sources again for
+ * {@code --volumes-from} and {@code docker cp}. So they exist as long as the container, but hold
+ * the payloads only for its start. After that each is moved aside, which a mount follows, and an
+ * empty file takes its place. Thread-safe; every call may be repeated.
+ */
+final class TaskFiles {
+  private static final Logger LOG = System.getLogger(TaskFiles.class.getName());
+
+  /** Ends the name of a payload that only the running container has. */
+  private static final String HELD = ".held";
+
+  /** Names the run that got the payloads. A symbolic link is written in one step. */
+  private static final String RUN = "run";
+
+  private final MemoryFiles memory;
+
+  TaskFiles(MemoryFiles memory) {
+    this.memory = memory;
+  }
+
+  synchronized List<Path> reserve(TaskRef task, int number) {
+    return memory.reserve(task, number);
+  }
+
+  /** Before the container's start. */
+  synchronized void write(
+      TaskRef task, String container, List<ContainerFile> files, Confinement confinement) {
+    if (files.isEmpty()) {
+      return;
+    }
+    Optional<String> run = memory.directoryOf(task).flatMap(TaskFiles::runOf);
+    if (run.filter(it -> it.startsWith(container + " ")).isPresent()) {
+      throw EngineFailure.unclear("container " + container + " was started meanwhile");
+    }
+    if (run.isPresent()) {
+      memory.remove(task); // those of a container that is gone
+    }
+    memory.write(task, files, confinement);
+  }
+
+  /**
+   * Follows the task's container as the engine shows it alone.
+   *
+   * @return its defect, if it runs with empty files
+   */
+  Optional<String> follow(TaskRef task, JsonNode shown) {
+    JsonNode state = shown.path("State");
+    if (!Set.of("running", "paused").contains(state.path("Status").asText(""))) {
+      rest(task, shown, state.path("Status").asText(""));
+      return Optional.empty();
+    }
+    String run = EngineAnswers.id(shown) + " " + state.path("StartedAt").asText("");
+    return seal(task, shown, run, false)
+        .filter(first -> !first.equals(run))
+        .map(
+            any ->
+                "the container was restarted outside of the swarm, without its secrets and configs");
+  }
+
+  /** Follows it as a list shows it. A reboot has taken the files of all that do not run. */
+  void followListed(TaskRef task, JsonNode listed) {
+    rest(task, listed, listed.path("State").asText(""));
+  }
+
+  private void rest(TaskRef task, JsonNode container, String state) {
+    if (state.equals("exited") || state.equals("dead")) {
+      seal(task, container, EngineAnswers.id(container) + " ended", true);
+    } else if (state.equals("created")) {
+      try {
+        reserve(task, count(task, container));
+      } catch (EngineFailure e) {
+        complain(task, e);
+      }
+    }
+  }
+
+  /** The engine has refused to start the container, so the task has ended. */
+  void discard(TaskRef task, String container, int number) {
+    seal(task, number, container + " refused", true);
+  }
+
+  synchronized void remove(TaskRef task) {
+    memory.remove(task);
+  }
+
+  Set<TaskId> tasksOf(NodeId node) {
+    return memory.tasksOf(node);
+  }
+
+  private Optional<String> seal(TaskRef task, JsonNode container, String run, boolean ended) {
+    return seal(task, count(task, container), run, ended);
+  }
+
+  /** Gives the run that has the payloads. A failure must not hide the container from the agent. */
+  private synchronized Optional<String> seal(TaskRef task, int number, String run, boolean ended) {
+    if (number == 0) {
+      return Optional.empty();
+    }
+    try {
+      List<Path> sources = memory.reserve(task, number);
+      Path directory = memory.directoryOf(task).orElseThrow();
+      Optional<String> first = runOf(directory);
+      for (Path source : sources) {
+        Path held = Path.of(source + HELD);
+        if (first.isEmpty()) {
+          empty(source, held);
+        }
+        if (ended) {
+          Files.deleteIfExists(held);
+        }
+      }
+      if (first.isEmpty()) {
+        Files.createSymbolicLink(directory.resolve(RUN), Path.of(run));
+      }
+      return first;
+    } catch (IOException | EngineFailure e) {
+      complain(task, e);
+      return Optional.empty();
+    }
+  }
+
+  /** Not deleted: a mount of a deleted file cannot be mounted on, or handed to a sandbox. */
+  private static void empty(Path source, Path held) throws IOException {
+    if (!Files.exists(held)) {
+      Files.move(source, held);
+      Files.createFile(source);
+    }
+    Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("r--r--r--"));
+  }
+
+  private static Optional<String> runOf(Path directory) {
+    try {
+      return Optional.of(Files.readSymbolicLink(directory.resolve(RUN)).toString());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private int count(TaskRef task, JsonNode container) {
+    Optional<String> directory = memory.directoryOf(task).map(path -> path + "/");
+    return (int)
+        container
+            .path("Mounts")
+            .valueStream()
+            .map(mount -> mount.path("Source").asText(""))
+            .filter(source -> directory.filter(source::startsWith).isPresent())
+            .count();
+  }
+
+  private static void complain(TaskRef task, Exception e) {
+    LOG.log(
+        Level.WARNING,
+        "cannot update the files of the secrets and configs of task {0}: {1}",
+        task.task(),
+        e.toString());
+  }
+}

@@ -1,0 +1,86 @@
+package dev.waggle.agent.adapter.engine.host;
+
+import dev.waggle.agent.os.Programs;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The mounts of a running container, as the kernel shows them, and changes to them.
+ *
+ * @param pid the container's first process
+ * @param mounts none if this node cannot see that process
+ */
+public record ContainerMounts(long pid, List<Mounted> mounts) {
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
+  private static final int ROOT = 3;
+  private static final int POINT = 4;
+
+  /**
+   * @param root within the source's file system; ends in {@code //deleted} if that is gone
+   * @param point where the container has it
+   */
+  public record Mounted(String root, String point) {}
+
+  /** In another pid namespace, or with a sandboxed runtime, the pid is not the container's. */
+  public static ContainerMounts of(Proc proc, long pid, String container) {
+    List<Mounted> mounts =
+        proc.read(pid, "mountinfo").stream()
+            .flatMap(String::lines)
+            .map(line -> line.split(" "))
+            .filter(fields -> fields.length > POINT)
+            .map(fields -> new Mounted(fields[ROOT], unescaped(fields[POINT])))
+            .toList();
+    Pattern own = Pattern.compile("/" + Pattern.quote(container) + "/(hostname|hosts)$");
+    boolean itsOwn = mounts.stream().anyMatch(mount -> own.matcher(mount.root()).find());
+    return new ContainerMounts(pid, itsOwn ? mounts : List.of());
+  }
+
+  private static String unescaped(String field) {
+    String bytes =
+        ESCAPE
+            .matcher(field)
+            .replaceAll(
+                octal ->
+                    Matcher.quoteReplacement(
+                        Character.toString(Integer.parseInt(octal.group(1), 8))));
+    return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+  }
+
+  /** Where the container has mounts whose source ends so. */
+  public List<String> pointsOf(String ending) {
+    return mounts.stream().filter(m -> m.root().endsWith(ending)).map(Mounted::point).toList();
+  }
+
+  /** Whether this node can change them. */
+  public boolean canBeChanged() {
+    return !mounts.isEmpty()
+        && OwnUser.isRoot()
+        && List.of("nsenter", "mount", "umount").stream()
+            .allMatch(program -> Programs.find(program).isPresent());
+  }
+
+  public Programs.Ended unmount(String point) {
+    return run("umount", "--lazy", point);
+  }
+
+  /** Both paths are the container's. */
+  public Programs.Ended bind(String source, String point) {
+    return run("mount", "--bind", source, point);
+  }
+
+  /**
+   * The program is the host's, enters the mount namespace by itself, and starts no helper of the
+   * container's. It reads {@code /proc/self} there, so it must be in that pid namespace, too.
+   */
+  private Programs.Ended run(String program, String... arguments) {
+    String target = Long.toString(pid);
+    List<String> command = new ArrayList<>(List.of("nsenter", "--pid", "--target", target));
+    command.addAll(List.of(Programs.path(program), "--namespace", target));
+    command.addAll(List.of("--internal-only", "--no-mtab", "--no-canonicalize"));
+    command.addAll(List.of(arguments));
+    return Programs.run(command, "");
+  }
+}

@@ -1,0 +1,103 @@
+package dev.waggle.manager.adapter.gate.engine;
+
+import static dev.waggle.manager.adapter.gate.http.JsonTree.at;
+import static dev.waggle.manager.adapter.gate.http.JsonTree.list;
+import static dev.waggle.manager.adapter.gate.http.JsonTree.object;
+import static dev.waggle.manager.adapter.gate.http.JsonTree.text;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code VolumesFrom} a task's container. The agent mounts files there that are the task's alone:
+ * secrets, configs, {@code /etc/hosts}, {@code /etc/resolv.conf}. The engine would hand them on,
+ * and they would cover the new container's own. So the request names the task's other mounts
+ * instead.
+ */
+final class TaskVolumes {
+  private static final String TASK = "com.docker.swarm.task.id";
+
+  private TaskVolumes() {}
+
+  /**
+   * Changes the request's {@code HostConfig}; whether there was anything to change.
+   *
+   * @param donors by their entries in {@code VolumesFrom}, as the engine shows them
+   * @param own where the request has mounts itself, which win over those that are handed on
+   */
+  static boolean spellOut(
+      Map<String, @Nullable Object> host, Map<String, ?> donors, Collection<String> own) {
+    List<?> asked = list(host.get("VolumesFrom"));
+    List<@Nullable Object> kept = new ArrayList<>();
+    Map<String, Object> named = new LinkedHashMap<>();
+    for (Object entry : asked) {
+      Object donor = donors.get(String.valueOf(entry));
+      List<?> mounts = list(at(donor, "Mounts"));
+      String mode = String.valueOf(entry).replaceFirst("^[^:]*:?", "");
+      // Of two donors the later one wins.
+      mounts.forEach(mount -> named.remove(text(mount, "Destination")));
+      if (!List.of("", "ro", "rw").contains(mode)
+          || mounts.stream().noneMatch(mount -> isPrivate(mount, donor))) {
+        kept.add(entry);
+        continue;
+      }
+      for (Object mount : mounts) {
+        if (!isPrivate(mount, donor)) {
+          named.put(text(mount, "Destination"), request(mount, donor, mode.equals("ro")));
+        }
+      }
+    }
+    if (kept.size() == asked.size()) {
+      return false;
+    }
+    own.forEach(target -> named.remove(clean(target)));
+    List<@Nullable Object> mounts = new ArrayList<>(list(host.get("Mounts")));
+    mounts.addAll(named.values());
+    host.put("Mounts", mounts);
+    host.put("VolumesFrom", kept);
+    return true;
+  }
+
+  /** The agent keeps such files in a directory of the task's id. */
+  private static boolean isPrivate(@Nullable Object mount, @Nullable Object donor) {
+    String task = text(donor, "Config", "Labels", TASK);
+    String source = text(mount, "Source");
+    String directory = source.substring(0, source.lastIndexOf('/') + 1);
+    return !task.isEmpty()
+        && directory.endsWith("/" + task + "/")
+        && source.substring(directory.length()).matches("[0-9]+|hosts|resolv\\.conf");
+  }
+
+  /** The mount as the task asked for it; a volume by the name that it has got. */
+  private static Object request(@Nullable Object mount, @Nullable Object donor, boolean readOnly) {
+    String target = text(mount, "Destination");
+    Optional<?> asked =
+        list(at(donor, "HostConfig", "Mounts")).stream()
+            .filter(one -> clean(text(one, "Target")).equals(target))
+            .findFirst();
+    Map<String, @Nullable Object> request = object(asked.orElse(null));
+    request.put("Type", text(mount, "Type"));
+    request.put("Target", target);
+    request.put("ReadOnly", readOnly || !Boolean.TRUE.equals(at(mount, "RW")));
+    if (text(mount, "Type").equals("volume")) {
+      Map<String, @Nullable Object> options = object(request.get("VolumeOptions"));
+      options.put("NoCopy", true);
+      options.put("DriverConfig", Map.of("Name", text(mount, "Driver")));
+      request.put("VolumeOptions", options);
+      request.put("Source", text(mount, "Name"));
+    } else if (asked.isEmpty()) {
+      request.put("Source", text(mount, "Source"));
+    }
+    return request;
+  }
+
+  private static String clean(String target) {
+    return Path.of("/", target).normalize().toString();
+  }
+}

@@ -1,0 +1,123 @@
+package dev.waggle.node;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a new container gets the {@link SharedSocket} wherever it asks for the engine's. Where it can
+ * be, that is a link into the socket's directory, which outlasts a restart of the node. Elsewhere
+ * it is the socket itself, which the node must mount again after each start.
+ *
+ * @param dropped the targets of the requested mounts that the container does not get
+ * @param added the read-only binds that it gets instead
+ * @param links where it needs a link before it starts
+ */
+public record SocketPlan(List<String> dropped, List<Bind> added, List<String> links) {
+  /** Of a name in a tar archive. */
+  private static final int LONGEST_LINK = 100;
+
+  /** The container stays as it was requested. */
+  public static final SocketPlan NONE = new SocketPlan(List.of(), List.of(), List.of());
+
+  public SocketPlan {
+    dropped = List.copyOf(dropped);
+    added = List.copyOf(added);
+    links = List.copyOf(links);
+  }
+
+  /**
+   * A mount of a container.
+   *
+   * @param source on the host; empty if it is no bind
+   * @param shared whether mounts below it propagate to the host
+   */
+  public record Bind(String source, String target, boolean shared) {
+    public Bind(String source, String target) {
+      this(source, target, false);
+    }
+
+    /** From the engine's word for the propagation, which may stand among other options. */
+    public static Bind of(String source, String target, String options) {
+      return new Bind(source, target, options.contains("shared"));
+    }
+
+    public boolean isAt(String place) {
+      return plain(target).equals(plain(place));
+    }
+
+    private boolean contains(String place) {
+      return plain(place).startsWith(plain(target) + "/");
+    }
+  }
+
+  /**
+   * @param mounts all that the container asks for
+   * @param readOnly whether its root file system is
+   * @param onlyLinks whether it keeps the engine's socket where no link can be
+   */
+  public static SocketPlan of(
+      SharedSocket socket, List<Bind> mounts, boolean readOnly, boolean onlyLinks) {
+    // A mount point for the links' directory could end up in the host's /run.
+    boolean linkable = !readOnly && mounts.stream().allMatch(m -> within(socket, m).isEmpty());
+    List<String> dropped = new ArrayList<>();
+    List<String> links = new ArrayList<>();
+    List<Bind> added = new ArrayList<>();
+    for (Bind mount : mounts) {
+      boolean asked = socket.isAskedFor(mount.source());
+      Optional<String> place =
+          asked
+              ? Optional.of(mount.target())
+              : within(socket, mount).filter(at -> mounts.stream().noneMatch(m -> m.isAt(at)));
+      if (place.isEmpty() || propagates(place.get(), mounts)) {
+        continue;
+      }
+      if (linkable && takesLink(place.get(), mounts)) {
+        links.add(place.get());
+      } else if (onlyLinks) {
+        continue;
+      } else {
+        added.add(new Bind(socket.file().toString(), place.get()));
+      }
+      if (asked) {
+        dropped.add(mount.target());
+      }
+    }
+    if (!added.isEmpty()) {
+      directory(socket, SharedSocket.SPARE, mounts).ifPresent(added::add);
+    }
+    if (!links.isEmpty()) {
+      directory(socket, SharedSocket.INSIDE, mounts).ifPresent(added::add);
+    }
+    return new SocketPlan(dropped, added, links);
+  }
+
+  private static Optional<String> within(SharedSocket socket, Bind mount) {
+    return socket.nameIn(mount.source()).map(name -> Path.of(mount.target(), name).toString());
+  }
+
+  /** A copy of a container has it already. */
+  private static Optional<Bind> directory(SharedSocket socket, String place, List<Bind> mounts) {
+    return mounts.stream().anyMatch(mount -> mount.isAt(place))
+        ? Optional.empty()
+        : Optional.of(new Bind(socket.directory().toString(), place));
+  }
+
+  /** The node's socket would cover the engine's on the host, too. */
+  private static boolean propagates(String place, List<Bind> mounts) {
+    return mounts.stream().anyMatch(mount -> mount.shared() && mount.contains(place));
+  }
+
+  private static boolean takesLink(String place, List<Bind> mounts) {
+    return plain(place).getBytes(StandardCharsets.UTF_8).length <= LONGEST_LINK
+        && mounts.stream().noneMatch(mount -> mount.contains(place));
+  }
+
+  /** Most images have the one as a link to the other. */
+  private static String plain(String target) {
+    Path path = Path.of("/", target).normalize();
+    return path.startsWith("/var/run") ? path.toString().substring("/var".length()) : path + "";
+  }
+}
