@@ -227,7 +227,7 @@ final class SimEngine {
     TaskId id = task.id();
     Optional<ContainerView> container = containers.look(id);
     if (container.isEmpty()) {
-      return StepOutcome.fatal("no container");
+      return StepOutcome.done();
     }
     if (container.get().phase() != Phase.CREATED) {
       return StepOutcome.done(container.get());

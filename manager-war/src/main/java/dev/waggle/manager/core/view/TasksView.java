@@ -148,6 +148,12 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
       case RUNS -> Optional.empty();
       case WAITS -> Optional.of(service.waiting(task).of(task));
       case RETRIES -> Texts.error(survey.state(), attempt.before().get(0));
+      case STARTS ->
+          task.status()
+              .message()
+              .filter(message -> task.state() == TaskState.PREPARING)
+              .filter(message -> !message.equals(task.state().apiName()))
+              .map(Texts::cut);
       case LOST -> Optional.of(nodeName(survey, task) + " is Down");
       default -> Texts.error(survey.state(), task);
     };

@@ -21,11 +21,13 @@ import dev.waggle.manager.core.view.survey.Authors;
 import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.UpdateState;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Red is for now only. */
@@ -68,6 +70,23 @@ class ServiceViewsTest {
     assertThat(web.service().why())
         .hasValue("1 of 2 tasks failed and starts again: task: non-zero exit (1).");
     assertThat(web.rows().get(1).state()).isEqualTo("waiting");
+  }
+
+  @Test
+  void a_pull_shows_its_progress_and_the_reason_at_the_end_of_a_long_error() {
+    Task preparing = task("web", 1).on("n1").observed(TaskState.PREPARING).build();
+    Task pulling = preparing.withStatus(preparing.status().withMessage("7 MB downloaded"));
+    String error = "No such image: " + "x".repeat(300) + ": the pull failed: unauthorized";
+    ClusterState state =
+        clusterWith(
+            node("n1"),
+            service("web").replicas(2),
+            () -> Stream.of(pulling),
+            failing(task("web", 2).on("n1"), error));
+
+    assertThat(view(state, "tasks?state=all", TasksView.class).rows())
+        .extracting(row -> row.why().orElse(""))
+        .containsExactlyInAnyOrder("7 MB downloaded", error);
   }
 
   @Test

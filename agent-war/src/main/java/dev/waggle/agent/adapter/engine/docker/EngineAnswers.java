@@ -35,6 +35,9 @@ final class EngineAnswers {
 
   private static final int UNAVAILABLE = 503;
 
+  /** The exit code that an engine records when a start fails. */
+  private static final int NEVER_RAN = 128;
+
   /** Containers of this product are not attached to it: its driver here is Docker's own. */
   private static final String OVERLAY = OverlayLabels.DRIVER;
 
@@ -84,9 +87,12 @@ final class EngineAnswers {
   static ContainerView view(JsonNode container) {
     JsonNode state = container.path("State");
     String status = state.path("Status").asText("");
-    boolean prunedUnstarted =
-        status.equals("removing") && ContainerStates.time(state.path("StartedAt")).isEmpty();
-    Phase phase = prunedUnstarted ? Phase.CREATED : phase(status);
+    boolean neverRan = ContainerStates.time(state.path("StartedAt")).isEmpty();
+    if (neverRan && status.equals("dead")) {
+      return ContainerView.exited(id(container), NEVER_RAN)
+          .withError(Optional.of("the container was removed before its start"));
+    }
+    Phase phase = neverRan && status.equals("removing") ? Phase.CREATED : phase(status);
     return new ContainerView(
         id(container),
         phase,

@@ -22,6 +22,9 @@ final class ImagePuller implements AutoCloseable {
   /** Registries redirect to signed URLs, and engines quote them. */
   private static final Pattern QUERY = Pattern.compile("(https?://[^\\s\"?]*+\\?)[^\\s\"]*+");
 
+  /** How a pull ends when the engine or its containerd shuts down. */
+  private static final Pattern CUT_OFF = Pattern.compile("context canceled$|connection is closing");
+
   private final SharedPulls pulls;
   private final EngineQuestions questions;
   private final boolean preferOffline;
@@ -56,6 +59,9 @@ final class ImagePuller implements AutoCloseable {
         image.hasDigest() && questions.hasImage(image.name())
             ? Optional.empty()
             : await(wanted, progress);
+    if (error.filter(CUT_OFF.asPredicate()).isPresent()) {
+      throw EngineFailure.unclear("the engine broke off the pull: " + error.get());
+    }
     // Once for each reason: a registry that is away is away for every task.
     if (!error.equals(errors.put(wanted, error))) {
       error.ifPresent(

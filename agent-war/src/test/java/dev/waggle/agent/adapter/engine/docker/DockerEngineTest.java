@@ -215,6 +215,13 @@ class DockerEngineTest {
   }
 
   @Test
+  void a_pull_that_the_engines_shutdown_ends_is_tried_again() {
+    answering.answers(
+        "POST /images/create", 200, "{\"errorDetail\":{\"message\":\"context canceled\"}}");
+    assertThatThrownBy(() -> engine.pull(task)).isInstanceOf(EngineFailure.Unclear.class);
+  }
+
+  @Test
   void an_image_that_was_pruned_after_its_pull_is_pulled_again() {
     answering.answers("POST /images/create", 200, "");
     engine.pull(task);

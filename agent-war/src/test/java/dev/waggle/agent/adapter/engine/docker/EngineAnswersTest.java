@@ -66,6 +66,12 @@ class EngineAnswersTest {
   }
 
   @Test
+  void a_container_whose_removal_failed_before_its_start_has_not_succeeded() throws IOException {
+    String dead = "{\"State\":{\"Status\":\"dead\",\"StartedAt\":\"0001-01-01T00:00:00Z\"}}";
+    assertThat(EngineAnswers.view(JSON.readTree(dead)).exitCode()).isNotZero();
+  }
+
+  @Test
   void only_an_engine_that_gives_no_answer_is_called_silent() {
     assertThat(EngineAnswers.failure("", new RuntimeException(new InterruptedException())))
         .as("no answer in time")

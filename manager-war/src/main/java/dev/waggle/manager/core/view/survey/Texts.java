@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 public final class Texts {
   static final int LONGEST = 200;
 
+  /** The reason stands at the end, behind an image's digest or in a health check's output. */
+  private static final int LONGEST_ERROR = 600;
+
   public static final String STACK = "com.docker.stack.namespace";
   private static final String MORE = "…";
 
@@ -64,6 +67,8 @@ public final class Texts {
         .filter(text -> !text.isEmpty())
         .map(
             text ->
-                cut(state.specOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text)));
+                cut(
+                    state.specOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text),
+                    LONGEST_ERROR));
   }
 }

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 final class Layers {
   private static final long MEGABYTE = 1_000_000;
   private static final String DOWNLOADING = "Downloading";
-  private static final Set<String> DONE = Set.of("Pull complete", "Already exists");
+  private static final String OLD = "Already exists";
+  private static final Set<String> DONE = Set.of("Pull complete", OLD);
 
   private final Map<String, Layer> layers = new HashMap<>();
 
@@ -36,6 +37,11 @@ final class Layers {
     Layer now = new Layer(status, current, status.equals(DOWNLOADING) ? current : kept);
     layers.put(id, now);
     return !now.equals(before);
+  }
+
+  /** Whether the image has a layer that the node did not have. */
+  synchronized boolean hasNew() {
+    return layers.values().stream().anyMatch(layer -> !layer.status().equals(OLD));
   }
 
   /** The ids of the layers that the node still lacks. */

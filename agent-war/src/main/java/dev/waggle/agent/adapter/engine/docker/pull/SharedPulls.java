@@ -39,7 +39,7 @@ public final class SharedPulls implements AutoCloseable {
   private final Duration moment;
   private final LongSupplier nanos;
   private final Map<WantedImage, Pull> pulls = new HashMap<>();
-  private final Map<WantedImage, Integer> waiters = new HashMap<>();
+  private final Map<WantedImage, Demand> demands = new HashMap<>();
 
   /**
    * @param http without a limit on the time between two answers
@@ -62,16 +62,17 @@ public final class SharedPulls implements AutoCloseable {
    * Waits for the image, and returns why it could not be pulled. Throws what the HTTP client throws
    * if the engine fails.
    *
-   * @param isHere whether the node has an image of that name
+   * @param isHere whether the node has an image of that name. A silent registry then counts as
+   *     away, unless it has named a new layer
    */
   public Optional<String> await(
       WantedImage wanted, BooleanSupplier isHere, Consumer<Progress> progress)
       throws InterruptedException {
-    join(wanted);
+    Demand demand = join(wanted);
     try {
-      return new Waiter(wanted, isHere, progress).await();
+      return new Waiter(wanted, demand, progress).await(isHere);
     } finally {
-      leave(wanted);
+      leave(wanted, demand);
     }
   }
 
@@ -81,17 +82,26 @@ public final class SharedPulls implements AutoCloseable {
     pulls.clear();
   }
 
-  private synchronized void join(WantedImage wanted) {
-    waiters.merge(wanted, 1, Integer::sum);
+  private synchronized Demand join(WantedImage wanted) {
+    Demand demand = demands.computeIfAbsent(wanted, same -> new Demand());
+    demand.tasks++;
+    return demand;
   }
 
-  private synchronized void leave(WantedImage wanted) {
-    waiters.computeIfPresent(wanted, (same, count) -> count == 1 ? null : count - 1);
+  private synchronized void leave(WantedImage wanted, Demand demand) {
     Pull pull = pulls.get(wanted);
-    if (pull == null || waiters.containsKey(wanted)) {
+    boolean silent = pull != null && pull.silence().compareTo(moment) > 0;
+    if (--demand.tasks > 0) {
+      if (pull != null && silent && demand.stalls > 0) {
+        pull.cancel(); // so that update --force need not wait for a long limit
+      }
       return;
     }
-    if (pull.error().isDone() || pull.silence().compareTo(moment) > 0) {
+    demands.remove(wanted);
+    if (pull == null) {
+      return;
+    }
+    if (pull.error().isDone() || silent) {
       cancelUnwanted(wanted, pull);
     } else {
       CompletableFuture.delayedExecutor(moment.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
@@ -100,7 +110,7 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   private synchronized void cancelUnwanted(WantedImage wanted, Pull pull) {
-    if (!waiters.containsKey(wanted) && pulls.remove(wanted, pull)) {
+    if (!demands.containsKey(wanted) && pulls.remove(wanted, pull)) {
       pull.cancel();
     }
   }
@@ -113,7 +123,12 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   /** The engine keeps the stalled download of a layer for as long as any pull waits for it. */
-  private synchronized void cancelStalled(Pull stalled) {
+  private synchronized void cancelStalled(Pull stalled, Demand demand) {
+    if (stalled.error().isDone()) {
+      return; // another task was first
+    }
+    demand.stalls++;
+    demand.stalledAt = Optional.of(stalled.layers().summary());
     Set<String> missing = stalled.layers().missing();
     stalled.cancel();
     pulls.values().stream()
@@ -122,26 +137,34 @@ public final class SharedPulls implements AutoCloseable {
         .forEach(Pull::cancel);
   }
 
-  /** One task's wait, over all attempts. */
+  /** What the tasks that wait for one image share, over all attempts. */
+  private static final class Demand {
+    private int tasks;
+    private volatile int stalls;
+
+    /** Whether an attempt has shown that the node's image of that name is not the newest. */
+    private volatile boolean outdated;
+
+    /** The summary at the last stall. The trouble lasts until an attempt shows another. */
+    private volatile Optional<String> stalledAt = Optional.empty();
+  }
+
+  /** One task's wait. */
   private final class Waiter {
     private final WantedImage wanted;
-    private final BooleanSupplier isHere;
+    private final Demand demand;
     private final Consumer<Progress> progress;
-    private Duration patience = moment.multipliedBy(MOMENTS_TO_STALL);
     private Optional<Progress> reported = Optional.empty();
     private long moments;
     private long reportAt = 1;
 
-    /** The summary at the last stall. The trouble lasts until a later attempt shows another. */
-    private Optional<String> stalledAt = Optional.empty();
-
-    Waiter(WantedImage wanted, BooleanSupplier isHere, Consumer<Progress> progress) {
+    Waiter(WantedImage wanted, Demand demand, Consumer<Progress> progress) {
       this.wanted = wanted;
-      this.isHere = isHere;
+      this.demand = demand;
       this.progress = progress;
     }
 
-    Optional<String> await() throws InterruptedException {
+    Optional<String> await(BooleanSupplier isHere) throws InterruptedException {
       Pull pull = running(wanted);
       while (true) {
         try {
@@ -151,38 +174,37 @@ public final class SharedPulls implements AutoCloseable {
               ? failure
               : new IllegalStateException(e.getCause());
         } catch (CancellationException e) {
+          report(pull);
           Thread.sleep(moment.toMillis() / 5); // for the engine to drop the stalled download
           pull = running(wanted);
         } catch (TimeoutException e) {
-          if (pull.silence().compareTo(patience) < 0) {
-            report(pull);
-          } else if (pull.layers().missing().isEmpty() && isHere.getAsBoolean()) {
-            // As with a registry that is away: nothing says that the node's image is outdated.
+          if (pull.layers().hasNew()) {
+            demand.outdated = true;
+          }
+          Duration limit = moment.multipliedBy((long) MOMENTS_TO_STALL << demand.stalls);
+          if (pull.silence().compareTo(limit) < 0) {
+            reportIfDue(pull);
+          } else if (!demand.outdated && isHere.getAsBoolean()) {
             return Optional.of("the registry does not answer");
           } else {
-            retry(pull);
+            cancelStalled(pull, demand);
           }
         }
       }
     }
 
-    private void retry(Pull pull) {
-      patience = patience.multipliedBy(2);
-      stalledAt = Optional.of(pull.layers().summary());
-      reportAt = 0;
-      report(pull);
-      cancelStalled(pull);
+    private void reportIfDue(Pull pull) {
+      if (pull.silence().compareTo(moment) <= 0) {
+        demand.stalledAt = demand.stalledAt.filter(pull.layers().summary()::equals);
+      }
+      if (++moments >= reportAt) {
+        reportAt = moments + Math.min(moments, MOMENTS_BETWEEN_REPORTS);
+        report(pull);
+      }
     }
 
     private void report(Pull pull) {
-      if (++moments < reportAt) {
-        return;
-      }
-      reportAt = moments + Math.min(moments, MOMENTS_BETWEEN_REPORTS);
-      String summary = pull.layers().summary();
-      stalledAt =
-          stalledAt.filter(at -> at.equals(summary) || pull.silence().compareTo(moment) > 0);
-      Progress now = new Progress(summary, stalledAt.map(any -> STALLED));
+      Progress now = new Progress(pull.layers().summary(), demand.stalledAt.map(any -> STALLED));
       if (!reported.equals(Optional.of(now))) {
         reported = Optional.of(now);
         progress.accept(now);

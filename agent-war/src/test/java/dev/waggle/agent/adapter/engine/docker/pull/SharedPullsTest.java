@@ -180,6 +180,34 @@ class SharedPullsTest {
     assertThat(task.get()).contains("the registry does not answer");
   }
 
+  @Test
+  void an_image_that_an_earlier_attempt_showed_to_be_outdated_is_not_used() throws Exception {
+    var task = task(new SharedPulls(http, SHORT, nanos::get), WEB, true);
+    asked().send(HEAD).lines(HALF);
+    stallUntil(() -> reports.contains(HALF_REPORT), () -> !troubles().isEmpty());
+    Asked silent = asked();
+    nanos.addAndGet(SHORT.multipliedBy(25).toNanos());
+    silent.awaitClosed();
+    asked().send(HEAD).lines("");
+    assertThat(task.get()).isEmpty();
+  }
+
+  @Test
+  void a_task_that_comes_later_keeps_the_longer_limit() throws Exception {
+    SharedPulls pulls = new SharedPulls(http, SHORT, nanos::get);
+    var first = task(pulls, WEB, false);
+    asked();
+    stallUntil(() -> true, () -> !troubles().isEmpty());
+    Asked second = asked();
+    nanos.addAndGet(SHORT.multipliedBy(13).toNanos());
+    reports.clear();
+    var later = task(pulls, WEB, false);
+    await().atMost(Duration.ofMinutes(1)).until(() -> !reports.isEmpty());
+    second.send(HEAD).lines("");
+    assertThat(first.get()).isEmpty();
+    assertThat(later.get()).isEmpty();
+  }
+
   /** Less than twice the first limit passes, so the second attempt does not stall. */
   private void stallUntil(Callable<Boolean> begun, Callable<Boolean> noticed) {
     await().atMost(Duration.ofMinutes(1)).until(begun);
