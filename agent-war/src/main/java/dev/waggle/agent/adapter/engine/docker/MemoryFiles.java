@@ -4,6 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.os.Programs;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Files with the bytes of secrets and configs, on a file system that is in memory only: {@code
@@ -30,6 +32,7 @@ import java.util.TreeSet;
  */
 final class MemoryFiles {
   private static final int OTHERS_READ = 0b100;
+  private static final int ANY_EXECUTES = 0111;
   private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
   private static final FileAttribute<Set<PosixFilePermission>> OWNERS =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -38,6 +41,7 @@ final class MemoryFiles {
 
   private final List<Path> parents;
   private final boolean mayGive;
+  private final AtomicBoolean remounted = new AtomicBoolean();
   private volatile Optional<Path> known = Optional.empty();
 
   /**
@@ -105,9 +109,27 @@ final class MemoryFiles {
         Files.write(Files.createFile(path, OWNERS_FILE), file.bytes().bytes());
         own(path, file, confinement);
         Files.setAttribute(path, "unix:mode", file.mode());
+        boolean forbidden = (file.mode() & ANY_EXECUTES) != 0 && !Files.isExecutable(path);
+        if (forbidden && mayGive && !confinement.equals(Confinement.NONE)) {
+          allowExecution();
+        }
       } catch (IOException e) {
         throw failure(path, e);
       }
+    }
+  }
+
+  /**
+   * Such an engine's containers keep the {@code noexec} of the host's {@code /run}. So the base
+   * becomes a mount of its own without it, until the next boot.
+   */
+  private void allowExecution() {
+    if (remounted.compareAndSet(false, true) && Programs.find("mount").isPresent()) {
+      String base = base().toString();
+      Programs.run(List.of("mount", "--bind", base, base), "");
+      Programs.run(List.of("mount", "-o", "remount,bind,exec", base), "");
+      // An engine in a mount namespace of its own gets new mounts, but no changed options.
+      Programs.run(List.of("mount", "--bind", base, base), "");
     }
   }
 

@@ -44,6 +44,8 @@ final class SocketKeeper implements AutoCloseable {
   /** By container: in how many rounds in a row it was left without the socket. */
   private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
+  private volatile boolean closed;
+
   SocketKeeper(SharedSocket socket, EngineQuestions questions, Proc proc) {
     this.socket = socket;
     this.questions = questions;
@@ -56,6 +58,7 @@ final class SocketKeeper implements AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     thread.interrupt();
   }
 
@@ -67,7 +70,7 @@ final class SocketKeeper implements AutoCloseable {
   private void keep() {
     List<Optional<Instant>> settled = List.of();
     try {
-      for (long pauses = 0; ; pauses++) {
+      for (long pauses = 0; !closed; pauses++) {
         // A restarted engine replaces its socket, and that unmounts what was on top of it.
         List<Optional<Instant>> sockets = List.of(made(socket.file()), made(socket.engine()));
         if (!sockets.equals(settled) || pauses % QUIET_PAUSES == 0) {
@@ -90,7 +93,10 @@ final class SocketKeeper implements AutoCloseable {
       List<String> mounts = List.of(SharedSocket.SPARE, socket.file().toString());
       List<String> running = questions.runningWith(mounts).stream().map(EngineAnswers::id).toList();
       failures.keySet().retainAll(running);
-      boolean answered = running.stream().filter(id -> !check(id)).count() == 0;
+      boolean answered = true;
+      for (String id : running) {
+        answered &= check(id);
+      }
       return answered && failures.keySet().stream().allMatch(this::hasLost);
     } catch (RuntimeException e) {
       LOG.log(Level.DEBUG, "cannot list the containers with the API socket: {0}", e.toString());

@@ -64,7 +64,9 @@ final class LocalDockerd {
     Files.writeString(directory.resolve("subuid"), "daemon:300000:65536\n");
     Files.writeString(directory.resolve("subgid"), "daemon:400000:65536\n");
     String script = "for f in subuid subgid; do mount --bind \"$0/$f\" /etc/$f; done; exec \"$@\"";
-    List<String> wrapper = List.of("unshare", "--mount", "sh", "-ec", script, directory.toString());
+    List<String> wrapper =
+        List.of(
+            "unshare", "--mount", "--propagation=slave", "sh", "-ec", script, directory.toString());
     return started(new LocalDockerd(directory, wrapper, List.of("--userns-remap", "daemon")));
   }
 

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class MountScenes extends EngineContractTest {
   static final MemoryFiles FILES = MemoryFiles.ofHost();
 
+  private static final String SCRIPT = "#!/bin/sh\nexit 7";
+
   abstract LocalDockerd dockerd();
 
   private static final String USES =
@@ -79,25 +81,38 @@ abstract class MountScenes extends EngineContractTest {
   private ContainerView endedOn(DockerEngine other, String script) {
     AssignedTask task = task(shellWith(script, USES));
     other.create(task);
-    other.start(task, List.of(file(0, 0, 0, 0400, "hunter2"), file(1, 100, 101, 0400, "listen")));
+    other.start(task, List.of(file(0, 0, 0, 0400, "hunter2"), file(1, 100, 101, 0500, SCRIPT)));
     return await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> other.inspect(TaskRef.of(task)).orElseThrow(), v -> v.phase() == Phase.EXITED);
   }
 
   @Test
-  void with_remapped_users_secrets_and_configs_have_the_owner_of_the_spec()
-      throws IOException, InterruptedException {
+  void with_remapped_users_secrets_and_configs_have_the_owner_and_mode_of_the_spec(
+      @TempDir Path memory) throws IOException, InterruptedException {
+    MemoryFiles noexec = noexec(memory);
     LocalDockerd remapped = LocalDockerd.startRemapped();
-    try (DockerEngine other = new DockerEngine(remapped.address(), remapped.directory(), FILES)) {
+    try (DockerEngine other = new DockerEngine(remapped.address(), remapped.directory(), noexec)) {
       String script =
           "set -e; grep -q 300000 /proc/self/uid_map;"
               + " test \"$(cat /run/secrets/db)\" = hunter2;"
-              + " test \"$(stat -c '%u %g %a' /etc/sub/app.conf)\" = '100 101 400'";
-      assertThat(endedOn(other, script).exitCode()).isZero();
+              + " test \"$(stat -c '%u %g %a' /etc/sub/app.conf)\" = '100 101 500';"
+              + " /etc/sub/app.conf";
+      assertThat(endedOn(other, script).exitCode()).isEqualTo(7);
     } finally {
       remapped.close();
+      unmount(memory);
     }
+  }
+
+  /** As Debian and Ubuntu mount /run. */
+  private static MemoryFiles noexec(Path memory) {
+    Programs.run("mount --make-shared -t tmpfs -o noexec tmpfs " + memory).orThrow();
+    return new MemoryFiles(List.of(memory), true);
+  }
+
+  private static void unmount(Path memory) {
+    Programs.run("umount --lazy " + memory);
   }
 
   /** The engine is real, and only said to have SELinux: it takes the binds, and labels nothing. */
@@ -211,20 +226,14 @@ abstract class MountScenes extends EngineContractTest {
     assertThat(view(task).defect()).get().asString().contains("restarted outside of the swarm");
   }
 
-  /** Debian and Ubuntu mount /run so. */
   @Test
   void a_config_is_executed_from_a_file_system_that_forbids_it(@TempDir Path memory)
       throws IOException {
-    Programs.run("mount -t tmpfs -o noexec tmpfs " + memory).orThrow();
-    MemoryFiles noexec = new MemoryFiles(List.of(memory), true);
     try (DockerEngine other =
-        new DockerEngine(dockerd().address(), dockerd().directory(), noexec)) {
-      AssignedTask task = task(shellWith("/etc/sub/app.conf", USES));
-      other.create(task);
-      other.start(task, List.of(file(0, 0, 0, 0444, ""), file(1, 0, 0, 0555, "#!/bin/sh\nexit 7")));
-      assertThat(ended(task).exitCode()).isEqualTo(7);
+        new DockerEngine(dockerd().address(), dockerd().directory(), noexec(memory))) {
+      assertThat(endedOn(other, "/etc/sub/app.conf").exitCode()).isEqualTo(7);
     } finally {
-      Programs.run("umount -l " + memory);
+      unmount(memory);
     }
   }
 
