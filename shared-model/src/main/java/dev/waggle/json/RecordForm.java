@@ -72,6 +72,10 @@ final class RecordForm implements Form {
     }
   }
 
+  List<Field> fields() {
+    return fields;
+  }
+
   /** The fields that are written under their own names. */
   List<Field> named() {
     return written.stream().filter(field -> !isFlat(field)).toList();

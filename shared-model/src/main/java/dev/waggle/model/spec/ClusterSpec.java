@@ -58,6 +58,11 @@ public record ClusterSpec(
         .orElse(CaConfig.DEFAULT_EXPIRY);
   }
 
+  /** For the tasks of services that name none. */
+  public Optional<Driver> defaultLogDriver() {
+    return taskDefaults.flatMap(TaskDefaults::logDriver).filter(Driver::saysSomething);
+  }
+
   public boolean autoLockManagers() {
     return encryptionConfig.flatMap(EncryptionConfig::autoLockManagers).orElse(false);
   }

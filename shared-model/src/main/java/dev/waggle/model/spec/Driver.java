@@ -10,4 +10,9 @@ public record Driver(Optional<String> name, Optional<Map<String, String>> option
   public Driver {
     options = options.map(Copies::of);
   }
+
+  /** Whether it has a name or an option. */
+  public boolean saysSomething() {
+    return !name.orElse("").isEmpty() || !options.orElse(Map.of()).isEmpty();
+  }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Requests and answers in an older version of the API: fields of a request that are newer than the
- * version in the path are dropped without a word. {@code minor} is 41 for version 1.41.
+ * version in the path are dropped. {@code minor} is 41 for version 1.41.
  */
 public final class OlderApi {
   private static final int ONLY_TOP_LEVEL_NETWORKS = 24;

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
@@ -94,11 +95,13 @@ public class NetworksResource {
   @POST
   @Path("create")
   public Response create(byte[] body) {
-    NetworkSpec spec = NetworkForms.spec(RequestBody.decode(body, NetworkCreateRequest.class));
+    NetworkCreateRequest sent = RequestBody.decode(body, NetworkCreateRequest.class);
+    NetworkSpec spec = NetworkForms.spec(sent);
     requireManager(membership.local());
     NetworkId id = proposals.submit(NetworkCommands.create(spec));
+    String warning = String.join("; ", ObjectWarnings.network(sent));
     return Response.status(201)
-        .entity(new TreeMap<>(Map.of("Id", id.value(), "Warning", "")))
+        .entity(new TreeMap<>(Map.of("Id", id.value(), "Warning", warning)))
         .build();
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.NodeWrite;
 import dev.waggle.manager.core.cluster.ManagerView;
 import dev.waggle.manager.core.decision.Proposals;
@@ -7,6 +8,7 @@ import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.query.NodeList;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.NodeSpec;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -57,7 +59,8 @@ public class NodesResource {
       @QueryParam("version") @DefaultValue("") String version,
       byte[] body) {
     proposals.submit(NodeWrite.update(id, version, body, managers::log));
-    return EmptyAnswer.ok();
+    return ObjectWarnings.added(
+        EmptyAnswer.ok(), ObjectWarnings.unknown(RequestBody.decode(body, NodeSpec.class)));
   }
 
   @DELETE

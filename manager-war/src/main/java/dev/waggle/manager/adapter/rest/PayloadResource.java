@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
 import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.manager.core.decision.Proposals;
@@ -30,7 +31,8 @@ public abstract class PayloadResource {
   public Response create(@Context HttpServletRequest request, byte[] body) {
     Sent sent = ApiVersionFilter.sent(request, body, Optional.empty());
     Object id = proposals.submit(write.create(sent));
-    return Response.status(201).entity(Map.of("ID", id.toString())).build();
+    return ObjectWarnings.added(
+        Response.status(201).entity(Map.of("ID", id.toString())).build(), write.warnings(body));
   }
 
   @POST
@@ -40,7 +42,7 @@ public abstract class PayloadResource {
       @QueryParam("version") @DefaultValue("") String version,
       byte[] body) {
     proposals.submit(write.update(id, version, body));
-    return EmptyAnswer.ok();
+    return ObjectWarnings.added(EmptyAnswer.ok(), write.warnings(body));
   }
 
   @DELETE

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.list.ServiceForms;
+import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.manager.adapter.rest.write.ServiceWrite;
 import dev.waggle.manager.core.cluster.HostEngine;
@@ -106,9 +107,11 @@ public class ServicesResource {
     Sent sent = ApiVersionFilter.sent(request, body, Optional.ofNullable(registryAuth));
     ServiceWrite.Options options = new ServiceWrite.Options(version, rollback, registryAuthFrom);
     ServiceWrite write = ServiceWrite.update(id, options, sent, pinning(request));
-    proposals.submit(write.command());
+    ServiceId updated = proposals.submit(write.command());
+    List<String> changes =
+        proposals.stale().services().get(updated).map(ServiceWarnings::ofChange).orElse(List.of());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-    answer.put("Warnings", write.warnings());
+    answer.put("Warnings", write.warning(changes).warnings());
     return answer;
   }
 

@@ -1,5 +1,8 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.RootCommands;
@@ -58,14 +61,15 @@ public class SwarmResource {
   @POST
   @Path("init")
   public Response init(@Context HttpServletRequest request, byte[] body) {
-    SwarmInitRequest asked =
-        OlderApi.request(
-            RequestBody.decode(body, SwarmInitRequest.class), ApiVersionFilter.of(request).minor());
+    SwarmInitRequest sent = RequestBody.decode(body, SwarmInitRequest.class);
+    SwarmInitRequest asked = OlderApi.request(sent, ApiVersionFilter.of(request).minor());
     String id = membership.init(asked).value();
     byte[] text = ('"' + id + "\"\n").getBytes(StandardCharsets.US_ASCII);
-    return Response.ok(text, MediaType.APPLICATION_JSON_TYPE)
-        .header(HttpHeaders.CONTENT_LENGTH, Integer.toString(text.length))
-        .build();
+    return ObjectWarnings.added(
+        Response.ok(text, MediaType.APPLICATION_JSON_TYPE)
+            .header(HttpHeaders.CONTENT_LENGTH, Integer.toString(text.length))
+            .build(),
+        ObjectWarnings.init(sent, asked));
   }
 
   @POST
@@ -97,11 +101,13 @@ public class SwarmResource {
             QueryFlag.strictShort("rotateWorkerToken", rotateWorker),
             QueryFlag.strictShort("rotateManagerToken", rotateManager),
             QueryFlag.strictShort("rotateManagerUnlockKey", rotateUnlockKey));
+    Command<ClusterId> update = ClusterCommands.update(index, spec, rotation);
+    Cluster before = inspect();
     proposals.submit(
         RootCommands.rotating(
-            ClusterCommands.update(index, spec, rotation), inspect(), index, spec, roots));
+            update, before, index, spec, roots));
     membership.awaitSealed();
-    return EmptyAnswer.ok();
+    return ObjectWarnings.added(EmptyAnswer.ok(), ObjectWarnings.swarm(spec, before.spec()));
   }
 
   /** Without autolock there is no key; Docker says that with an empty one. */

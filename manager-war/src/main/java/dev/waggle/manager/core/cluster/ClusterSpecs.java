@@ -133,7 +133,7 @@ final class ClusterSpecs {
 
   private static TaskDefaults taskDefaults(ClusterSpec spec) {
     return new TaskDefaults(
-        Optional.empty(), spec.taskDefaults().map(TaskDefaults::extra).orElse(Extra.NONE));
+        spec.defaultLogDriver(), spec.taskDefaults().map(TaskDefaults::extra).orElse(Extra.NONE));
   }
 
   /** Without unknown fields: one of them may be a key, which {@code docker info} would show. */

@@ -124,7 +124,7 @@ public final class AssignmentPlanner {
   private static AssignedTask assigned(ClusterState state, Task task) {
     RetainedSpec spec =
         state
-            .specOf(task)
+            .specWithDefaultsOf(task)
             .orElseThrow(() -> new AssertionError("no spec retained for task " + task.id()));
     return new AssignedTask(
         task.withSpec(spec.taskTemplate()),

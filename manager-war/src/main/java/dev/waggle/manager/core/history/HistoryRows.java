@@ -182,7 +182,7 @@ public final class HistoryRows {
   private Optional<RetainedSpec> specOf(Task task) {
     return applied
         .state()
-        .specOf(task)
+        .specWithDefaultsOf(task)
         .or(
             () ->
                 task.serviceId()

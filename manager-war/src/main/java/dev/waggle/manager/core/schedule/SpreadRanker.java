@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * the values of a label; a task goes down to the branch with the fewest tasks of the service, and
  * there to the best node. So tasks, not nodes, are spread evenly on each level.
  */
-final class SpreadRanker {
+public final class SpreadRanker {
   private static final String NODE_LABELS = "node.labels.";
   private static final String ENGINE_LABELS = "engine.labels.";
 
@@ -54,7 +54,8 @@ final class SpreadRanker {
             .toList());
   }
 
-  private static boolean isLabel(String descriptor) {
+  /** Whether tasks can be spread over it. */
+  public static boolean isLabel(String descriptor) {
     return startsWith(descriptor, NODE_LABELS) || startsWith(descriptor, ENGINE_LABELS);
   }
 

@@ -19,6 +19,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
+import dev.waggle.model.spec.Driver;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -136,6 +137,20 @@ public final class ClusterState {
   public Optional<RetainedSpec> specOf(Task task) {
     return task.serviceId()
         .flatMap(id -> retainedSpecs().get(RetainedSpec.key(id, task.bookkeeping().specVersion())));
+  }
+
+  /**
+   * The same with the swarm's present defaults. Only a container that is yet to be made gets them.
+   */
+  public Optional<RetainedSpec> specWithDefaultsOf(Task task) {
+    Optional<Driver> logs = cluster().flatMap(swarm -> swarm.spec().defaultLogDriver());
+    return specOf(task)
+        .map(
+            spec ->
+                logs.isEmpty()
+                        || spec.taskTemplate().logDriver().filter(Driver::saysSomething).isPresent()
+                    ? spec
+                    : spec.withTaskTemplate(spec.taskTemplate().withLogDriver(logs)));
   }
 
   /** Tasks of the service, in the order of their ids. */

@@ -23,6 +23,9 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
   /** The driver's option that states the MTU of the links between nodes, in bytes. */
   public static final String MTU = "com.docker.network.driver.mtu";
 
+  /** The option that puts its traffic into the tunnel. */
+  public static final String ENCRYPTED = "encrypted";
+
   /** Empty for a network of another driver, and for one that waits for its subnet. */
   public static Optional<Overlay> of(Network network) {
     Optional<Integer> vni = vniOf(network);
@@ -76,7 +79,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
 
   /** As in Docker, the option counts whatever its value is. */
   public boolean isEncrypted() {
-    return optionsOf(network).containsKey("encrypted");
+    return optionsOf(network).containsKey(ENCRYPTED);
   }
 
   /** The address with the length of the subnet, as tasks and services hold it. */

@@ -163,6 +163,11 @@ final class EngineQuestions {
     return listed;
   }
 
+  /** A volume; empty if there is none. */
+  Optional<JsonNode> volume(String name) {
+    return ask("/volumes/" + name, "");
+  }
+
   boolean hasImage(String name) {
     return image(name).isPresent();
   }

@@ -2,12 +2,14 @@ package dev.waggle.manager.adapter.rest.write;
 
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.VersionParameter;
+import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.payload.ConfigCommands;
 import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -73,5 +75,10 @@ public final class PayloadWrite<S extends PayloadSpec> {
 
   public Command<?> remove(String id) {
     return remove.apply(id);
+  }
+
+  /** Of the body of a request that was accepted. */
+  public List<String> warnings(byte[] body) {
+    return ObjectWarnings.payload(RequestBody.decode(body, specType));
   }
 }

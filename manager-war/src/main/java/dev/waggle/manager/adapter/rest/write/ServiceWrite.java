@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest.write;
 
 import dev.waggle.manager.adapter.rest.PinnedSpec;
 import dev.waggle.manager.adapter.rest.VersionParameter;
+import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.payload.PayloadReferences;
@@ -21,6 +22,7 @@ import dev.waggle.model.validation.OlderApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,12 +53,15 @@ public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> wa
 
   public static ServiceWrite create(Sent sent, Pinning pinning) {
     Optional<String> auth = sent.registryAuth();
-    PinnedSpec pinned = pinning.pin(spec(sent), state -> "", state -> auth);
-    return of(sent, pinned, spec -> ServiceCommands.create(spec, auth));
+    ServiceSpec asked = sent.decode(ServiceSpec.class);
+    PinnedSpec pinned = pinning.pin(known(asked, sent), state -> "", state -> auth);
+    return of(sent, pinned, spec -> ServiceCommands.create(spec, auth))
+        .warning(ServiceWarnings.of(asked, pinned.spec()));
   }
 
   public static ServiceWrite update(String id, Options options, Sent sent, Pinning pinning) {
-    ServiceSpec wanted = spec(sent);
+    ServiceSpec asked = sent.decode(ServiceSpec.class);
+    ServiceSpec wanted = known(asked, sent);
     long index = VersionParameter.parse("service", options.version());
     AuthFrom from = authFrom(options.registryAuthFrom());
     Optional<String> auth = sent.registryAuth();
@@ -72,9 +77,20 @@ public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> wa
             state -> storedImage(state, id),
             state -> auth.or(() -> storedAuth(state, id, from)));
     return of(
-        sent,
-        pinned,
-        spec -> ServiceCommands.update(id, new ServiceUpdate(index, spec, auth, from)));
+            sent,
+            pinned,
+            spec -> ServiceCommands.update(id, new ServiceUpdate(index, spec, auth, from)))
+        .warning(ServiceWarnings.of(asked, wanted));
+  }
+
+  /** The same with further warnings. */
+  public ServiceWrite warning(List<String> more) {
+    return more.isEmpty()
+        ? this
+        : new ServiceWrite(
+            command,
+            Stream.concat(Stream.ofNullable(warnings).flatMap(List::stream), more.stream())
+                .toList());
   }
 
   private static ServiceWrite of(
@@ -122,9 +138,8 @@ public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> wa
     };
   }
 
-  /** Fields that are newer than the asked version are dropped without a word, as Docker does. */
-  private static ServiceSpec spec(Sent sent) {
-    ServiceSpec spec = sent.decode(ServiceSpec.class);
+  /** Fields that are newer than the asked version are dropped, as Docker does. */
+  private static ServiceSpec known(ServiceSpec spec, Sent sent) {
     return sent.versionNamed()
         ? OlderApi.request(spec, sent.version().minor())
         : OlderApi.unversioned(spec);

@@ -68,7 +68,7 @@ public final class Texts {
         .map(
             text ->
                 cut(
-                    state.specOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text),
+                    state.specWithDefaultsOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text),
                     LONGEST_ERROR));
   }
 }

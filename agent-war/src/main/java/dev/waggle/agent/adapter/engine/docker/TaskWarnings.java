@@ -1,0 +1,186 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.Brief;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.Healthcheck;
+import dev.waggle.model.spec.Limit;
+import dev.waggle.model.spec.Mount;
+import dev.waggle.model.spec.MountType;
+import dev.waggle.model.spec.ResourceRequirements;
+import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.VolumeOptions;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What an engine will accept of a task and then ignore. A label of the container keeps the warning,
+ * so that the task shows it also if the node restarts before it runs.
+ */
+final class TaskWarnings {
+  private static final Logger LOG = System.getLogger(TaskWarnings.class.getName());
+
+  /** The task's id follows: an image that is committed from the container inherits its labels. */
+  private static final String LABEL = "dev.waggle.warning.";
+
+  private final AssignedTask task;
+  private final TaskSpec spec;
+  private final EngineQuestions engine;
+  private final List<String> warnings = new ArrayList<>();
+
+  private TaskWarnings(AssignedTask task, EngineQuestions engine) {
+    this.task = task;
+    this.spec = task.task().spec().orElse(TaskSpec.EMPTY);
+    this.engine = engine;
+  }
+
+  /**
+   * Adds the warning, if there is one, to a request that is filled in already.
+   *
+   * @param info the engine's last answer to {@code /info}
+   */
+  static void note(
+      AssignedTask task,
+      CreateContainerCmd request,
+      EngineQuestions engine,
+      Optional<JsonNode> info) {
+    TaskWarnings found = new TaskWarnings(task, engine);
+    found.spec.containerOrEmpty().mountsOrEmpty().forEach(found::checkVolume);
+    found.checkVersion();
+    found.checkPorts();
+    info.ifPresent(found::checkLimits);
+    if (!found.warnings.isEmpty()) {
+      String text = Brief.text("warning: " + String.join("; ", found.warnings));
+      LOG.log(Level.WARNING, "task {0}: {1}", ContainerName.of(task), text);
+      Map<String, String> labels = new TreeMap<>(Objects.requireNonNull(request.getLabels()));
+      labels.put(LABEL + task.id(), text);
+      request.withLabels(labels);
+    }
+  }
+
+  /** Of a container as the engine shows it alone. */
+  static Optional<String> of(JsonNode container) {
+    JsonNode labels = container.path("Config").path("Labels");
+    String task = labels.path(ContainerName.TASK_LABEL).asText("");
+    return Optional.ofNullable(labels.path(LABEL + task).textValue());
+  }
+
+  /** Names keys only: the value of an option may be a password. */
+  private void checkVolume(Mount mount) {
+    String name = mount.source().orElse("");
+    Optional<VolumeOptions> asked = mount.volumeOptions();
+    Map<String, String> options =
+        asked.flatMap(VolumeOptions::driverConfig).flatMap(Driver::options).orElse(Map.of());
+    Map<String, String> labels =
+        new TreeMap<>(asked.flatMap(VolumeOptions::labels).orElse(Map.of()));
+    labels.remove("com.docker.stack.namespace"); // the user did not ask for that one
+    if (!mount.kind().equals(Optional.of(MountType.VOLUME))
+        || name.isEmpty()
+        || (options.isEmpty() && labels.isEmpty())) {
+      return;
+    }
+    volume(name)
+        .ifPresent(
+            volume -> {
+              keeps(name, "options", otherOptions(options, volume));
+              keeps(name, "labels", unmet(labels, volume.path("Labels")));
+            });
+  }
+
+  /** The create request tells of a volume that the engine cannot show. */
+  private Optional<JsonNode> volume(String name) {
+    try {
+      return engine.volume(name).filter(TaskWarnings::isDescribed);
+    } catch (EngineFailure e) {
+      return Optional.empty();
+    }
+  }
+
+  /** An engine knows nothing of a plugin's volume that was created through another engine. */
+  private static boolean isDescribed(JsonNode volume) {
+    return volume.path("Driver").asText("").equals("local")
+        || !volume.path("Options").isEmpty()
+        || !volume.path("Labels").isEmpty();
+  }
+
+  /** A mount without options takes the volume as it is. */
+  private static Set<String> otherOptions(Map<String, String> asked, JsonNode volume) {
+    Set<String> keys = unmet(asked, volume.path("Options"));
+    if (!asked.isEmpty()) {
+      volume.path("Options").properties().stream()
+          .map(Map.Entry::getKey)
+          .filter(key -> !asked.containsKey(key))
+          .forEach(keys::add);
+    }
+    return keys;
+  }
+
+  private static Set<String> unmet(Map<String, String> asked, JsonNode held) {
+    Set<String> keys = new TreeSet<>(asked.keySet());
+    keys.removeIf(key -> Objects.equals(asked.get(key), held.path(key).textValue()));
+    return keys;
+  }
+
+  private void keeps(String volume, String what, Set<String> keys) {
+    if (!keys.isEmpty()) {
+      warnings.add(
+          "volume %s exists on this node with other %s (%s) and keeps them: use another name, or remove the volume"
+              .formatted(volume, what, String.join(", ", keys)));
+    }
+  }
+
+  private void checkVersion() {
+    boolean startInterval =
+        spec.containerOrEmpty().healthcheck().flatMap(Healthcheck::startInterval).isPresent();
+    if (startInterval && !engine.speaks("1.44")) {
+      warnings.add("the health check's start interval needs Docker Engine 25 or newer");
+    }
+    boolean tmpfs =
+        spec.containerOrEmpty().mountsOrEmpty().stream()
+            .anyMatch(mount -> mount.tmpfsOptions().flatMap(own -> own.options()).isPresent());
+    if (tmpfs && !engine.speaks("1.46")) {
+      warnings.add("the options of a tmpfs need Docker Engine 27 or newer");
+    }
+  }
+
+  /** A port that is published as itself still keeps other tasks off the node. */
+  private void checkPorts() {
+    ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
+    if (translator.networks().contains("host")
+        && translator.hostPorts().stream()
+            .anyMatch(port -> port.publishedPortOrZero() != port.targetPortOrZero())) {
+      warnings.add("on the network host no port is mapped: connect to the target port");
+    }
+  }
+
+  private void checkLimits(JsonNode info) {
+    Optional<Limit> limits = spec.resources().flatMap(ResourceRequirements::limits);
+    lacks(info, "MemoryLimit", limits.flatMap(Limit::memoryBytes), "memory");
+    lacks(info, "SwapLimit", spec.resources().flatMap(ResourceRequirements::swapBytes), "swap");
+    lacks(info, "PidsLimit", limits.flatMap(Limit::pids), "pids");
+    if (info.path("CgroupVersion").asText("").equals("2")
+        && spec.resources()
+            .flatMap(ResourceRequirements::memorySwappiness)
+            .filter(percent -> percent >= 0)
+            .isPresent()) {
+      warnings.add("memory swappiness has no effect with cgroup v2");
+    }
+  }
+
+  private void lacks(JsonNode info, String feature, Optional<Long> limit, String what) {
+    if (limit.filter(amount -> amount >= 0).isPresent() && !info.path(feature).asBoolean(true)) {
+      warnings.add("this node's kernel ignores the " + what + " limit: see docker info there");
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package dev.waggle.manager.adapter.rest.warn;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.TreeMap;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.api.NetworkCreateRequest;
+import dev.waggle.model.api.NetworkIpam;
+import dev.waggle.model.api.SwarmInitRequest;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.RaftSettings;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The warnings about networks, nodes, secrets, configs and the swarm. */
+public final class ObjectWarnings {
+  private static final Logger LOG = System.getLogger(ObjectWarnings.class.getName());
+  private static final Set<String> OVERLAY_OPTIONS =
+      Set.of(Overlay.ENCRYPTED, Overlay.MTU, Overlay.VNI);
+
+  private static final Map<String, Function<RaftSettings, Optional<Long>>> IDLE_RAFT_SETTINGS =
+      new TreeMap<>(Map.of(
+          "KeepOldSnapshots", RaftSettings::keepOldSnapshots,
+          "LogEntriesForSlowFollowers", RaftSettings::logEntriesForSlowFollowers,
+          "ElectionTick", RaftSettings::electionTick,
+          "HeartbeatTick", RaftSettings::heartbeatTick));
+
+  private ObjectWarnings() {}
+
+  /**
+   * Puts them into {@code Warning} headers, for Docker's answers that have no field for them. The
+   * docker command shows no header, so they are logged too.
+   */
+  public static Response added(Response answer, List<String> warnings) {
+    Response.ResponseBuilder warned = Response.fromResponse(answer);
+    for (String text : warnings) {
+      LOG.log(Level.WARNING, "a request was accepted, but {0}", text);
+      warned.header("Warning", "299 - \"" + text + "\"");
+    }
+    return warned.build();
+  }
+
+  /** Of a spec whose known fields all have an effect. */
+  public static List<String> unknown(Record sent) {
+    return new Ignored(sent).warnings();
+  }
+
+  /**
+   * @param kept what the client's version of the API has of it
+   */
+  public static List<String> init(SwarmInitRequest sent, SwarmInitRequest kept) {
+    Ignored ignored = new Ignored(sent);
+    ignored.tooNew(sent, kept, Set.of());
+    sent.spec().ifPresent(spec -> raft(ignored, spec, ClusterSpec.DEFAULT));
+    return ignored.warnings();
+  }
+
+  public static List<String> payload(PayloadSpec sent) {
+    Ignored ignored = new Ignored((Record) sent);
+    ignored.when(
+        !sent.templating().flatMap(Driver::options).orElse(Map.of()).isEmpty(),
+        "Templating.Options",
+        "the driver golang has none");
+    return ignored.warnings();
+  }
+
+  /** The options of other drivers than {@code overlay} are the engine's business. */
+  public static List<String> network(NetworkCreateRequest sent) {
+    Ignored ignored = new Ignored(sent);
+    if (Set.of("", OverlayLabels.DRIVER).contains(sent.driver().orElse(""))) {
+      sent.options().orElse(Map.of()).keySet().stream()
+          .filter(option -> !OVERLAY_OPTIONS.contains(option))
+          .forEach(option -> ignored.field("the option " + option, "overlays do not have it"));
+      ignored.when(
+          !sent.ipam().flatMap(NetworkIpam::options).orElse(Map.of()).isEmpty(),
+          "IPAM.Options",
+          "the driver default has none");
+    }
+    return ignored.warnings();
+  }
+
+  /**
+   * A client sends all settings back, so only those count that it has changed.
+   *
+   * @param before as they were stored
+   */
+  public static List<String> swarm(ClusterSpec sent, ClusterSpec before) {
+    Ignored ignored = new Ignored(sent);
+    raft(ignored, sent, before);
+    return ignored.warnings();
+  }
+
+  private static void raft(Ignored ignored, ClusterSpec sent, ClusterSpec before) {
+    IDLE_RAFT_SETTINGS.forEach(
+        (name, setting) -> {
+          Optional<Long> value = sent.raft().flatMap(setting);
+          ignored.when(
+              value.orElse(0L) != 0 && !value.equals(before.raft().flatMap(setting)),
+              "Raft." + name,
+              "it is only stored and shown");
+        });
+  }
+}

@@ -1,0 +1,183 @@
+package dev.waggle.manager.adapter.rest.warn;
+
+import dev.waggle.manager.core.schedule.SpreadRanker;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.CredentialSpec;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.EndpointSpec;
+import dev.waggle.model.spec.GenericResource;
+import dev.waggle.model.spec.Mount;
+import dev.waggle.model.spec.MountType;
+import dev.waggle.model.spec.NetworkAttachmentConfig;
+import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.Privileges;
+import dev.waggle.model.spec.PublishMode;
+import dev.waggle.model.spec.SeccompOptions;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.SpreadOver;
+import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.VolumeOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The {@code Warnings} of the answer to a service's creation or update. */
+public final class ServiceWarnings {
+  private static final String TASK = "TaskTemplate.";
+  private static final String CONTAINER = TASK + "ContainerSpec.";
+  private static final String PORTS = "EndpointSpec.Ports.";
+  private static final int HIGHEST_PORT = 65_535;
+
+  private final Ignored ignored;
+
+  private ServiceWarnings(ServiceSpec sent) {
+    ignored = new Ignored(sent);
+  }
+
+  /**
+   * @param kept what the client's version of the API has of it
+   */
+  public static List<String> of(ServiceSpec sent, ServiceSpec kept) {
+    ServiceWarnings found = new ServiceWarnings(sent);
+    TaskSpec task = kept.taskTemplateOrEmpty();
+    found.ignored.tooNew(sent, kept, Set.of("Networks."));
+    found.ignored.when(
+        !targets(task.networksOrEmpty()).containsAll(targets(sent.networks().orElse(List.of()))),
+        "Networks",
+        "move them to TaskTemplate.Networks");
+    found.task(task);
+    found.container(task.containerOrEmpty());
+    kept.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().forEach(found::port);
+    return found.ignored.warnings();
+  }
+
+  /** Of an update that gives a named volume other options. Each node tells whether it has one. */
+  public static List<String> ofChange(Service updated) {
+    Map<String, Map<String, String>> old =
+        updated.previousSpec().map(ServiceWarnings::volumeOptions).orElse(Map.of());
+    Ignored ignored = new Ignored();
+    volumeOptions(updated.spec())
+        .forEach(
+            (volume, options) -> {
+              if (!options.isEmpty() && !options.equals(old.getOrDefault(volume, options))) {
+                ignored.add(
+                    "volume %s keeps its old options on each node where it exists: use another name, or remove the volume there"
+                        .formatted(Ignored.plain(volume)));
+              }
+            });
+    return ignored.warnings();
+  }
+
+  private static Map<String, Map<String, String>> volumeOptions(ServiceSpec spec) {
+    Map<String, Map<String, String>> options = new TreeMap<>();
+    for (Mount mount : spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty()) {
+      if (is(mount, MountType.VOLUME) && !mount.source().orElse("").isEmpty()) {
+        options.put(
+            mount.source().orElseThrow(),
+            mount
+                .volumeOptions()
+                .flatMap(VolumeOptions::driverConfig)
+                .flatMap(Driver::options)
+                .orElse(Map.of()));
+      }
+    }
+    return options;
+  }
+
+  private void task(TaskSpec task) {
+    ignored.when(task.pluginSpec().isPresent(), TASK + "PluginSpec", "the task is a container");
+    ignored.when(
+        task.networkAttachmentSpec().isPresent(),
+        TASK + "NetworkAttachmentSpec",
+        "the task is a container");
+    ignored.when(
+        task.placementOrDefault().preferencesOrEmpty().stream()
+            .map(one -> one.spread().flatMap(SpreadOver::spreadDescriptor).orElse(""))
+            .anyMatch(descriptor -> !SpreadRanker.isLabel(descriptor)),
+        "a placement preference",
+        "spread over node.labels.NAME or engine.labels.NAME");
+    if (task.reservations().genericOrEmpty().stream()
+        .anyMatch(GenericResource.NamedResourceSpec.class::isInstance)) {
+      ignored.add("no node takes a task that reserves a generic resource by name: give a number");
+    }
+  }
+
+  private void container(ContainerSpec container) {
+    oneOf(container.isolation(), CONTAINER + "Isolation", "default", "process", "hyperv");
+    container.privileges().ifPresent(this::privileges);
+    for (Mount mount : container.mountsOrEmpty()) {
+      ignored.when(
+          mount.imageOptions().isPresent(),
+          CONTAINER + "Mounts.ImageOptions",
+          "a task cannot mount an image");
+      ignored.when(
+          mount.clusterOptions().isPresent(),
+          CONTAINER + "Mounts.ClusterOptions",
+          "cluster volumes are not supported");
+    }
+    Optional<String> credentials =
+        container.privileges().flatMap(Privileges::credentialSpec).flatMap(CredentialSpec::config);
+    ignored.when(
+        container.configsOrEmpty().stream()
+            .anyMatch(used -> used.runtime().isPresent() && !used.configId().equals(credentials)),
+        CONTAINER + "Configs.Runtime",
+        "only a credential spec uses it; give the config a File");
+  }
+
+  private void privileges(Privileges privileges) {
+    String prefix = CONTAINER + "Privileges.";
+    Optional<String> seccomp = privileges.seccomp().flatMap(SeccompOptions::mode);
+    oneOf(seccomp, prefix + "Seccomp.Mode", "default", "unconfined", "custom");
+    ignored.when(
+        seccomp.equals(Optional.of("custom"))
+            != isSaid(privileges.seccomp().flatMap(SeccompOptions::profile), any -> true),
+        prefix + "Seccomp",
+        "the mode custom and a profile need each other");
+    oneOf(
+        privileges.appArmor().flatMap(profile -> profile.mode()),
+        prefix + "AppArmor.Mode",
+        "default",
+        "disabled");
+  }
+
+  private void port(PortConfig port) {
+    ignored.when(
+        isSaid(port.protocol(), word -> PortProtocol.fromApi(word).isEmpty()),
+        PORTS + "Protocol",
+        "use one of tcp, udp, sctp");
+    ignored.when(
+        isSaid(port.publishMode(), word -> PublishMode.fromApi(word).isEmpty()),
+        PORTS + "PublishMode",
+        "use one of ingress, host");
+    ignored.when(
+        port.targetPortOrZero() == 0
+            || Math.max(port.targetPortOrZero(), port.publishedPortOrZero()) > HIGHEST_PORT,
+        "a published port",
+        "use ports from 1 to " + HIGHEST_PORT);
+  }
+
+  private void oneOf(Optional<String> word, String path, String... known) {
+    ignored.when(
+        isSaid(word, said -> !List.of(known).contains(said)),
+        path,
+        "use one of " + String.join(", ", known));
+  }
+
+  private static boolean isSaid(Optional<String> word, Predicate<String> and) {
+    return word.filter(said -> !said.isEmpty()).filter(and).isPresent();
+  }
+
+  private static boolean is(Mount mount, MountType type) {
+    return mount.kind().equals(Optional.of(type));
+  }
+
+  private static Set<Optional<String>> targets(List<NetworkAttachmentConfig> networks) {
+    return networks.stream().map(NetworkAttachmentConfig::target).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,72 @@
+package dev.waggle.json;
+
+import dev.waggle.model.meta.Extra;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The fields of a record that say something, by their paths in the API, such as {@code
+ * TaskTemplate.ContainerSpec.Mounts.Source}. Clients written in Go send every field that they know,
+ * so zero, false and empty say nothing.
+ */
+public final class StatedFields {
+  private static final Set<Object> ZEROS =
+      Set.of("", false, 0L, 0.0, Duration.ZERO, Map.of(), List.of());
+  private static final Set<String> ZERO_TEXTS = Set.of("\"\"", "false", "0", "{}", "[]");
+
+  private final SortedSet<String> known = new TreeSet<>();
+  private final SortedSet<String> unknown = new TreeSet<>();
+
+  private StatedFields() {}
+
+  public static StatedFields of(Record sent) {
+    StatedFields fields = new StatedFields();
+    fields.record("", sent);
+    return fields;
+  }
+
+  public SortedSet<String> known() {
+    return new TreeSet<>(known);
+  }
+
+  /** Those that were kept as {@link Extra}. */
+  public SortedSet<String> unknown() {
+    return new TreeSet<>(unknown);
+  }
+
+  private void record(String prefix, Object record) {
+    RecordForm form = (RecordForm) Forms.API.of(record.getClass());
+    for (Field field : form.fields()) {
+      Object value = field.get(record);
+      if (value instanceof Extra extra) {
+        extra.fields().entrySet().stream()
+            .filter(one -> !ZERO_TEXTS.contains(one.getValue()))
+            .forEach(one -> unknown.add(prefix + one.getKey()));
+      } else if (!Optional.empty().equals(value)) {
+        value(prefix + field.name(), value);
+      }
+    }
+  }
+
+  private void value(String path, Object value) {
+    if (value instanceof Optional<?> optional) {
+      optional.ifPresent(inner -> value(path, inner));
+    } else if (value instanceof List<?> list) {
+      list.forEach(element -> value(path, element));
+    } else if (value instanceof Record && value.getClass().isMemberClass()) {
+      // One kind of a union, which says something by being chosen.
+      String kind = path + "." + value.getClass().getSimpleName();
+      known.add(kind);
+      record(kind + ".", value);
+    } else if (value instanceof Record) {
+      record(path + ".", value);
+    } else if (!ZEROS.contains(value)) {
+      known.add(path);
+    }
+  }
+}
