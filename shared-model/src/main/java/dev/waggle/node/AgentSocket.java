@@ -26,6 +26,14 @@ public final class AgentSocket {
   /** Returns when the containers that the engine has now can resolve the swarm's names. */
   public static final String NAMES = "/names";
 
+  /**
+   * Takes a {@link Starting}, and returns when that container can resolve names from its start on.
+   */
+  public static final String STARTING = "/starting";
+
+  /** Takes the {@link Starting} when the engine has answered the request to start it. */
+  public static final String STARTED = "/started";
+
   /** Takes the {@link Attached} when the engine has answered the client's request. */
   public static final String DONE = "/done";
 
@@ -57,6 +65,13 @@ public final class AgentSocket {
       return new Condition(Optional.of(why), false, false, 0, List.of());
     }
   }
+
+  /**
+   * A standalone container that got its overlays after its creation, and so lacks their nameserver.
+   *
+   * @param pid of its present run; 0 if it is stopped
+   */
+  public record Starting(String container, long pid) {}
 
   /** An attachable network with a local driver, which the engine is to have for a container. */
   public record Provide(NetworkId network) {}

@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
  * one of the mesh.
  */
 final class HeldPorts {
+  private static final String SERVED = "ports";
+
   private final Map<HostPort, NetworkChannel> held = new HashMap<>();
 
   private final Path served;
@@ -41,7 +43,16 @@ final class HeldPorts {
    * @param directory of this kernel's mesh
    */
   HeldPorts(Path directory) {
-    this.served = directory.resolve("ports");
+    this.served = directory.resolve(SERVED);
+  }
+
+  /** Those that the rules of this kernel were last written for, unless they are that swarm's. */
+  static List<String> ofOtherSwarms(Path directory, Optional<ClusterId> own) {
+    return HostFiles.read(directory.resolve(SERVED))
+        .lines()
+        .filter(line -> own.filter(swarm -> line.startsWith(swarm.value() + " ")).isEmpty())
+        .map(line -> line.substring(line.indexOf(' ') + 1))
+        .toList();
   }
 
   /**

@@ -54,6 +54,15 @@ final class KernelLock {
     }
   }
 
+  /** Whether no node holds it, not even this one. */
+  boolean isFree() {
+    if (held.isPresent() || !take()) {
+      return false;
+    }
+    release();
+    return true;
+  }
+
   void release() {
     try {
       if (held.isPresent()) {

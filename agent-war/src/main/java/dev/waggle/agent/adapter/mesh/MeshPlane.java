@@ -136,6 +136,22 @@ public final class MeshPlane implements DataPlane {
   }
 
   @Override
+  public void expect(String container, long pid) {
+    names.starting().expect(container, pid);
+  }
+
+  @Override
+  public void started(String container) {
+    names.starting().forget(container);
+  }
+
+  @Override
+  public Optional<String> leftovers(Optional<ClusterId> own) {
+    return Leftovers.advice(
+        KernelLock.DIRECTORY, own, () -> lock.isFree() && Leftovers.kernelHasRules());
+  }
+
+  @Override
   public void close() {
     bridges.close();
     kernel.releasePorts();

@@ -5,6 +5,7 @@ import dev.waggle.agent.core.mesh.NameRules;
 import dev.waggle.agent.core.mesh.NameRules.Asker;
 import dev.waggle.agent.core.names.Catalog;
 import dev.waggle.agent.core.names.Detour;
+import dev.waggle.agent.core.names.FirstLookups;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.names.Views;
 import dev.waggle.agent.core.network.Site;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The DNS of one machine's containers, in the steps that the mesh's order needs. */
 final class NameService {
@@ -34,6 +36,12 @@ final class NameService {
   private List<String> nameservers = List.of();
   private Catalog catalog = Catalog.EMPTY;
   private boolean owes;
+  private final StartingGuests starting = new StartingGuests();
+
+  /** Of the last {@link #start}. */
+  private Optional<Views> planned = Optional.empty();
+
+  private Map<NameView, Integer> ports = Map.of();
 
   NameService(Path directory, BridgeOrders engine) {
     this.resolvers = new Resolvers(directory);
@@ -63,9 +71,15 @@ final class NameService {
     Map<String, NameView> relays = new LinkedHashMap<>();
     views.relays().forEach(relay -> relays.put(RELAYS.get(relays.size()), relay));
     Set<NameView> all = new LinkedHashSet<>();
-    List.of(views.askers(), views.strangers(), views.detours(), relays)
+    List.of(
+            views.askers(),
+            views.strangers(),
+            views.detours(),
+            relays,
+            views.starting(starting.expected()))
         .forEach(some -> all.addAll(some.values()));
-    Map<NameView, Integer> ports = resolvers.start(dnsmasq, all, catalog, repair);
+    ports = resolvers.start(dnsmasq, all, catalog, repair);
+    planned = Optional.of(views);
     answered.clear();
     answered.addAll(routes(views.detours(), ports, detour -> detour).keySet());
     detours.retain(answered);
@@ -89,7 +103,25 @@ final class NameService {
   List<String> publish(boolean repair) {
     owes = resolvers.tell(program.orElseThrow(), catalog, repair);
     troubles.addAll(detours.install(answered, repair));
+    planned.ifPresent(this::catchFirstLookups);
     return List.copyOf(troubles);
+  }
+
+  StartingGuests starting() {
+    return starting;
+  }
+
+  /** After the detours, which take over. */
+  private void catchFirstLookups(Views views) {
+    Set<Long> detoured = detours.inEffect().stream().map(Detour::pid).collect(Collectors.toSet());
+    views.starting(starting.expected()).keySet().stream()
+        .filter(guest -> detoured.contains(guest.pid()))
+        .forEach(guest -> starting.detoured(guest.id(), guest.pid()));
+    Map<NameView, Integer> wanted = new LinkedHashMap<>();
+    for (NameView view : views.starting(starting.expected()).values()) {
+      Optional.ofNullable(ports.get(view)).ifPresent(port -> wanted.put(view, port));
+    }
+    starting.keep(views.firstLookups(wanted), nameservers);
   }
 
   /** Whether the last {@link #publish} has left out a resolver that was busy. */
@@ -103,6 +135,8 @@ final class NameService {
   }
 
   void remove() {
+    starting.keep(FirstLookups.NONE, nameservers);
+    planned = Optional.empty();
     detours.recall();
     detours.retain(Set.of());
     resolvers.remove();

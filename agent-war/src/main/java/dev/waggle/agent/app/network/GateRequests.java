@@ -14,6 +14,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Network;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Attached;
+import dev.waggle.node.AgentSocket.Starting;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,10 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
         body -> attach(EngineJson.log().fromJson(body, Attach.class)),
         AgentSocket.NAMES,
         body -> Answer.ok(Map.of("ready", desk.awaitContainers(START))),
+        AgentSocket.STARTING,
+        body -> starting(EngineJson.log().fromJson(body, Starting.class)),
+        AgentSocket.STARTED,
+        body -> started(EngineJson.log().fromJson(body, Starting.class)),
         AgentSocket.DONE,
         body -> done(EngineJson.log().fromJson(body, Attached.class)));
   }
@@ -90,6 +95,16 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
       return Answer.error(
           500, "Could not attach to network " + known.get().name() + ": " + e.text());
     }
+  }
+
+  private Answer starting(Starting start) throws InterruptedException {
+    desk.expect(start.container(), start.pid());
+    return Answer.ok(Map.of("ready", desk.awaitContainers(START)));
+  }
+
+  private Answer started(Starting start) {
+    desk.started(start.container());
+    return Answer.ok(Map.of());
   }
 
   private Answer done(Attached attached) {

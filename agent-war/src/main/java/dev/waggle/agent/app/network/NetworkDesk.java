@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,7 +54,7 @@ public final class NetworkDesk {
   private boolean inSession;
   private long apartSinceNanos = System.nanoTime();
   private volatile Runnable reported = () -> {};
-  private volatile Consumer<Runnable> refresh = Runnable::run;
+  private volatile Optional<DataPlane> plane = Optional.empty();
 
   /** The {@link Wish#hints} of the last wish that the keeper has acted on. */
   private long hintsTaken;
@@ -207,7 +206,7 @@ public final class NetworkDesk {
    */
   public boolean awaitContainers(Duration most) throws InterruptedException {
     AtomicLong due = new AtomicLong(Long.MAX_VALUE);
-    refresh.accept(
+    refresh(
         () -> {
           synchronized (this) {
             hint();
@@ -220,9 +219,26 @@ public final class NetworkDesk {
     }
   }
 
-  /** Takes {@link DataPlane#refresh}. */
-  void refreshBy(Consumer<Runnable> plane) {
-    refresh = plane;
+  /** See {@link DataPlane#expect}. */
+  void expect(String container, long pid) {
+    plane.ifPresent(own -> own.expect(container, pid));
+  }
+
+  /** The start that was expected is over, whatever came of it. */
+  void started(String container) {
+    refresh(
+        () -> {
+          plane.ifPresent(own -> own.started(container));
+          hint();
+        });
+  }
+
+  private void refresh(Runnable done) {
+    plane.ifPresentOrElse(own -> own.refresh(done), done);
+  }
+
+  void servedBy(DataPlane serving) {
+    plane = Optional.of(serving);
   }
 
   synchronized void taken(Wish done) {

@@ -64,6 +64,7 @@ public final class NetworkKeeper implements AutoCloseable {
   private DataPlane.Result result = DataPlane.Result.NOTHING;
   private Map<NetworkId, String> unready = Map.of();
   private Optional<String> fault = Optional.empty();
+  private Optional<String> leftovers = Optional.empty();
   private List<String> said = List.of();
   private long appliedIndex;
   private long appliedHints;
@@ -83,7 +84,7 @@ public final class NetworkKeeper implements AutoCloseable {
 
   public void start() {
     plane.watch(desk::hint);
-    desk.refreshBy(plane::refresh);
+    desk.servedBy(plane);
     thread.start();
     if (plane.form() == NetworkForm.MESH) {
       peers.start();
@@ -151,6 +152,9 @@ public final class NetworkKeeper implements AutoCloseable {
       } else if (held.isEmpty() && repair) {
         former.ifPresent(this::clear); // a guest may have kept a bridge in use
       }
+      if (repair || changed) {
+        findLeftovers(wish);
+      }
       fault = Optional.empty();
     } catch (NetworkFailure e) {
       fault = Optional.of(e.text());
@@ -167,7 +171,8 @@ public final class NetworkKeeper implements AutoCloseable {
     }
     Optional<Site> inEffect =
         applied.map(site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
-    Optional<NetworkReport> report = wish.self().map(self -> report(self, wish));
+    List<String> troubles = troubles(wish);
+    Optional<NetworkReport> report = wish.self().map(self -> report(self, wish, troubles));
     desk.stand(new Standing(host.lack(wish.self()), inEffect, unready, fault, report));
     if (now - writeAtNanos >= 0) {
       write();
@@ -198,6 +203,14 @@ public final class NetworkKeeper implements AutoCloseable {
     }
     held = wish.told().filter(site -> !wish.ends(site.self())).or(() -> held);
     return begins || over.isPresent();
+  }
+
+  /** A member that has no table yet cannot tell its own rules from those of others. */
+  private void findLeftovers(Wish wish) {
+    leftovers =
+        host.supportsNetworks() && (held.isPresent() || wish.left())
+            ? plane.leftovers(held.map(Site::swarm))
+            : Optional.empty();
   }
 
   private void clear(Site site) {
@@ -242,14 +255,14 @@ public final class NetworkKeeper implements AutoCloseable {
     appliedHints = wish.hints();
   }
 
-  private NetworkReport report(NetworkDesk.Self self, Wish wish) {
+  private NetworkReport report(NetworkDesk.Self self, Wish wish, List<String> troubles) {
     // The guests of before the start are still there, and must not leave the others' names.
     List<MemberRow> guests =
         applied.isPresent() ? result.guests() : held.map(Site::guests).orElse(List.of());
     return host.report(self)
         .guests(guests)
         .stopping(wish.stopping().stream().sorted().toList())
-        .troubles(troubles(wish))
+        .troubles(troubles)
         .applied(appliedIndex)
         .build();
   }
@@ -264,6 +277,7 @@ public final class NetworkKeeper implements AutoCloseable {
     }
     troubles.addAll(result.troubles());
     troubles.addAll(wish.closed());
+    leftovers.ifPresent(troubles::add);
     troubles.stream()
         .filter(trouble -> !said.contains(trouble))
         .forEach(trouble -> LOG.log(Level.WARNING, "{0}", trouble));

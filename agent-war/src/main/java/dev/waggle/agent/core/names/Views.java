@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +48,7 @@ public final class Views {
   private final Map<Asker, NameView> askers = new LinkedHashMap<>();
   private final Map<NetworkRow, NameView> strangers = new LinkedHashMap<>();
   private final Map<Detour, NameView> detours = new LinkedHashMap<>();
+  private final Map<String, Client> guests = new LinkedHashMap<>();
   private final Set<String> troubles = new TreeSet<>();
   private boolean missesTask;
 
@@ -77,11 +80,9 @@ public final class Views {
         .sorted(Comparator.comparing(client -> client.pid() > 0))
         .forEach(client -> known.put(client.id(), client));
     List<MemberRow> tasks = plan.own().stream().filter(row -> row.service().isPresent()).toList();
-    Map<String, Client> guests = new LinkedHashMap<>(known);
+    guests.putAll(known);
     tasks.forEach(task -> guests.remove(task.id()));
-    plan.networks().stream()
-        .filter(NetworkRow::attachable)
-        .forEach(network -> strangers(network, List.copyOf(guests.values())));
+    plan.networks().stream().filter(NetworkRow::attachable).forEach(this::strangers);
     guests.values().forEach(guest -> serve(guest, Optional.empty(), withoutGateways(guest)));
     Map<ServiceId, String> stacks = new HashMap<>();
     services.forEach(row -> row.stack().ifPresent(stack -> stacks.put(row.id(), stack)));
@@ -101,6 +102,31 @@ public final class Views {
 
   public Map<Detour, NameView> detours() {
     return detours;
+  }
+
+  /** Of those guests, by their ids, the ones that will need a detour, with their views. */
+  public Map<Client, NameView> starting(Set<String> ids) {
+    Map<Client, NameView> starting = new LinkedHashMap<>();
+    guests.values().stream()
+        .filter(guest -> refuses() && ids.contains(guest.id()) && lacksGateway(guest))
+        .forEach(
+            guest ->
+                starting.put(guest, view(joined(guest), Optional.empty()).linking(guest.links())));
+    return starting;
+  }
+
+  /**
+   * @param ports of the resolvers of views that {@link #starting} has returned
+   */
+  public FirstLookups firstLookups(Map<NameView, Integer> ports) {
+    SortedMap<String, Integer> names = new TreeMap<>();
+    ports.forEach(
+        (view, port) ->
+            catalog.zone(view).names().stream()
+                .filter(FirstLookups::takes)
+                .takeWhile(name -> names.size() < FirstLookups.MOST_NAMES)
+                .forEach(name -> names.putIfAbsent(name, port)));
+    return new FirstLookups(names);
   }
 
   /** The views that pass queries on to the host's first nameserver, and to its others. */
@@ -123,9 +149,9 @@ public final class Views {
     return missesTask;
   }
 
-  private void strangers(NetworkRow network, List<Client> guests) {
+  private void strangers(NetworkRow network) {
     List<Client> expected =
-        guests.stream()
+        guests.values().stream()
             .filter(guest -> guest.places().contains(new Place(network.id(), Optional.empty())))
             .toList();
     NameView view =
@@ -137,7 +163,7 @@ public final class Views {
     // One that runs counts too: it may restart with another address.
     boolean forwards =
         !refuses()
-            || guests.stream()
+            || guests.values().stream()
                 .anyMatch(guest -> joined(guest).contains(network) && hasOnlyGateway(guest));
 
     // Anybody on an internal network could pose as a stranger.

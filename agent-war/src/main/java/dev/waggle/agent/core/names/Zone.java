@@ -37,10 +37,14 @@ public final class Zone {
 
   /** All of it. */
   public ZoneFiles files() {
+    return files(names());
+  }
+
+  Set<String> names() {
     Set<String> names = new LinkedHashSet<>();
     networks.forEach(network -> network.names().forEach(names::add));
     names.addAll(links());
-    return files(names);
+    return names;
   }
 
   /**

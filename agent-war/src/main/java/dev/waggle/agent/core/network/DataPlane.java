@@ -2,6 +2,7 @@ package dev.waggle.agent.core.network;
 
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,26 @@ public interface DataPlane {
    */
   default void refresh(Runnable done) {
     done.run();
+  }
+
+  /**
+   * A standalone container that lacks the swarm's nameserver is about to start. May be called on
+   * any thread, and counts from the next {@link #apply} on.
+   *
+   * @param pid of its present run; 0 if it is stopped
+   */
+  default void expect(String container, long pid) {}
+
+  /** The engine has answered the request to start it, and has been read since. On any thread. */
+  default void started(String container) {}
+
+  /**
+   * What an earlier node of another swarm still serves on this host, and what to do about it.
+   *
+   * @param own empty if this node is in none
+   */
+  default Optional<String> leftovers(Optional<ClusterId> own) {
+    return Optional.empty();
   }
 
   /** The agent ends. What works without it stays. */

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.model.id.ClusterId;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.LocalSwarm;
@@ -9,12 +7,14 @@ import dev.waggle.manager.core.cluster.RootCommands;
 import dev.waggle.manager.core.cluster.RootMaker;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.cluster.TokenRotation;
+import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.api.UnlockKey;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.validation.OlderApi;
@@ -103,9 +103,7 @@ public class SwarmResource {
             QueryFlag.strictShort("rotateManagerUnlockKey", rotateUnlockKey));
     Command<ClusterId> update = ClusterCommands.update(index, spec, rotation);
     Cluster before = inspect();
-    proposals.submit(
-        RootCommands.rotating(
-            update, before, index, spec, roots));
+    proposals.submit(RootCommands.rotating(update, before, index, spec, roots));
     membership.awaitSealed();
     return ObjectWarnings.added(EmptyAnswer.ok(), ObjectWarnings.swarm(spec, before.spec()));
   }

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +12,8 @@ import dev.waggle.testing.SpecFields;
 import dev.waggle.testing.SpecFields.Fate;
 import dev.waggle.testing.SpecFields.Row;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import java.util.Comparator;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.raft.EntryCodec;
@@ -44,6 +43,7 @@ import dev.waggle.testing.SpecFields;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

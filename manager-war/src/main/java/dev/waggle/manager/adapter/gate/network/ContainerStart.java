@@ -9,7 +9,10 @@ import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.network.Attachment.Place;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.net.StandInNames;
+import dev.waggle.node.AgentSocket;
+import dev.waggle.node.AgentSocket.Starting;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The start of a stopped standalone container on attachable overlays. It waits until the nodes
  * route to its addresses and it can resolve names, and gets an address if it has none. No manager
- * is asked about its networks.
+ * is asked about its networks. A restart waits only for the names.
  */
 public final class ContainerStart implements Handler {
   @Override
@@ -36,9 +39,13 @@ public final class ContainerStart implements Handler {
         .thenCompose(
             shown ->
                 shown
-                    .filter(container -> !container.runs() && !container.isTask())
+                    .filter(container -> !container.isTask())
                     .filter(one -> !one.endpoints().keySet().stream().allMatch(Attachment::isMode))
-                    .map(container -> start(request, container))
+                    .map(
+                        container ->
+                            container.runs()
+                                ? restart(request, container)
+                                : start(request, container))
                     .orElseGet(NextHop::unchanged));
   }
 
@@ -56,15 +63,43 @@ public final class ContainerStart implements Handler {
             .thenCompose(
                 joined ->
                     attachment.hasTickets()
-                        ? attachment
-                            .names()
-                            .thenCompose(
-                                ready ->
-                                    request
-                                        .upstreams()
-                                        .engine(HttpMethod.POST, request.target(), request.body()))
-                            .thenApply(NextHop.Answered::new)
+                        ? startWithNames(request, attachment, container)
                         : NextHop.unchanged()));
+  }
+
+  private static CompletableFuture<NextHop> startWithNames(
+      ApiRequest request, Attachment attachment, InspectedContainer container) {
+    Upstreams upstreams = request.upstreams();
+    Optional<Starting> late = container.lackingNameserver();
+    CompletableFuture<?> ready =
+        late.isPresent() ? upstreams.agent(AgentSocket.STARTING, late.get()) : attachment.names();
+    return ready
+        .thenCompose(any -> upstreams.engine(HttpMethod.POST, request.target(), request.body()))
+        .whenComplete(
+            (answer, failure) ->
+                late.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
+        .thenApply(NextHop.Answered::new);
+  }
+
+  /** The request goes on as it is: a stop may take longer than the gate's own calls. */
+  private static CompletableFuture<NextHop> restart(
+      ApiRequest request, InspectedContainer container) {
+    Optional<Starting> late = container.lackingNameserver();
+    if (late.isEmpty() || !request.target().matches("[^?]*/restart(\\?.*)?")) {
+      return NextHop.unchanged();
+    }
+    return NetworkSearch.of(request)
+        .onEngine()
+        .thenCompose(
+            all ->
+                all.stream()
+                        .anyMatch(
+                            one -> one.isMesh() && container.endpoints().containsKey(one.name()))
+                    ? request
+                        .upstreams()
+                        .agent(AgentSocket.STARTING, late.get())
+                        .thenCompose(ready -> NextHop.unchanged())
+                    : NextHop.unchanged());
   }
 
   /** By the container's names for them. Somebody may have pruned a stand-in since its last run. */

@@ -6,6 +6,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import dev.waggle.node.AgentSocket.Starting;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,13 @@ record InspectedContainer(Upstreams upstreams, Object json) {
 
   boolean runs() {
     return Boolean.TRUE.equals(JsonTree.at(json, "State", "Running"));
+  }
+
+  /** Empty if it was created with the swarm's nameserver. */
+  Optional<Starting> lackingNameserver() {
+    long pid = JsonTree.at(json, "State", "Pid") instanceof Number number ? number.longValue() : 0;
+    return Optional.of(new Starting(JsonTree.text(json, "Id"), pid))
+        .filter(any -> JsonTree.text(json, "Config", "Labels", AddedDns.LABEL).isEmpty());
   }
 
   /** An image that was committed from a task has its labels, but not its name. */

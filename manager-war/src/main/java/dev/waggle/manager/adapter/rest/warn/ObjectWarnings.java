@@ -1,8 +1,5 @@
 package dev.waggle.manager.adapter.rest.warn;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.util.TreeMap;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.api.NetworkIpam;
@@ -13,12 +10,14 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.RaftSettings;
 import jakarta.ws.rs.core.Response;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** The warnings about networks, nodes, secrets, configs and the swarm. */
 public final class ObjectWarnings {
@@ -27,11 +26,12 @@ public final class ObjectWarnings {
       Set.of(Overlay.ENCRYPTED, Overlay.MTU, Overlay.VNI);
 
   private static final Map<String, Function<RaftSettings, Optional<Long>>> IDLE_RAFT_SETTINGS =
-      new TreeMap<>(Map.of(
-          "KeepOldSnapshots", RaftSettings::keepOldSnapshots,
-          "LogEntriesForSlowFollowers", RaftSettings::logEntriesForSlowFollowers,
-          "ElectionTick", RaftSettings::electionTick,
-          "HeartbeatTick", RaftSettings::heartbeatTick));
+      new TreeMap<>(
+          Map.of(
+              "KeepOldSnapshots", RaftSettings::keepOldSnapshots,
+              "LogEntriesForSlowFollowers", RaftSettings::logEntriesForSlowFollowers,
+              "ElectionTick", RaftSettings::electionTick,
+              "HeartbeatTick", RaftSettings::heartbeatTick));
 
   private ObjectWarnings() {}
 

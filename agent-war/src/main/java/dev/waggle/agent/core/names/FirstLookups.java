@@ -1,0 +1,95 @@
+package dev.waggle.agent.core.names;
+
+import dev.waggle.agent.core.mesh.Wiring;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Rules for the moment in which a container runs and has no {@link Detour} yet. Its engine forwards
+ * its queries to the host's nameservers, from the host or from one of its own bridges. Nothing
+ * there tells who has asked, so the rules go by the name in the query.
+ *
+ * @param ports by name, the resolver that knows it
+ */
+public record FirstLookups(SortedMap<String, Integer> ports) {
+  public static final FirstLookups NONE = new FirstLookups(new TreeMap<>());
+
+  /** Takes the rules away, if they are there. */
+  public static final String REMOVAL =
+      "add table ip waggle_lookups\ndelete table ip waggle_lookups\n";
+
+  /** Each name costs a rule. */
+  static final int MOST_NAMES = 1_000;
+
+  /** The headers of UDP and DNS come before the name. */
+  private static final int NAME_OFFSET = 8 + 12;
+
+  /** So many bytes nftables compares at once. */
+  private static final int CHUNK = 16;
+
+  public FirstLookups {
+    ports = new TreeMap<>(ports);
+  }
+
+  /**
+   * Whether the rules may have the name. A domain may be an alias too, and the host must go on
+   * finding it outside. Nobody asks for a container's id first.
+   */
+  static boolean takes(String name) {
+    return name.matches("(tasks\\.)?[a-z0-9_-]{1,63}") && !name.matches("[0-9a-f]{12}");
+  }
+
+  /** A script for {@code nft}. */
+  public String rules() {
+    if (ports.isEmpty()) {
+      return REMOVAL;
+    }
+    StringBuilder names = new StringBuilder();
+    for (Map.Entry<String, Integer> name : ports.entrySet()) {
+      names.append(
+          "    udp dport 53 %sdnat to %s:%s\n"
+              .formatted(match(name.getKey()), Wiring.HOST, name.getValue()));
+    }
+    return REMOVAL
+        + """
+        table ip waggle_lookups {
+          chain names {
+        %s  }
+          chain out {
+            type nat hook output priority -111;
+            udp dport 53 meta skuid 0 jump names
+          }
+          chain pre {
+            type nat hook prerouting priority -111;
+            udp dport 53 iifname "docker0" jump names
+            udp dport 53 iifname "br-*" jump names
+          }
+        }
+        """
+            .formatted(names);
+  }
+
+  private static String match(String name) {
+    ByteArrayOutputStream labels = new ByteArrayOutputStream();
+    for (String label : (name + ".").split("\\.", -1)) {
+      labels.write(label.length());
+      labels.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
+    }
+    byte[] wire = labels.toByteArray();
+    StringBuilder match = new StringBuilder();
+    for (int from = 0; from < wire.length; from += CHUNK) {
+      int to = Math.min(wire.length, from + CHUNK);
+      match.append(
+          "@th,%s,%s 0x%s "
+              .formatted(
+                  8 * (NAME_OFFSET + from),
+                  8 * (to - from),
+                  HexFormat.of().formatHex(wire, from, to)));
+    }
+    return match.toString();
+  }
+}
