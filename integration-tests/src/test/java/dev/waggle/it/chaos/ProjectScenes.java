@@ -106,6 +106,18 @@ abstract class ProjectScenes {
   }
 
   @Test
+  void so_does_that_of_a_container_that_was_connected_to_the_overlay_later() {
+    bridge("notes");
+    serve(HERE, "notes-cache", "--network notes --network-alias memo");
+    create(HERE, "late", "--network notes", "traffic ask 1 shop_db:80 memo:80 outside.test:80");
+    docker(HERE, "network connect common late");
+
+    assertThat(Reply.answered(docker(HERE, "start -a late")))
+        .map(Reply::service)
+        .containsExactlyInAnyOrder("shop_db", "notes-cache", "host");
+  }
+
+  @Test
   void the_ninth_container_of_a_machine_starts_and_is_reached_from_another() {
     List<String> names = IntStream.rangeClosed(1, 9).mapToObj(number -> "app" + number).toList();
     for (String name : names) {

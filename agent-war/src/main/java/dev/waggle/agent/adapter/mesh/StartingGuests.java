@@ -47,7 +47,9 @@ final class StartingGuests {
 
   /** The container has a detour for that process: if it is a new one, a restart is over. */
   void detoured(String container, long pid) {
-    starts.computeIfPresent(container, (id, start) -> start.pidBefore() == 0 || start.pidBefore() == pid ? start : null);
+    starts.computeIfPresent(
+        container,
+        (id, start) -> start.pidBefore() == 0 || start.pidBefore() == pid ? start : null);
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.mesh.Wiring;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
@@ -74,12 +73,11 @@ public record FirstLookups(SortedMap<String, Integer> ports) {
   }
 
   private static String match(String name) {
-    ByteArrayOutputStream labels = new ByteArrayOutputStream();
+    StringBuilder labels = new StringBuilder();
     for (String label : (name + ".").split("\\.", -1)) {
-      labels.write(label.length());
-      labels.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
+      labels.append((char) label.length()).append(label);
     }
-    byte[] wire = labels.toByteArray();
+    byte[] wire = labels.toString().getBytes(StandardCharsets.US_ASCII);
     StringBuilder match = new StringBuilder();
     for (int from = 0; from < wire.length; from += CHUNK) {
       int to = Math.min(wire.length, from + CHUNK);

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param stoppedByShutdown whether it ended with its engine or its machine
  * @param defect why the node must stop it, and its task has failed however it exits
  * @param ports bound on this host
+ * @param warning which parts of the spec the engine has ignored
  */
 @RecordBuilder
 public record ContainerView(
@@ -27,7 +28,8 @@ public record ContainerView(
     Optional<String> error,
     boolean stoppedByShutdown,
     Optional<String> defect,
-    List<PortConfig> ports)
+    List<PortConfig> ports,
+    Optional<String> warning)
     implements ContainerViewBuilder.With {
   public ContainerView {
     ports = List.copyOf(ports);
@@ -76,6 +78,7 @@ public record ContainerView(
         Optional.empty(),
         false,
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

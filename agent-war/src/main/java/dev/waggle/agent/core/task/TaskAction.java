@@ -18,7 +18,7 @@ public sealed interface TaskAction {
    * Only the state moves.
    *
    * @param message none keeps the last one
-   * @param err why the task ended; none clears the last one
+   * @param err why the task ended, or the warning of one that runs; none clears the last one
    */
   record Advance(TaskState state, Optional<String> message, Optional<String> err)
       implements TaskAction {

@@ -5,6 +5,7 @@ import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The agent's state machine: one action at a time.
@@ -88,7 +89,7 @@ public final class TaskStepper {
     return switch (container.phase()) {
       case CREATED -> engine.mayStart() ? new TaskAction.Start() : NOTHING;
       case RUNNING -> startedOrNot(container);
-      case EXITED -> neverHealthy(container) ? exited(container) : started();
+      case EXITED -> neverHealthy(container) ? exited(container) : started(container);
     };
   }
 
@@ -99,7 +100,7 @@ public final class TaskStepper {
     return switch (container.health()) {
       case UNHEALTHY -> new TaskAction.Stop();
       case STARTING -> new TaskAction.Await();
-      case HEALTHY, NONE -> started();
+      case HEALTHY, NONE -> started(container);
     };
   }
 
@@ -127,8 +128,9 @@ public final class TaskStepper {
     return unfit ? new TaskAction.Stop() : new TaskAction.Await();
   }
 
-  private static TaskAction started() {
-    return TaskAction.Advance.to(TaskState.RUNNING, "started");
+  /** {@code docker service ps} shows a task's error, and not its message. */
+  private static TaskAction started(ContainerView container) {
+    return new TaskAction.Advance(TaskState.RUNNING, Optional.of("started"), container.warning());
   }
 
   private static TaskAction exited(ContainerView container) {

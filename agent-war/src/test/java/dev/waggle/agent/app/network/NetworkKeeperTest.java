@@ -17,6 +17,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Subnet;
@@ -61,6 +62,7 @@ class NetworkKeeperTest {
   private volatile Optional<NetworkTable> inKernel = Optional.empty();
   private volatile boolean failing;
   private volatile boolean owesNames;
+  private volatile Optional<String> leftovers = Optional.empty();
   private int keysMade;
 
   @BeforeEach
@@ -83,6 +85,17 @@ class NetworkKeeperTest {
 
     assertThat(desk.report().orElseThrow().used()).isEmpty();
     assertThat(inKernel).isEmpty();
+  }
+
+  @Test
+  void what_an_earlier_node_has_left_is_in_the_nodes_status() {
+    leftovers = Optional.of("run waggle clean");
+    tell(7, NetworkTable.EMPTY);
+
+    await()
+        .atMost(BUDGET)
+        .until(
+            () -> desk.report().filter(r -> r.troubles().contains("run waggle clean")).isPresent());
   }
 
   @Test
@@ -276,6 +289,11 @@ class NetworkKeeperTest {
     @Override
     public NetworkForm form() {
       return NetworkForm.LOCAL;
+    }
+
+    @Override
+    public Optional<String> leftovers(Optional<ClusterId> own) {
+      return leftovers;
     }
 
     @Override

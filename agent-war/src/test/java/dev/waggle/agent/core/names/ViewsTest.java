@@ -178,6 +178,28 @@ class ViewsTest {
     assertThat(views(odd, Optional.empty(), true, Set.of()).askers().get(WEB).outside()).isEmpty();
   }
 
+  @Test
+  void a_guest_without_the_gateway_has_its_short_names_caught_while_it_starts() {
+    Views views = views(TABLE, guest(0, List.of(), at(FRONT, null)));
+    assertThat(views.starting(Set.of("another"))).isEmpty();
+    NameView view = List.copyOf(views.starting(Set.of("guest")).values()).get(0);
+
+    FirstLookups lookups = views.firstLookups(Map.of(view, 61_000));
+
+    assertThat(lookups.ports()).containsKeys("shop_web", "tasks.shop_web", "site");
+    assertThat(lookups.ports().keySet())
+        .as("the host must go on finding domains outside")
+        .allMatch(name -> !name.replace("tasks.", "").contains("."));
+    assertThat(lookups.rules())
+        .contains("udp dport 53 @th,160,48 0x047369746500 dnat to 169.254.187.2:61000");
+  }
+
+  @Test
+  void a_guest_with_the_gateway_needs_no_help_at_its_start() {
+    Client created = guest(0, List.of(FRONT.gateway()), at(FRONT, null));
+    assertThat(views(TABLE, created).starting(Set.of("guest"))).isEmpty();
+  }
+
   private static Client task(String name, String... dns) {
     MemberRow row = Shop.member(TABLE, name);
     return new Client(

@@ -385,6 +385,7 @@ public final class DockerEngine
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
     int needed = translator.filePlaces().size();
     CreateContainerCmd request = request(translator, files.reserve(ref, needed));
+    TaskWarnings.note(task, request, questions, described);
     change.accept(request);
     try {
       String id =
@@ -488,16 +489,11 @@ public final class DockerEngine
   private void stopContainer(String id, StopRule rule) {
     try {
       var request = patient.stopContainerCmd(id);
-      rule.grace().ifPresent(grace -> request.withTimeout(seconds(grace)));
+      rule.seconds().ifPresent(request::withTimeout);
       request.exec();
     } catch (NotModifiedException | NotFoundException e) {
       return; // it has stopped, or is gone: what was wanted
     }
-  }
-
-  /** More than the engine can be told is told as the most that it can: 68 years. */
-  private static int seconds(Duration grace) {
-    return (int) Math.min(Integer.MAX_VALUE, grace.toSeconds());
   }
 
   private void removeContainer(String id) {

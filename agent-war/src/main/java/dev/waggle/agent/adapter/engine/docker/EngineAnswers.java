@@ -103,7 +103,8 @@ final class EngineAnswers {
         ContainerStates.error(container),
         false,
         Optional.empty(),
-        ports(container.path("NetworkSettings").path("Ports")));
+        ports(container.path("NetworkSettings").path("Ports")),
+        TaskWarnings.of(container));
   }
 
   /** Paused is running, too: it holds what it has. */

@@ -39,6 +39,7 @@ class ContainerAddressesTest {
 
   private final PlayedUpstreams node = new PlayedUpstreams();
   private final List<String> tickets = new ArrayList<>();
+  private final List<String> starts = new ArrayList<>();
 
   @BeforeEach
   void agent() {
@@ -51,6 +52,9 @@ class ContainerAddressesTest {
           }
           if (path.equals(AgentSocket.DONE)) {
             tickets.add("done after " + node.sent.size());
+          }
+          if (body instanceof AgentSocket.Starting) {
+            starts.add(path + " after " + node.sent.size());
           }
           return new DockerAnswer(200, EngineJson.log().toJson(TABLE));
         };
@@ -192,5 +196,12 @@ class ContainerAddressesTest {
     post("/containers/c/restart", "");
     assertThat(node.sent).hasSize(4).element(2).asString().contains("['a']", LEASED);
     assertThat(node.asked).noneMatch(asked -> asked.startsWith("leader"));
+  }
+
+  @Test
+  void the_agent_hears_of_the_start_of_a_container_that_was_connected_after_its_creation() {
+    container(false, LEASED);
+    post("/containers/c/start", "");
+    assertThat(starts).containsExactly("/starting after 0", "/started after 1");
   }
 }
