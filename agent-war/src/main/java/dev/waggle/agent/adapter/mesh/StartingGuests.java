@@ -20,7 +20,8 @@ final class StartingGuests {
   /** Of a restart nobody tells the end, and it may fail. */
   private static final Duration LONGEST = Duration.ofMinutes(1);
 
-  private static final String ROUTE = " dev lo table default proto 187";
+  /** That table comes last, so the route hides no other. {@link Routes} sweeps protocol 187. */
+  private static final String ROUTE = " dev lo table default proto 188";
 
   private final Map<String, Start> starts = new ConcurrentHashMap<>();
 

@@ -204,4 +204,11 @@ class ContainerAddressesTest {
     post("/containers/c/start", "");
     assertThat(starts).containsExactly("/starting after 0", "/started after 1");
   }
+
+  @Test
+  void so_it_does_of_a_restart_which_goes_to_the_engine_as_it_is() {
+    container(true, LEASED);
+    assertThat(post("/containers/c/restart?t=90", "")).startsWith("engine");
+    assertThat(starts).containsExactly("/starting after 0");
+  }
 }
