@@ -68,7 +68,10 @@ public final class Texts {
         .map(
             text ->
                 cut(
-                    state.specWithDefaultsOf(task).map(spec -> TaskErrors.hidden(text, spec)).orElse(text),
+                    state
+                        .specWithDefaultsOf(task)
+                        .map(spec -> TaskErrors.hidden(text, spec))
+                        .orElse(text),
                     LONGEST_ERROR));
   }
 }
