@@ -186,6 +186,11 @@ final class DeciderWorld {
         s -> SpecChange.to(s, change.apply(s.spec()), s.bookkeeping().registryAuth(), context));
   }
 
+  /** An update that brings only credentials. */
+  void logIn(String service, String registryAuth) {
+    change(service, s -> SpecChange.to(s, s.spec(), Optional.of(registryAuth), context));
+  }
+
   void constrain(String service, List<String> constraints) {
     update(
         service,

@@ -232,6 +232,25 @@ class UpdateRemediesTest {
     assertThat(fewestContainers).isEqualTo(2);
   }
 
+  // ---- credentials
+
+  @Test
+  void new_credentials_reach_tasks_that_wait_or_come_later_and_stop_none_that_runs() {
+    begin(service("web").replicas(4).port("host", 80).registryAuth("expired"));
+    List<Task> running = wanted().stream().filter(t -> t.state() == TaskState.RUNNING).toList();
+
+    world.logIn("web", "fresh");
+    pass(20);
+    assertThat(wanted()).containsAll(running);
+    world.end(running.get(0), TaskState.FAILED);
+    pass(20);
+
+    assertThat(wanted())
+        .filteredOn(task -> !running.contains(task))
+        .extracting(task -> world.state().specOf(task).orElseThrow().registryAuth())
+        .containsExactly(Optional.of("fresh"), Optional.of("fresh"));
+  }
+
   // ---- tasks that complete
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.update.RegistryLogin;
 import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -24,7 +25,8 @@ record RollbackDecision(String reference, ServiceUpdate update) implements Comma
 
   private Verdict<ServiceId> goBack(Draft draft, Service service, DecisionContext context) {
     UpdateChecks checks = new UpdateChecks(service, update);
-    Optional<Service> changed = SpecChange.back(service, context);
+    RegistryLogin sent = new RegistryLogin(update.spec(), update.registryAuth());
+    Optional<Service> changed = SpecChange.back(service, sent, context);
     Optional<Rejection> refusal =
         UpdateChecks.first(
             List.of(

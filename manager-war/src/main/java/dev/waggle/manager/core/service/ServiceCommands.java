@@ -50,7 +50,7 @@ public final class ServiceCommands {
 
   /**
    * Goes back to the previous spec, at the pace of its rollback config. The spec that is sent is
-   * checked as that of an update, and not used, as Docker does.
+   * checked as that of an update, and only says for which image the sent credentials are.
    *
    * @param reference id, name or beginning of the id
    * @throws RejectedException when the spec is faulty

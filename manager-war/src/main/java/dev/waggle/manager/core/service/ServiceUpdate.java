@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.service;
 
+import dev.waggle.manager.core.update.RegistryLogin;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.ServiceSpec;
 import java.util.Optional;
 
@@ -16,7 +18,14 @@ public record ServiceUpdate(
   /** Whose stored credentials are used when none are sent. */
   public enum AuthFrom {
     SPEC,
-    PREVIOUS_SPEC
+    PREVIOUS_SPEC;
+
+    /** The stored credentials with which the service gets that spec. */
+    public Optional<String> of(Service service, ServiceSpec next) {
+      return this == SPEC
+          ? RegistryLogin.forNext(service, next)
+          : RegistryLogin.forPrevious(service);
+    }
   }
 
   @Override

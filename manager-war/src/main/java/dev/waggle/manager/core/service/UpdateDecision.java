@@ -42,19 +42,10 @@ record UpdateDecision(String reference, ServiceUpdate update) implements Command
       return Verdict.refused(refusal.get());
     }
     ServiceSpec spec = NetworkTargets.resolved(draft.state(), update.spec());
-    Service changed = SpecChange.to(service, spec, credentials(service.bookkeeping()), context);
+    Optional<String> auth = update.registryAuth().or(() -> update.authFrom().of(service, spec));
+    Service changed = SpecChange.to(service, spec, auth, context);
     draft.put(JobRuns.next(changed, context));
     return Verdict.accepted(service.id());
-  }
-
-  private Optional<String> credentials(Service.Bookkeeping kept) {
-    return update
-        .registryAuth()
-        .or(
-            () ->
-                update.authFrom() == AuthFrom.SPEC
-                    ? kept.registryAuth()
-                    : kept.previousRegistryAuth());
   }
 
   private Optional<Rejection> previousCredentials(Service service) {

@@ -89,7 +89,12 @@ public final class SpecChange {
    * runs anew. Empty without a previous spec.
    */
   public static Optional<Service> back(Service service, DecisionContext context) {
-    Service.Bookkeeping kept = service.bookkeeping();
+    return back(service, new RegistryLogin(service.spec(), Optional.empty()), context);
+  }
+
+  /** The same with the credentials that came with the request. */
+  public static Optional<Service> back(
+      Service service, RegistryLogin sent, DecisionContext context) {
     UpdateStatus status =
         new UpdateStatus(
             UpdateState.ROLLBACK_STARTED,
@@ -103,12 +108,10 @@ public final class SpecChange {
                 with(
                     service.withPreviousSpec(service.spec()).withUpdateStatus(status),
                     previous,
-                    new Service.Bookkeeping(
-                        kept.previousSpecVersion(),
-                        kept.specVersion(),
-                        kept.previousRegistryAuth(),
-                        kept.registryAuth(),
-                        runOver(service)),
+                    swapped(
+                        service,
+                        new RegistryLogin(previous, RegistryLogin.forPrevious(service))
+                            .renewedBy(sent)),
                     context))
         .map(back -> isRolling(back) ? back : UpdateStatuses.completed(back, context));
   }
@@ -118,7 +121,6 @@ public final class SpecChange {
    * that. Empty without a previous spec.
    */
   static Optional<Service> backBecause(String why, Service service, DecisionContext context) {
-    Service.Bookkeeping kept = service.bookkeeping();
     return service
         .previousSpec()
         .map(
@@ -127,13 +129,23 @@ public final class SpecChange {
                     UpdateStatuses.moved(
                         service.withoutPreviousSpec(), UpdateState.ROLLBACK_STARTED, why),
                     previous,
-                    new Service.Bookkeeping(
-                        kept.previousSpecVersion(),
-                        0,
-                        kept.previousRegistryAuth(),
-                        Optional.empty(),
-                        runOver(service)),
+                    swapped(service, RegistryLogin.forPrevious(service))
+                        .withPreviousSpecVersion(0)
+                        .withPreviousRegistryAuth(Optional.empty()),
                     context));
+  }
+
+  /** Of the service that goes back. With other credentials than it had, a spec is a new version. */
+  private static Service.Bookkeeping swapped(Service service, Optional<String> registryAuth) {
+    Service.Bookkeeping kept = service.bookkeeping();
+    return new Service.Bookkeeping(
+        registryAuth.equals(kept.previousRegistryAuth())
+            ? kept.previousSpecVersion()
+            : service.version().index(),
+        kept.specVersion(),
+        registryAuth,
+        kept.registryAuth(),
+        runOver(service));
   }
 
   /**

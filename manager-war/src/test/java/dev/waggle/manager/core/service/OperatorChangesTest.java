@@ -206,6 +206,6 @@ class OperatorChangesTest {
     assertThat(desk.refused(() -> back(false))).contains("ask an administrator");
     desk.done(back(true));
     assertThat(web().spec()).isEqualTo(before);
-    assertThat(web().bookkeeping().registryAuth()).contains("first");
+    assertThat(web().bookkeeping().registryAuth()).contains("second");
   }
 }

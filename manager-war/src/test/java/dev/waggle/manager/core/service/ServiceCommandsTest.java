@@ -297,16 +297,6 @@ class ServiceCommandsTest {
                 Optional.of("second"),
                 AuthFrom.SPEC)));
     assertThat(stored(desk, id).bookkeeping().registryAuth()).contains("second");
-
-    desk.done(
-        ServiceCommands.update(
-            "web",
-            new ServiceUpdate(
-                stored(desk, id).version().index(),
-                spec("web"),
-                Optional.empty(),
-                AuthFrom.PREVIOUS_SPEC)));
-    assertThat(stored(desk, id).bookkeeping().registryAuth()).contains("first");
   }
 
   @Test
@@ -353,7 +343,9 @@ class ServiceCommandsTest {
     long first = stored(desk, id).version().index();
     desk.done(
         ServiceCommands.update(
-            "web", new ServiceUpdate(first, image("redis"), Optional.of("second"), AuthFrom.SPEC)));
+            "web",
+            new ServiceUpdate(
+                first, image("other.example/redis"), Optional.of("second"), AuthFrom.SPEC)));
     Service updated = stored(desk, id);
     rollback(desk, id, image("ignored"));
 

@@ -15,7 +15,6 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.OlderApi;
@@ -75,7 +74,7 @@ public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> wa
         pinning.pin(
             wanted,
             state -> storedImage(state, id),
-            state -> auth.or(() -> storedAuth(state, id, from)));
+            state -> auth.or(() -> from.of(References.service(state, id).orThrow(), wanted)));
     return of(
             sent,
             pinned,
@@ -110,11 +109,6 @@ public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> wa
         .containerSpec()
         .map(ContainerSpec::imageOrEmpty)
         .orElse("");
-  }
-
-  private static Optional<String> storedAuth(ClusterState state, String id, AuthFrom from) {
-    Service.Bookkeeping kept = References.service(state, id).orThrow().bookkeeping();
-    return from == AuthFrom.SPEC ? kept.registryAuth() : kept.previousRegistryAuth();
   }
 
   private static boolean isRollback(String rollback) {

@@ -1,0 +1,99 @@
+package dev.waggle.manager.core.update;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.validation.ImageReference;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Registry credentials, as a client sent them, and the spec whose image they were for. Tokens
+ * expire, so a service that goes back takes the newest that suit its image.
+ */
+public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
+  private static final Pattern USER = Pattern.compile("(?i)\"username\"\\s*+:\\s*+\"([^\"]*+)");
+  private static final Pattern SECRET =
+      Pattern.compile("(?i)\"(?:password|auth|identitytoken|registrytoken)\"\\s*+:\\s*+\"[^\"]");
+
+  /** The credentials for the service's previous spec; none without one. */
+  public static Optional<String> forPrevious(Service service) {
+    RegistryLogin current = current(service);
+    return previous(service).flatMap(older -> older.renewedBy(current));
+  }
+
+  /**
+   * The credentials for a spec that comes without any: the service's own, unless the image returns
+   * to the registry of the previous spec.
+   */
+  public static Optional<String> forNext(Service service, ServiceSpec next) {
+    RegistryLogin current = current(service);
+    return previous(service)
+        .filter(older -> older.isLoggedIn() && older.hasRegistryOf(next))
+        .filter(older -> !current.hasRegistryOf(next))
+        .orElse(current)
+        .auth();
+  }
+
+  private static RegistryLogin current(Service service) {
+    return new RegistryLogin(service.spec(), service.bookkeeping().registryAuth());
+  }
+
+  private static Optional<RegistryLogin> previous(Service service) {
+    return service
+        .previousSpec()
+        .map(spec -> new RegistryLogin(spec, service.bookkeeping().previousRegistryAuth()));
+  }
+
+  /**
+   * The newer credentials if they suit this image, else these. A password must not go to another
+   * registry, and another account may have no right to this repository.
+   */
+  Optional<String> renewedBy(RegistryLogin newer) {
+    boolean suits =
+        repository(spec).equals(repository(newer.spec))
+            || (hasRegistryOf(newer.spec) && (!isLoggedIn() || user().equals(newer.user())));
+    return suits && newer.isLoggedIn() ? newer.auth : auth;
+  }
+
+  private boolean hasRegistryOf(ServiceSpec other) {
+    return registry(spec).equals(registry(other));
+  }
+
+  private static String registry(ServiceSpec spec) {
+    return repository(spec).split("/", 2)[0];
+  }
+
+  private static String repository(ServiceSpec spec) {
+    String image = spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+    return ImageReference.repository(image).orElse(image);
+  }
+
+  /** A client that is not logged in sends an object without a secret. */
+  private boolean isLoggedIn() {
+    String json = decoded();
+    return auth.filter(text -> !text.isEmpty()).isPresent()
+        && (!json.startsWith("{") || SECRET.matcher(json).find());
+  }
+
+  private Optional<String> user() {
+    return USER.matcher(decoded()).results().findFirst().map(found -> found.group(1));
+  }
+
+  /** Empty for what is not Base64: the engine will judge that. */
+  private String decoded() {
+    try {
+      String text = auth.orElse("").replace('+', '-').replace('/', '_');
+      return new String(Base64.getUrlDecoder().decode(text), UTF_8);
+    } catch (IllegalArgumentException notBase64) {
+      return "";
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "RegistryLogin[" + repository(spec) + "]";
+  }
+}
