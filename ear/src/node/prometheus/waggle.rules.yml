@@ -143,6 +143,25 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot write its history"
           description: "The swarm is not affected. See the node's log."
+      # The newest time that any manager knows counts, also while that manager restarts.
+      - alert: WaggleBackupOld
+        expr: |
+          time() - (max by (job) (max_over_time(waggle_backup_last_timestamp_seconds[15m])) != 0)
+          > 2 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          description: "Run waggle backup on a manager, and check its schedule."
+      - alert: WaggleNoBackup
+        expr: |
+          time() - max by (job) (max_over_time(waggle_swarm_created_timestamp_seconds[15m])) > 2 * 86400
+          and max by (job) (max_over_time(waggle_backup_last_timestamp_seconds[15m])) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has never been backed up"
+          description: "Run waggle backup on a manager, and schedule it."
 
   - name: waggle-services
     rules:
@@ -165,6 +184,7 @@ groups:
             waggle_service_as_wanted == 0
             and waggle_service_updating == 0
             and on (job, instance) (waggle_manager_has_leader == 1)
+            unless waggle_service_update_paused == 1
           )
         for: 15m
         labels: {severity: warning}
@@ -190,6 +210,28 @@ groups:
         annotations:
           summary: "{{ $labels.service }} has been updating for an hour"
           description: "See docker service ps --no-trunc {{ $labels.service }}."
+      - alert: WaggleUpdatePaused
+        expr: |
+          max by (job, service) (
+            waggle_service_update_paused == 1 and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The update of {{ $labels.service }} is paused because a task failed"
+          description: "docker service inspect --pretty {{ $labels.service }} says why. Roll back, or update again."
+      # The service runs, so no other rule tells that the release is not there.
+      - alert: WaggleUpdateRolledBack
+        expr: |
+          max by (job, service) (
+            waggle_service_update_rolled_back == 1
+            and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last update of {{ $labels.service }} failed and was rolled back"
+          description: "docker service inspect --pretty {{ $labels.service }} says why. Any docker service update ends this alert."
       - alert: WaggleNetworkNearlyFull
         expr: |
           min by (job, network) (

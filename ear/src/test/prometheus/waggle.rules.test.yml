@@ -219,3 +219,56 @@ tests:
         exp_samples:
           - {labels: '{alertname="WaggleNetworkProblem"}', value: 1}
           - {labels: '{alertname="WaggleNodeWarns"}', value: 1}
+
+  - name: a paused and a rolled-back update are one alert each, until the next update
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_service_update_rolled_back{job="waggle",instance="a",service="api"}'
+        values: 1x25 0x14
+      - series: 'waggle_manager_has_leader{job="waggle",instance="b"}'
+        values: 1x40
+      - series: 'waggle_service_update_rolled_back{job="waggle",instance="b",service="api"}'
+        values: 1x25 0x14
+      - series: 'waggle_service_update_paused{job="waggle",instance="a",service="web"}'
+        values: 1x25 0x14
+      - series: 'waggle_service_as_wanted{job="waggle",instance="a",service="web"}'
+        values: 0x25 1x14
+      - series: 'waggle_service_updating{job="waggle",instance="a",service="web"}'
+        values: 0x40
+    promql_expr_test:
+      - expr: count by (alertname, service) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="WaggleUpdatePaused",service="web"}', value: 1}
+          - {labels: '{alertname="WaggleUpdateRolledBack",service="api"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  # The clock of a case begins at 0, so two days are over in its 14th minute.
+  - name: a backup is missed after two days, also across a restart, unless some manager knows a newer one
+    interval: 1m
+    input_series:
+      - series: 'waggle_backup_last_timestamp_seconds{job="waggle-old",instance="a"}'
+        values: -172000x20 stale _x6 -172000x10
+      - series: 'waggle_backup_last_timestamp_seconds{job="waggle-never",instance="a"}'
+        values: 0x20 stale _x6 0x10
+      - series: 'waggle_swarm_created_timestamp_seconds{job="waggle-never",instance="a"}'
+        values: -172000x20 stale _x6 -172000x10
+      - series: 'waggle_backup_last_timestamp_seconds{job="waggle-fine",instance="a"}'
+        values: 0x40
+      - series: 'waggle_swarm_created_timestamp_seconds{job="waggle-fine",instance="a"}'
+        values: -172000x40
+      - series: 'waggle_backup_last_timestamp_seconds{job="waggle-fine",instance="b"}'
+        values: 0x5 300x35
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples: []
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 26m
+        exp_samples:
+          - {labels: '{alertname="WaggleBackupOld",job="waggle-old"}', value: 1}
+          - {labels: '{alertname="WaggleNoBackup",job="waggle-never"}', value: 1}

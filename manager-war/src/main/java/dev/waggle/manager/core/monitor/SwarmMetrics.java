@@ -7,6 +7,7 @@ import dev.waggle.manager.core.monitor.Metric.Sample;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.Authors;
 import dev.waggle.manager.core.view.survey.Facts;
@@ -83,6 +84,15 @@ final class SwarmMetrics {
                 .flatMap(cluster -> cluster.bookkeeping().backedUpAt())
                 .map(Instant::getEpochSecond)
                 .orElse(0L)));
+    state
+        .cluster()
+        .map(
+            cluster ->
+                gauge(
+                    "waggle_swarm_created_timestamp_seconds",
+                    "When the swarm was created.",
+                    (double) cluster.createdAt().getEpochSecond()))
+        .ifPresent(metrics::add);
     return metrics;
   }
 
@@ -101,6 +111,10 @@ final class SwarmMetrics {
     boolean isAsWanted() {
       return service.health().isAsWanted();
     }
+
+    boolean wasRolledBack() {
+      return UpdateFailure.wasRolledBack(service.service());
+    }
   }
 
   private static List<Metric> services(List<ServiceHealth> all) {
@@ -109,6 +123,7 @@ final class SwarmMetrics {
             .map(Judged::of)
             .sorted(
                 Comparator.comparing(Judged::isAsWanted)
+                    .thenComparing(one -> !one.wasRolledBack())
                     .thenComparingLong(one -> -one.lastFailure()))
             .limit(MOST_SERVICES)
             .toList();
@@ -128,6 +143,14 @@ final class SwarmMetrics {
             "waggle_service_updating",
             "1 during a rolling update or a rollback.",
             each(named, one -> one.service().isUpdating() ? 1 : 0)),
+        gauge(
+            "waggle_service_update_paused",
+            "1 while an update or a rollback is paused because a task failed.",
+            each(named, one -> UpdateFailure.hasPaused(one.service().service()) ? 1 : 0)),
+        gauge(
+            "waggle_service_update_rolled_back",
+            "1 from the automatic rollback of an update until the service is changed again.",
+            each(named, one -> one.wasRolledBack() ? 1 : 0)),
         gauge(
             "waggle_service_replicas_desired",
             "Tasks that the service should have.",

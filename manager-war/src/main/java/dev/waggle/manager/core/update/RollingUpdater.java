@@ -68,7 +68,7 @@ public final class RollingUpdater implements Decider {
    * again, as Docker does without regard to the update's pace. An update that was paused stays so.
    */
   private static void catchUp(Draft draft, DecisionContext context, Service service) {
-    if (service.spec().isGlobal() && !UpdateStatuses.isPaused(service)) {
+    if (service.spec().isGlobal() && !UpdateFailure.hasPaused(service)) {
       SlotUpdate.of(draft, context, service).stream()
           .filter(slot -> slot.isDirty() && !slot.hasSeenCurrentSpec())
           .forEach(slot -> slot.catchUp(draft, context));
@@ -127,7 +127,7 @@ public final class RollingUpdater implements Decider {
   }
 
   private void fail(Draft draft, DecisionContext context, Service service, Task failed) {
-    String cause = " due to failure or early termination of task " + failed.id();
+    String cause = UpdateFailure.dueTo(draft.state(), failed);
     boolean goesBack = UpdateRules.of(service).failureAction() == FailureAction.ROLLBACK;
     if (goesBack && UpdateStatuses.isRollingBack(service)) {
       end(draft, context, UpdateStatuses.paused(service, "rollback paused" + cause));

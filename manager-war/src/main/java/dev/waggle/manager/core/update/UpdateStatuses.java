@@ -28,14 +28,6 @@ final class UpdateStatuses {
         .isPresent();
   }
 
-  static boolean isPaused(Service service) {
-    return service
-        .updateStatus()
-        .map(UpdateStatus::state)
-        .filter(s -> s == UpdateState.PAUSED || s == UpdateState.ROLLBACK_PAUSED)
-        .isPresent();
-  }
-
   /** With the status of an update that begins to replace tasks; a rollback has its own already. */
   static Service begun(Service service, DecisionContext context) {
     return service.updateStatus().isPresent()
@@ -51,12 +43,21 @@ final class UpdateStatuses {
   static Service completed(Service service, DecisionContext context) {
     Service moved =
         isRollingBack(service)
-            ? moved(service, UpdateState.ROLLBACK_COMPLETED, "rollback completed")
+            ? moved(service, UpdateState.ROLLBACK_COMPLETED, "rollback completed" + cause(service))
             : moved(service, UpdateState.COMPLETED, "update completed");
     return moved
         .updateStatus()
         .map(status -> moved.withUpdateStatus(status.withCompletedAt(context.wallClock())))
         .orElse(moved);
+  }
+
+  /** Who looks only afterwards must still learn why the service went back by itself. */
+  private static String cause(Service rollingBack) {
+    return rollingBack
+        .updateStatus()
+        .filter(any -> UpdateFailure.reasonOf(rollingBack).isPresent())
+        .map(status -> ": " + status.message())
+        .orElse("");
   }
 
   static Service paused(Service service, String why) {

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.UpdateState;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +41,34 @@ class SwarmMetricsTest {
 
     assertThat(lines(never)).contains("waggle_backup_last_timestamp_seconds 0");
     assertThat(lines(once)).contains("waggle_backup_last_timestamp_seconds 1800000000");
+  }
+
+  @Test
+  void the_swarm_has_its_age_so_that_a_first_backup_can_be_missed() {
+    ClusterState state = clusterWith(Clusters.cluster());
+    long created = state.cluster().orElseThrow().createdAt().getEpochSecond();
+
+    assertThat(lines(state)).contains("waggle_swarm_created_timestamp_seconds " + created);
+  }
+
+  @Test
+  void an_update_that_was_paused_or_rolled_back_by_itself_is_shown() {
+    ClusterState state =
+        clusterWith(
+            service("paused").updateState(UpdateState.PAUSED),
+            service("stuck").updateState(UpdateState.ROLLBACK_PAUSED),
+            service("failed").updateState(UpdateState.ROLLBACK_COMPLETED),
+            service("asked")
+                .updateState(UpdateState.ROLLBACK_COMPLETED)
+                .previously(service("asked")),
+            service("fine").updateState(UpdateState.COMPLETED));
+
+    assertThat(lines(state))
+        .filteredOn(line -> line.matches("waggle_service_update_.* 1"))
+        .containsExactlyInAnyOrder(
+            "waggle_service_update_paused{service=\"paused\"} 1",
+            "waggle_service_update_paused{service=\"stuck\"} 1",
+            "waggle_service_update_rolled_back{service=\"failed\"} 1");
   }
 
   @Test

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -23,6 +24,7 @@ import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +103,82 @@ class ServiceViewsTest {
     assertThat(web.service().health()).isEqualTo(Health.BAD);
     assertThat(web.service().why())
         .hasValue("1 of 1 task failed and is not restarted: no such image.");
+  }
+
+  @Test
+  void a_task_that_was_stopped_and_is_not_restarted_stays_red_whatever_its_exit_status() {
+    for (TaskState end : List.of(TaskState.SHUTDOWN, TaskState.COMPLETE)) {
+      TaskFixture stopped =
+          task("web", 1).on("n1").desired(TaskState.SHUTDOWN).toldToStopAt(1).reportedAt(2);
+      ServiceView web =
+          web(
+              clusterWith(
+                  node("n1").drained(), service("web").restart("none"), stopped.observed(end)));
+
+      assertThat(web.service().health()).as("%s", end).isEqualTo(Health.BAD);
+      assertThat(web.service().why())
+          .hasValue("1 of 1 task was stopped, and its restart policy allows no other.");
+    }
+  }
+
+  @Test
+  void what_a_rollback_has_left_beside_the_serving_task_is_history() {
+    for (TaskState end : List.of(TaskState.SHUTDOWN, TaskState.FAILED, TaskState.COMPLETE)) {
+      TaskFixture undone = task("web", 1).named("undone").on("n1").specVersion(5).createdAt(9);
+      ServiceView web =
+          web(
+              clusterWith(
+                  node("n1"),
+                  service("web").image("redis").specVersion(5).specOnly(),
+                  service("web"),
+                  task("web", 1).on("n1"),
+                  undone.desired(TaskState.SHUTDOWN).observed(end)));
+
+      assertThat(web.service().health()).as("%s", end).isEqualTo(Health.OK);
+    }
+  }
+
+  @Test
+  void a_task_that_has_completed_is_fine_only_if_its_policy_intends_that() {
+    TaskFixture first = task("web", 1).named("a").on("n1").observed(TaskState.COMPLETE);
+    TaskFixture last = task("web", 1).on("n1").observed(TaskState.COMPLETE).createdAt(1);
+
+    assertThat(web(decided(node("n1"), service("web").restart("on-failure"), last)).service())
+        .satisfies(web -> assertThat(web.health()).isEqualTo(Health.IDLE));
+    ServiceView web =
+        web(
+            decided(
+                node("n1"),
+                service("web").maxAttempts(1),
+                first.desired(TaskState.SHUTDOWN),
+                last));
+    assertThat(web.service().health()).isEqualTo(Health.BAD);
+    assertThat(web.service().why())
+        .hasValue("1 of 1 task failed and is not restarted: it exited with 0.");
+  }
+
+  @Test
+  void an_update_that_was_paused_or_rolled_back_says_why() {
+    String due = " due to failure or early termination of task abc: out of memory";
+
+    assertThat(whyWith(UpdateState.PAUSED, "update paused" + due))
+        .hasValue(
+            "The update is paused because a task failed: out of memory. Roll back, or update again.");
+    assertThat(whyWith(UpdateState.ROLLBACK_PAUSED, "update paused"))
+        .hasValue("The rollback is paused because a task failed. Update again.");
+    assertThat(
+            whyWith(UpdateState.ROLLBACK_COMPLETED, "rollback completed: update rolled back" + due))
+        .hasValue("The last update was rolled back because a task failed: out of memory.");
+    assertThat(whyWith(UpdateState.ROLLBACK_COMPLETED, "rollback completed")).isEmpty();
+  }
+
+  private static Optional<String> whyWith(UpdateState state, String message) {
+    UpdateStatus status = new UpdateStatus(state, Optional.empty(), Optional.empty(), message);
+    Service web = service("web").build().withUpdateStatus(status);
+    return web(clusterWith(
+            node("n1"), service("web").specOnly(), () -> Stream.of(web), task("web", 1).on("n1")))
+        .service()
+        .why();
   }
 
   @Test

@@ -10,9 +10,11 @@ import static dev.waggle.manager.core.view.Viewing.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.manager.core.view.survey.Health;
+import dev.waggle.model.task.TaskState;
 import org.junit.jupiter.api.Test;
 
 /** Why tasks wait that the real scheduler has left without a node. */
@@ -56,6 +58,22 @@ class WaitingTest {
         .endsWith("no eligible node has 512 MB of memory free; the most is 100 MB on ssd.");
     assertThat(web.detail().refusals().get(1).text()).startsWith("does not meet node.labels.disk");
     assertThat(web.detail().help()).contains("Add a larger node.");
+  }
+
+  @Test
+  void a_task_that_waits_beside_the_one_it_replaces_advises_to_stop_first() {
+    ServiceFixture release = service("web").port("host", 80).image("redis").specVersion(5);
+    ServiceView web =
+        web(
+            decided(
+                node("n1"),
+                service("web").port("host", 80).specOnly(),
+                release.updating(c -> c.withOrder("start-first")).asked(5),
+                task("web", 1).on("n1"),
+                task("web", 1).named("new").specVersion(5).observed(TaskState.PENDING)));
+
+    assertThat(web.detail().help())
+        .startsWith("Stop the old task first: docker service update --update-order stop-first web");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
@@ -33,7 +34,9 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
     LOST(Health.WARN),
     /** It failed, and no task follows it. */
     GAVE_UP(Health.BAD),
-    /** It exited with 0, and no task follows it. */
+    /** It was told to stop or lost with its node, and no task follows it. */
+    STOPPED(Health.BAD),
+    /** It exited with 0, and no task is meant to follow it. */
     DONE(Health.IDLE),
     /** It is history. */
     OVER(Health.IDLE);
@@ -69,15 +72,24 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
               : unwanted(
                   state,
                   task,
-                  i == 0 && DesiredState.isOfThisRun(service, task) && needed.getAsBoolean());
+                  i == 0
+                      && DesiredState.isOfThisRun(service, task)
+                      && !isWithdrawn(service, task, before)
+                      && needed.getAsBoolean());
       attempts.add(new Attempt(task, phase, before));
     }
     return attempts;
   }
 
+  /** An earlier task serves on, and this one was not a failure of the present spec. */
+  private static boolean isWithdrawn(Service service, Task task, List<Task> before) {
+    boolean isPresent = task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
+    return before.stream().anyMatch(DesiredState::isWanted) && !(isPresent && hasFailed(task));
+  }
+
   private static Phase wanted(ClusterState state, Task task, List<Task> before) {
     if (task.state().isTerminal()) {
-      return task.state() == TaskState.COMPLETE ? Phase.DONE : Phase.GAVE_UP;
+      return isDone(state, task) ? Phase.DONE : Phase.GAVE_UP;
     }
     boolean hasError = task.status().err().filter(text -> !text.isEmpty()).isPresent();
     if (task.state().isBefore(TaskState.ASSIGNED) && hasError) {
@@ -100,18 +112,24 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
   }
 
   private static Phase unwanted(ClusterState state, Task task, boolean last) {
-    if (!task.state().isTerminal()) {
-      return isLost(state, task) || task.state().isBefore(TaskState.ASSIGNED)
-          ? Phase.OVER
-          : Phase.STOPS;
+    boolean isPlaced = !task.state().isBefore(TaskState.ASSIGNED);
+    if (isPlaced && !task.state().isTerminal() && !isLost(state, task)) {
+      return Phase.STOPS;
     }
     if (!last || task.desiredState() == TaskState.REMOVE) {
       return Phase.OVER;
     }
-    if (task.state() == TaskState.COMPLETE) {
+    if (isDone(state, task)) {
       return Phase.DONE;
     }
-    return hasFailed(task) ? Phase.GAVE_UP : Phase.OVER;
+    if (hasFailed(task) || RestartRule.hasEndedByItself(task)) {
+      return Phase.GAVE_UP;
+    }
+    return task.jobIteration().isPresent() ? Phase.OVER : Phase.STOPPED;
+  }
+
+  private static boolean isDone(ClusterState state, Task task) {
+    return DesiredState.isReached(task) || RestartRule.hasCompletedAsIntended(state, task);
   }
 
   public static boolean isLost(ClusterState state, Task task) {

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.UpdateState;
@@ -72,7 +73,7 @@ public final class ServiceHealth {
     if (byPhase.values().stream().anyMatch(some -> some.get(0).health().isProblem())) {
       return running() == 0 ? Health.BAD : Health.WARN;
     }
-    if (isUpdate(UpdateState.PAUSED) || isUpdate(UpdateState.ROLLBACK_PAUSED)) {
+    if (UpdateFailure.hasPaused(service)) {
       return Health.WARN;
     }
     if (service.spec().isJob()) {

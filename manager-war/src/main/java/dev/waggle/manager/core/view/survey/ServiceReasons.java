@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,7 +23,10 @@ final class ServiceReasons {
   static Optional<String> of(Survey survey, ServiceHealth service) {
     ServiceReasons reasons = new ServiceReasons(survey, service);
     if (!service.health().isProblem()) {
-      return reasons.harmless().map(Texts::sentence);
+      return Stream.of(reasons.rolledBack(), reasons.harmless())
+          .flatMap(Optional::stream)
+          .map(Texts::sentence)
+          .reduce((one, other) -> one + " " + other);
     }
     return Optional.of(
         Stream.of(
@@ -30,12 +35,17 @@ final class ServiceReasons {
                     Attempt.Phase.GAVE_UP,
                     "failed and is not restarted",
                     "failed and are not restarted"),
+                reasons.tasks(
+                    Attempt.Phase.STOPPED,
+                    "was stopped, and its restart policy allows no other",
+                    "were stopped, and their restart policy allows no others"),
                 reasons.tasks(Attempt.Phase.WAITS, "waits", "wait"),
                 reasons.tasks(
                     Attempt.Phase.RETRIES, "failed and starts again", "failed and start again"),
                 reasons.tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
                 reasons.tasks(
-                    Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"))
+                    Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"),
+                reasons.rolledBack())
             .flatMap(Optional::stream)
             .limit(SENTENCES)
             .map(Texts::sentence)
@@ -44,11 +54,22 @@ final class ServiceReasons {
 
   private Optional<String> paused() {
     if (service.isUpdate(UpdateState.PAUSED)) {
-      return Optional.of("The update is paused because a task failed: roll back, or update again");
+      return Optional.of(becauseOfTask("The update is paused") + " Roll back, or update again");
     }
     return service.isUpdate(UpdateState.ROLLBACK_PAUSED)
-        ? Optional.of("The rollback is paused because a task failed: update again")
+        ? Optional.of(becauseOfTask("The rollback is paused") + " Update again")
         : Optional.empty();
+  }
+
+  private String becauseOfTask(String what) {
+    String reason = UpdateFailure.reasonOf(service.service()).map(text -> ": " + text).orElse("");
+    return Texts.sentence(what + " because a task failed" + reason);
+  }
+
+  private Optional<String> rolledBack() {
+    return UpdateFailure.reasonOf(service.service())
+        .filter(any -> UpdateFailure.wasRolledBack(service.service()))
+        .map(any -> becauseOfTask("The last update was rolled back"));
   }
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
@@ -66,7 +87,10 @@ final class ServiceReasons {
       case WAITS -> Optional.of(service.waiting(attempt.task()).summary());
       case RETRIES -> Texts.error(survey.state(), attempt.before().get(0));
       case LOST -> attempt.task().nodeId().map(survey::nameOf);
-      default -> Texts.error(survey.state(), attempt.task());
+      default ->
+          attempt.phase() == Attempt.Phase.GAVE_UP && attempt.task().state() == TaskState.COMPLETE
+              ? Optional.of("it exited with 0")
+              : Texts.error(survey.state(), attempt.task());
     };
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.view.survey;
 import dev.waggle.manager.core.schedule.FreeResources;
 import dev.waggle.manager.core.schedule.NodeChecks;
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.update.UpdateRules;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -30,6 +31,7 @@ public final class Waiting {
   private final Survey survey;
   private final String service;
   private final Task task;
+  private final boolean startsFirst;
   private final Map<NodeId, Refusals.Refusal> byNode = new LinkedHashMap<>();
   private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
 
@@ -43,6 +45,8 @@ public final class Waiting {
     this.survey = survey;
     this.service = service.name();
     this.task = task;
+    this.startsFirst =
+        UpdateRules.of(service.service()).isStartFirst() && service.runsInSlotOf(task);
     List<Node> asked = asked(survey, service);
     Optional<Refusals> known =
         survey
@@ -142,7 +146,23 @@ public final class Waiting {
 
   /** What would help, a sentence each. */
   public List<String> help() {
-    return refusals.map(of -> Stream.concat(comebacks(of), changes(of)).toList()).orElse(List.of());
+    return refusals
+        .map(
+            of -> Stream.of(stopFirst(), comebacks(of), changes(of)).flatMap(some -> some).toList())
+        .orElse(List.of());
+  }
+
+  /** The task that this one is to replace may hold what it waits for. */
+  private Stream<String> stopFirst() {
+    boolean lacksRoom =
+        switch (nearest().cause()) {
+          case RESOURCES, MAX_REPLICAS, HOST_PORT -> nearest().eligible();
+          default -> false;
+        };
+    return startsFirst && lacksRoom
+        ? Stream.of(
+            "Stop the old task first: docker service update --update-order stop-first " + service)
+        : Stream.empty();
   }
 
   private Stream<String> comebacks(Refusals of) {

@@ -1,0 +1,69 @@
+package dev.waggle.manager.core.update;
+
+import dev.waggle.manager.core.history.TaskErrors;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.task.CheckOutput;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Why an update was paused or rolled back. The reason stands in its status, behind Docker's words,
+ * since the failed task is soon reaped. Viewers read that, also in the history.
+ */
+public final class UpdateFailure {
+  private static final String DUE = " due to failure or early termination of task ";
+  private static final Pattern REASON = Pattern.compile(DUE + "\\w+: (.+)");
+  private static final int LONGEST = 200;
+
+  private UpdateFailure() {}
+
+  /** What follows "update paused" or "update rolled back". */
+  static String dueTo(ClusterState state, Task failed) {
+    String reason = reason(state, failed).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+    if (reason.codePointCount(0, reason.length()) > LONGEST) {
+      reason = reason.substring(0, reason.offsetByCodePoints(0, LONGEST - 1)) + "…";
+    }
+    return DUE + failed.id() + (reason.isEmpty() ? "" : ": " + reason);
+  }
+
+  private static String reason(ClusterState state, Task failed) {
+    if (failed.state() == TaskState.COMPLETE) {
+      return "it exited with 0, but its restart condition is any";
+    }
+    String err = CheckOutput.without(failed.status().err().orElse(""));
+    return TaskErrors.unquoted(
+        state.specOf(failed).map(spec -> TaskErrors.hidden(err, spec)).orElse(err));
+  }
+
+  /** The failed task's error, if the service's status has one. */
+  public static Optional<String> reasonOf(Service service) {
+    return service
+        .updateStatus()
+        .flatMap(status -> REASON.matcher(status.message()).results().findFirst())
+        .map(found -> found.group(1));
+  }
+
+  /** Whether an update or a rollback has stopped half-way. */
+  public static boolean hasPaused(Service service) {
+    return service
+        .updateStatus()
+        .map(UpdateStatus::state)
+        .filter(s -> s == UpdateState.PAUSED || s == UpdateState.ROLLBACK_PAUSED)
+        .isPresent();
+  }
+
+  /** Whether the last update failed and was undone. A rollback on request keeps a previous spec. */
+  public static boolean wasRolledBack(Service service) {
+    return service.previousSpec().isEmpty()
+        && service
+            .updateStatus()
+            .map(UpdateStatus::state)
+            .filter(s -> s == UpdateState.ROLLBACK_STARTED || s == UpdateState.ROLLBACK_COMPLETED)
+            .isPresent();
+  }
+}
