@@ -41,6 +41,27 @@ final class ContainerOwners {
     ids.putIfAbsent(task, container);
   }
 
+  /**
+   * Takes a container in place of the known one, which is gone, if it was created for the task and
+   * has not run.
+   *
+   * @param shown its inspect response
+   */
+  boolean adoptSuccessor(TaskRef task, JsonNode shown) {
+    boolean isSuccessor =
+        ids.containsKey(task)
+            && shown.at("/State/Status").asText("").equals("created")
+            && shown
+                .at("/Config/Labels")
+                .path(ContainerName.TASK_LABEL)
+                .asText("")
+                .equals(task.task().value());
+    if (isSuccessor) {
+      know(task, EngineAnswers.id(shown));
+    }
+    return isSuccessor;
+  }
+
   void forget(TaskRef task) {
     ids.remove(task);
   }

@@ -74,6 +74,9 @@ public final class DockerEngine
   /** Made by this process and never asked to start: what the engine would show is known. */
   private final Set<TaskRef> unstarted = ConcurrentHashMap.newKeySet();
 
+  /** A start was requested and not refused: no second container is created for these. */
+  private final Set<TaskRef> mayHaveRun = ConcurrentHashMap.newKeySet();
+
   /** Remembered after the container's end, when it gives the task's error. */
   private final Map<TaskRef, String> defects = new ConcurrentHashMap<>();
 
@@ -184,6 +187,9 @@ public final class DockerEngine
 
   @Override
   public ContainerView create(AssignedTask task) {
+    if (mayHaveRun.contains(TaskRef.of(task))) {
+      return inspect(TaskRef.of(task)).orElseThrow(() -> missing(task));
+    }
     new ContainerSpecTranslator(task).acceptEngine(questions::highestApi);
     try {
       return sockets
@@ -209,6 +215,7 @@ public final class DockerEngine
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));
       sockets.ifPresent(own -> own.link(task, patient, found.id()));
+      mayHaveRun.add(ref);
       patient.startContainerCmd(found.id()).exec();
     } catch (NotModifiedException e) {
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
@@ -224,6 +231,7 @@ public final class DockerEngine
     if (refused.isTemporary()) {
       throw refused;
     }
+    mayHaveRun.remove(TaskRef.of(task));
     ContainerView view =
         inspect(TaskRef.of(task)).orElseThrow(() -> EngineFailure.missing(noContainer(task)));
     if (view.phase() == Phase.RUNNING) {
@@ -288,6 +296,7 @@ public final class DockerEngine
     owners.forget(task);
     starting.remove(task.task());
     unstarted.remove(task);
+    mayHaveRun.remove(task);
     defects.remove(task);
     sockets.ifPresent(own -> own.forget(task));
   }
@@ -400,11 +409,12 @@ public final class DockerEngine
     } catch (ConflictException e) {
       // The name is taken: by somebody else's container, or by the call before this one, which goes
       // on though nobody waits for it. An engine takes the name first and shows the container last.
-      boolean shown = questions.container(ContainerName.of(task)).isPresent();
+      Optional<JsonNode> shown = questions.container(ContainerName.of(task));
       return inspect(ref)
+          .or(() -> shown.filter(it -> owners.adoptSuccessor(ref, it)).map(it -> view(ref, it)))
           .orElseThrow(
               () ->
-                  shown
+                  shown.isPresent()
                       ? EngineAnswers.failure("", e)
                       : EngineFailure.unclear("the engine is still creating the container", e));
     }

@@ -9,6 +9,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
@@ -229,6 +230,33 @@ class DockerEngineTest {
   }
 
   @Test
+  void a_container_whose_start_got_no_answer_is_not_created_again() {
+    answering
+        .answers("POST /containers/create", 201, "{\"Id\":\"c1\"}")
+        .answers("POST /containers/c1/start", 503, FAULT);
+    engine.create(task);
+    assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Temporary.class);
+    lists();
+    assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Fatal.class);
+  }
+
+  @Test
+  void the_successor_of_a_pruned_container_is_found_though_its_create_got_no_answer() {
+    engine.recall(ref, "pruned");
+    String second =
+        """
+        {"Id":"c2","State":{"Status":"created"},"Config":{"Labels":{"%s":"%s"}}}\
+        """
+            .formatted(ContainerName.TASK_LABEL, task.id());
+    answering
+        .answers("POST /containers/create", 409, FAULT)
+        .answers("GET /containers/" + name + "/json", 200, second)
+        .answers("GET /containers/c2/json", 200, second);
+    lists(labelled("c2", name));
+    assertThat(engine.create(task).id()).isEqualTo("c2");
+  }
+
+  @Test
   void a_start_during_a_prune_waits_for_its_end_and_then_misses_the_container() {
     answering
         .answers("POST /containers/create", 201, "{\"Id\":\"c1\"}")
@@ -239,6 +267,7 @@ class DockerEngineTest {
     answering.answers("GET /containers/c1/json", 404, FAULT);
     lists();
     assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Missing.class);
+    assertThat(engine.create(task).phase()).isEqualTo(Phase.CREATED);
   }
 
   @Test
