@@ -19,29 +19,8 @@ public record Network(
     Instant updatedAt,
     NetworkSpec spec,
     Optional<Driver> driverState,
-    Optional<IpamOptions> ipamOptions,
-    Optional<Bookkeeping> bookkeeping)
+    Optional<IpamOptions> ipamOptions)
     implements StoredObject, NetworkBuilder.With {
-  /**
-   * What the API does not show. An overlay of version 0.2 or older has none, and keeps its MTU. An
-   * older manager drops it, and the network is then such a one.
-   *
-   * @param pathMtu the most that the path between nodes is taken to carry, in bytes
-   */
-  public record Bookkeeping(int pathMtu) {}
-
-  /** Without bookkeeping. */
-  public Network(
-      NetworkId id,
-      Version version,
-      Instant createdAt,
-      Instant updatedAt,
-      NetworkSpec spec,
-      Optional<Driver> driverState,
-      Optional<IpamOptions> ipamOptions) {
-    this(id, version, createdAt, updatedAt, spec, driverState, ipamOptions, Optional.empty());
-  }
-
   @Override
   public String key() {
     return id.value();

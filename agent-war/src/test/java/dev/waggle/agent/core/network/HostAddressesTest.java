@@ -54,6 +54,10 @@ class HostAddressesTest {
   void behind_nat_the_mtu_is_that_of_the_default_route() {
     assertThat(host.owns("203.0.113.7")).isFalse();
     assertThat(host.mtu("203.0.113.7")).isEqualTo(1460);
+  }
+
+  @Test
+  void a_link_with_jumbo_frames_counts_as_ethernet() {
     assertThat(host.mtu("10.71.0.1")).isEqualTo(1500);
   }
 

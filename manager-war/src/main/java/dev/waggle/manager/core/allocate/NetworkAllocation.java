@@ -26,8 +26,6 @@ import java.util.TreeMap;
  * was checked when it was created.
  */
 record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, SubnetChoice subnets) {
-  /** As in Docker. A cloud's links may have 9,001, but not its VPNs and gateways. */
-  private static final int PATH_MTU = 1_500;
 
   /**
    * Returns why the network is not as it should be; it is worth another try when something is
@@ -104,17 +102,10 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
         named.isEmpty()
             ? pools.vnis().take()
             : named.map(Long::valueOf).filter(number -> pools.isFree(Holding.VNIS, number));
-    vni.ifPresent(number -> put(network.withBookkeeping(bookkeeping(network)), subnet, number));
+    vni.ifPresent(number -> put(network, subnet, number));
     return vni.isPresent()
         ? Optional.empty()
         : Optional.of("its VXLAN id is in use: create it without the option " + Overlay.VNI);
-  }
-
-  /** Packets pass between the parts of ingress, so all have the MTU of the first. */
-  private Optional<Network.Bookkeeping> bookkeeping(Network network) {
-    return Overlay.isExtension(network)
-        ? draft.state().holdings().ingress().flatMap(Network::bookkeeping)
-        : Optional.of(new Network.Bookkeeping(PATH_MTU));
   }
 
   private void put(Network network, Subnet subnet, long vni) {

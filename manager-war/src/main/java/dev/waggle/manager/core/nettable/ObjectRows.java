@@ -128,12 +128,7 @@ final class ObjectRows {
     int link =
         Optional.ofNullable(Overlay.optionsOf(overlay.network()).get(Overlay.MTU))
             .map(Integer::valueOf)
-            .orElse(
-                overlay
-                    .network()
-                    .bookkeeping()
-                    .map(kept -> Math.min(linkMtu, kept.pathMtu()))
-                    .orElse(linkMtu));
+            .orElse(linkMtu);
     int mtu = Math.max(LEAST_MTU, link - (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES));
     boolean hasSuccessor =
         !state.networks().contains(overlay.id()) && state.holdings().ingress().isPresent();

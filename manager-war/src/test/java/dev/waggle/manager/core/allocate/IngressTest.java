@@ -56,17 +56,6 @@ class IngressTest {
   }
 
   @Test
-  void an_extension_has_the_mtu_of_an_ingress_from_before_the_limit() {
-    fill();
-    swarm.write(draft -> draft.put(swarm.network("ingress").withBookkeeping(Optional.empty())));
-
-    enlarge(Optional.of("10.8.0.0/22"));
-
-    assertThat(swarm.network("ingress-2").driverState()).isPresent();
-    assertThat(swarm.network("ingress-2").bookkeeping()).isEmpty();
-  }
-
-  @Test
   void it_is_enlarged_as_its_error_says_and_all_that_runs_stays_as_it_is() {
     fill();
     List<Task> before = running();

@@ -21,7 +21,6 @@ import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Driver;
@@ -256,23 +255,6 @@ class SubnetsTest {
     assertThat(row("cloud").mtu()).isEqualTo(1_400);
     assertThat(row("secret").mtu()).isEqualTo(1_340);
     assertThat(row("least").mtu()).isEqualTo(68);
-  }
-
-  @Test
-  void jumbo_links_count_only_by_the_option_or_for_a_network_of_an_older_version() {
-    swarm.reports("n1", report -> report.withMtu(9_001));
-    swarm.create(attachable(withOptions("usual", Map.of())));
-    swarm.create(attachable(withOptions("jumbo", Map.of(Overlay.MTU, "9001"))));
-    assertThat(row("ingress").mtu()).isEqualTo(1_450);
-    assertThat(row("usual").mtu()).isEqualTo(1_450);
-    assertThat(row("jumbo").mtu()).isEqualTo(8_951);
-
-    // The API's form has just the fields that 0.2 stored.
-    String released = EngineJson.api().toJson(swarm.network("usual"));
-    swarm.write(draft -> draft.put(EngineJson.log().fromJson(released, Network.class)));
-    swarm.newLeader();
-    swarm.pass(10);
-    assertThat(row("usual").mtu()).isEqualTo(8_951);
   }
 
   @Test
