@@ -37,7 +37,7 @@ public final class UpdateFailure {
     }
     String err = CheckOutput.without(failed.status().err().orElse(""));
     return TaskErrors.unquoted(
-        state.specOf(failed).map(spec -> TaskErrors.hidden(err, spec)).orElse(err));
+        state.specWithDefaultsOf(failed).map(spec -> TaskErrors.hidden(err, spec)).orElse(err));
   }
 
   /** The failed task's error, if the service's status has one. */
