@@ -7,7 +7,7 @@ FIRST ?=
 JMH ?=
 MODULES_UNDER_TEST = shared-model,manager-war,agent-war,ear/launcher
 # The version that `make upgrade` starts from, by its commit.
-RELEASED ?= 3bd6566
+RELEASED ?= 268f6a9
 RELEASED_DIR = target/released/$(RELEASED)
 ALL_SERVERS = payara,wildfly,liberty
 # Runs the ITs that -Dit.test names, and no other test.
@@ -69,7 +69,7 @@ chaos: ## check histories of API calls to three and five managers under faults f
 networks: ## test overlay networks on real hosts under load, faults and unusual settings, in 30 minutes (needs dockerd and root)
 	$(ITS) -Dit.test='Overlay*IT' -Dwaggle.test.jvms=1
 
-upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=1c6774b starts from that commit (needs dockerd and root)
+upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=3bd6566 starts from 0.1, 1c6774b from 0.0 (needs dockerd and root)
 	$(ITS) -Dit.test=RollingUpgradeIT -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)' \
 	  -Dwaggle.released.commit=$$(git rev-parse '$(RELEASED)^{commit}')
 

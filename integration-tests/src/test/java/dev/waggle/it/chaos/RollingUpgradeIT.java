@@ -41,6 +41,7 @@ class RollingUpgradeIT {
       done; done""";
 
   private final boolean fromFirst = Swarms.releasedCommit().startsWith("1c6774b");
+  private final boolean hadConsole = !fromFirst && !Swarms.releasedCommit().startsWith("3bd6566");
   private final Set<Integer> replaced = new TreeSet<>();
 
   @Test
@@ -121,11 +122,11 @@ class RollingUpgradeIT {
     }
   }
 
-  /** A stored link would stop the released managers, which the next step needs. */
+  /** A stored link would stop managers from before the console, which the next step needs. */
   private void checkConsole(FaultSwarm swarm) {
-    boolean stored = replaced.containsAll(swarm.managers());
+    boolean stored = hadConsole || replaced.containsAll(swarm.managers());
     for (int host : swarm.managers()) {
-      if (replaced.contains(host)) {
+      if (hadConsole || replaced.contains(host)) {
         eventually("a link of machine " + host)
             .until(
                 () ->

@@ -20,15 +20,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What released versions stored opens whole, by itself: {@code bin/waggle up} takes up the
- * directories that a version left behind after a clean stop. Beside them are that version's own
- * answers about them. Their certificates end after 90 days, and are renewed by then.
+ * What released versions stored opens whole, by itself: {@code bin/waggle} takes up the directories
+ * that a version left behind after a clean stop. Beside them are that version's own answers about
+ * them. Their certificates end after 90 days, and are renewed by then.
  */
 @Timeout(900)
 class ReleasedDataIT {
@@ -36,6 +37,9 @@ class ReleasedDataIT {
   private static final Duration PATIENCE = Duration.ofMinutes(6);
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The address of the manager whose state has format 4. */
+  private static final String ADDRESS = "10.91.0.1";
 
   /** A network and processes of its own: the ports are stored, and the tasks end with the test. */
   private static final List<String> APART =
@@ -48,7 +52,7 @@ class ReleasedDataIT {
           "--kill-child",
           "sh",
           "-c",
-          "ip link set lo up; \"$@\" & wait",
+          "ip link set lo up; ip address add " + ADDRESS + " dev lo; \"$@\" & wait",
           "up");
 
   @TempDir private Path dir;
@@ -66,44 +70,74 @@ class ReleasedDataIT {
    * @param networks whether it had networks and remote clients
    */
   @ParameterizedTest
-  @CsvSource({"1c6774b, 2026-12-20T06:29:00Z, false", "3bd6566, 2026-12-26T01:48:30Z, true"})
+  @CsvSource({
+    "1c6774b, 2026-12-20T06:29:00Z, false",
+    "3bd6566, 2026-12-26T01:48:30Z, true",
+    "268f6a9, 2026-12-28T06:46:41Z, true"
+  })
   void what_a_released_version_stored_is_all_there(String version, Instant stored, boolean networks)
       throws Exception {
     Hosts.assumePossible();
-    unpack(version);
-    start();
+    unpack(version, "up.tar.gz", dir.resolve("waggle"));
+    start("up");
 
     for (int node = 1; node <= 3; node++) {
       UnixHttp door = new UnixHttp(dir.resolve("waggle/up/" + node + "/waggle.sock"));
-      for (String kind : List.of("services", "secrets", "configs", "swarm")) {
-        assertThat(comparable(answer(door, "/" + kind), networks))
-            .as(kind)
-            .isEqualTo(comparable(stored(version, kind), networks));
-      }
+      assertAllThere(door, version, stored, networks);
       if (networks) {
-        assertThat(answer(door, "/networks")).isEqualTo(stored(version, "networks"));
         assertThat(timeless(answer(door, "/waggle/v1/clients")))
             .isEqualTo(timeless(stored(version, "clients")));
       }
-      assertThat(specs(answer(door, "/nodes"))).isEqualTo(specs(stored(version, "nodes")));
-      assertThat(answer(door, "/waggle/v1/history?limit=1000&until=" + stored))
-          .isEqualTo(stored(version, "history"));
       // A history that H2 cannot open would be set aside, and rebuilt from the log.
       assertThat(dir.resolve("waggle/up/" + node + "/history"))
           .isDirectoryNotContaining("glob:**.damaged-*");
     }
-    // The third node is paused. One service waits for a constraint; so does the last, unless it has
-    // only waited for ingress.
-    awaitRunning(
-        Map.of("hello", 10, "web", 4, "all", 2, "job", 0, "never", 0, "ported", networks ? 0 : 1));
+    // The third node is paused. Two services wait for a constraint, unless ported has only waited
+    // for ingress.
+    Map<String, Integer> running = new TreeMap<>();
+    stored(version, "services").forEach(one -> running.put(one.at("/Spec/Name").asText(), 0));
+    running.putAll(Map.of("hello", 10, "web", 4, "all", 2, "ported", networks ? 0 : 1));
+    awaitRunning(running);
   }
 
-  private void unpack(String version) throws IOException {
-    Path packed = dir.resolve("up.tar.gz");
-    try (InputStream in = resource(version, "up.tar.gz")) {
+  /**
+   * One manager with an enlarged ingress, whose standalone containers have addresses from the
+   * leader. Its engine is gone, so nothing gives them back. {@code KeptBackupsTest} has its backup.
+   */
+  @Test
+  void a_state_of_format_4_is_all_there() throws Exception {
+    Hosts.assumePossible();
+    String version = "268f6a9-format-4";
+    unpack(version, "node.tar.gz", dir);
+    Path data = dir.resolve("waggle");
+    start("node", "--data-dir", data.toString(), "--engine", "unix://" + dir.resolve("gone.sock"));
+
+    UnixHttp door = new UnixHttp(data.resolve("waggle.sock"));
+    assertAllThere(door, version, Instant.parse("2026-12-28T07:44:58Z"), true);
+    assertThat(data.resolve("history")).isDirectoryNotContaining("glob:**.damaged-*");
+  }
+
+  private void assertAllThere(UnixHttp door, String version, Instant stored, boolean networks)
+      throws IOException {
+    for (String kind : List.of("services", "secrets", "configs", "swarm")) {
+      assertThat(comparable(answer(door, "/" + kind), networks))
+          .as(kind)
+          .isEqualTo(comparable(stored(version, kind), networks));
+    }
+    if (networks) {
+      assertThat(answer(door, "/networks")).isEqualTo(stored(version, "networks"));
+    }
+    assertThat(specs(answer(door, "/nodes"))).isEqualTo(specs(stored(version, "nodes")));
+    assertThat(answer(door, "/waggle/v1/history?limit=1000&until=" + stored))
+        .isEqualTo(stored(version, "history"));
+  }
+
+  private void unpack(String version, String archive, Path home) throws IOException {
+    Path packed = dir.resolve(archive);
+    try (InputStream in = resource(version, archive)) {
       Files.copy(in, packed, StandardCopyOption.REPLACE_EXISTING);
     }
-    Path home = Files.createDirectories(dir.resolve("waggle"));
+    Files.createDirectories(home);
     Command.of("tar", "-xzf", packed.toString(), "-C", home.toString()).run().required();
   }
 
@@ -112,8 +146,8 @@ class ReleasedDataIT {
     return Objects.requireNonNull(ReleasedDataIT.class.getResourceAsStream(path), path);
   }
 
-  private void start() throws IOException {
-    ProcessBuilder builder = NodeProcess.builder("up");
+  private void start(String... arguments) throws IOException {
+    ProcessBuilder builder = NodeProcess.builder(arguments);
     builder.command().addAll(0, APART);
     builder.environment().put("XDG_STATE_HOME", dir.toString());
     builder.environment().put("WAGGLE_MOVED", "true");
@@ -176,7 +210,7 @@ class ReleasedDataIT {
                           running.put(
                               service.at("/Spec/Name").asText(),
                               service.at("/ServiceStatus/RunningTasks").asInt()));
-              assertThat(running).isEqualTo(new TreeMap<>(expected));
+              assertThat(running).isEqualTo(expected);
             });
   }
 }

@@ -8,9 +8,13 @@ import dev.waggle.manager.core.backup.RestoredState;
 import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.net.Lease;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
@@ -26,26 +30,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every later version restores these files, which {@code waggle backup} wrote. Never replace one:
- * add another for a new format. The swarm had one manager, two workers, and a service on an
- * overlay.
+ * add another for a new format, and for each released version.
  */
 class KeptBackupsTest {
+  private static final String RELEASED = "released data";
+
+  /** One manager, two workers, and a service on an overlay. */
   @Test
   void format_1_is_restored() throws IOException {
-    RestoredState read;
-    try (InputStream file = KeptBackupsTest.class.getResourceAsStream("format-1.backup")) {
-      read = Backups.read(ByteBuffer.wrap(file.readAllBytes()), "a backup of format 1");
-    }
-    NewNode self =
-        new NewNode(
-            Clusters.nodeId("new"),
-            Role.MANAGER,
-            Availability.ACTIVE,
-            "",
-            NodeDescription.EMPTY,
-            "new:1",
-            Optional.of("new:2"));
-    ClusterState state = read.with(self, 9, Set.of(), Clusters.at(read.backup().clusterMillis()));
+    ClusterState state = restored("format-1.backup", "a backup of format 1");
 
     Service web = state.serviceNamed("web").orElseThrow();
     assertThat(state.tasksOf(web.id()))
@@ -57,5 +50,62 @@ class KeptBackupsTest {
     assertThat(state.configs().stream().map(Config::name)).containsExactly("page");
     assertThat(state.nodes().stream().filter(NodeStanding::isAwaited)).hasSize(3);
     assertThat(state.cluster().orElseThrow().bookkeeping().signerKeyPem()).contains("PRIVATE KEY");
+  }
+
+  /** Three managers, upgraded from 0.1. {@code ReleasedDataIT} has their data directories. */
+  @Test
+  void the_backup_of_0_2_is_restored() throws IOException {
+    ClusterState state = restored("268f6a9.backup", RELEASED);
+
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(3);
+    assertThat(state.services().stream().map(Service::name))
+        .containsExactlyInAnyOrder("hello", "web", "all", "job", "never", "ported", "usespage");
+    assertThat(state.tasksOf(state.serviceNamed("hello").orElseThrow().id()))
+        .filteredOn(task -> task.state() == TaskState.RUNNING)
+        .hasSize(10);
+    assertThat(state.networks().stream().map(Network::name))
+        .contains("ingress", "shop", "payments");
+    assertThat(state.secrets().stream().map(Secret::name)).containsExactly("pw");
+    assertThat(state.configs().stream().filter(config -> config.name().equals("page")))
+        .map(config -> config.spec().data().orElseThrow())
+        .contains(Payload.of("three".getBytes(UTF_8)));
+    assertThat(state.cluster().orElseThrow().bookkeeping().clients())
+        .map(RemoteClient::name)
+        .containsExactlyInAnyOrder("laptop", "gone");
+    assertThat(state.nodes().stream().filter(NodeStanding::isAwaited)).hasSize(3);
+  }
+
+  /** One manager with an enlarged ingress and three standalone containers. */
+  @Test
+  void a_state_of_format_4_is_restored() throws IOException {
+    ClusterState state = restored("268f6a9-format-4.backup", RELEASED);
+
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(4);
+    assertThat(state.holdings().ingressNetworks().map(Network::name))
+        .containsExactly("ingress", "ingress-2");
+    assertThat(state.nodes().stream().flatMap(node -> node.bookkeeping().network().stream()))
+        .flatMap(NodeNetwork::leases)
+        .map(Lease::ip)
+        .containsExactlyInAnyOrder("10.77.0.200", "10.77.0.5", "10.77.0.6");
+    assertThat(state.secrets().stream().map(secret -> secret.spec().data().orElseThrow()))
+        .containsExactly(Payload.of("geheim\n".getBytes(UTF_8)));
+  }
+
+  /** On a new machine. */
+  private static ClusterState restored(String name, String passphrase) throws IOException {
+    RestoredState read;
+    try (InputStream file = KeptBackupsTest.class.getResourceAsStream(name)) {
+      read = Backups.read(ByteBuffer.wrap(file.readAllBytes()), passphrase);
+    }
+    NewNode self =
+        new NewNode(
+            Clusters.nodeId("new"),
+            Role.MANAGER,
+            Availability.ACTIVE,
+            "",
+            NodeDescription.EMPTY,
+            "new:1",
+            Optional.of("new:2"));
+    return read.with(self, 9, Set.of(), Clusters.at(read.backup().clusterMillis()));
   }
 }
