@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
 
-.PHONY: help quick verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -23,16 +23,20 @@ help:
 quick: ## compile, and run the unit and architecture tests
 	$(MVN) -pl $(MODULES_UNDER_TEST) test
 
+lint: ## compile all again with Error Prone and NullAway, as .ci/run does
+	rm -rf */target/maven-status ear/*/target/maven-status
+	$(MVN) -Dlint -Pdist package -DskipTests
+
 verify: ## run the unit tests, the simulation and the Arquillian cluster (needs only a JDK)
 	$(MVN) verify
 	.ci/count
 
-full: ## verify with all seeds, the format check, and the tests with containers, networks and real hosts. Leaves out what only faults, networks, golden and upgrade run (needs root and what .ci/run installs)
+full: lint ## lint, then verify with all seeds and scenes, the format check, and the tests with containers, networks and real hosts. Leaves out what only faults, networks, golden and upgrade run (needs root and what .ci/run installs)
 	$(MVN) verify -Pfull
 	.ci/count
 
 sim: ## run the simulation. SEED=4711 replays one run and writes its trace; SEEDS=5000 tries many seeds and lists those that fail; FIRST=n sets the first seed; TEST=ChaosSimTest runs one class
-	$(MVN) -pl integration-tests -am package -Dwaggle.seeds=all -Dtest='$(or $(TEST),*SimTest)' -Dsurefire.failIfNoSpecifiedTests=false \
+	$(MVN) -pl integration-tests -am package -Dwaggle.seeds=all -Dwaggle.unit.jit=4 -Dtest='$(or $(TEST),*SimTest)' -Dsurefire.failIfNoSpecifiedTests=false \
 	  $(if $(SEED),-Dwaggle.sim.seed=$(SEED)) \
 	  $(if $(SEEDS),-Dwaggle.sim.seeds=$(SEEDS) -Draft.runs=$(SEEDS)) \
 	  $(if $(FIRST),-Dwaggle.sim.first=$(FIRST) -Draft.seed=$(FIRST))
@@ -44,7 +48,7 @@ engine: ## run the tests against a real Docker Engine (needs dockerd and root)
 	$(ITS) -Dit.test='*EngineIT'
 
 old-engine: ## rerun the engine and network tests with the first dockerd on the PATH; .ci/run uses 20.10 (needs root)
-	$(ITS) -Dit.test='*EngineIT,PrivateRegistryIT,SwarmParityIT,OverlayStackIT' -Dwaggle.it.reports=old-engine-reports
+	$(ITS) -Dit.test='OldEngine*Lane' -Dwaggle.it.reports=old-engine-reports
 
 compat: ## run the article's scenario and all scripts on three hosts, and compare with a real Docker swarm. SEED=7 picks other names and counts; SCRIPTS=jobs,nodes runs only those (needs dockerd and root)
 	$(ITS) -Dit.test='*CompatIT' -Dwaggle.compat.live=true $(if $(SEED),-Dwaggle.compat.seed=$(SEED)) $(if $(SCRIPTS),-Dwaggle.compat.scripts=$(SCRIPTS))
@@ -104,10 +108,10 @@ bench: dist ## measure the documented figures on Waggle and on a real Docker swa
 jmh: ## benchmark the scheduler and the reducer at 100,000 tasks. JMH='Scheduler -p tasks=1000' passes arguments
 	# What was compiled without the benchmarks' annotation processor would not be compiled again.
 	rm -rf manager-war/target/test-classes manager-war/target/maven-status
-	$(MVN) -Dfast -Pjmh -pl manager-war -am test -DskipTests -Djmh.arguments="$(JMH)"
+	$(MVN) -Pjmh -pl manager-war -am test -DskipTests -Djmh.arguments="$(JMH)"
 
 format: ## apply the formatter
-	$(MVN) -Dfast -Pdist spotless:apply
+	$(MVN) -Pdist spotless:apply
 
 reproducible: ## build twice and compare the checksums of the jars, the WARs, the EAR and target/dist
 	.ci/reproducible

@@ -74,9 +74,15 @@
     <enforcer.version>3.6.2</enforcer.version>
 
     <surefire.jvm.options/>
-    <!-- Test classes that run at once, each in a JVM of its own. With more than two swarms on two cores nodes take
+    <!-- ITs that run at once, each in a JVM of its own. With more than two swarms on two cores nodes take
          longer to join than Docker's commands wait. -->
     <waggle.test.jvms>2</waggle.test.jvms>
+    <!-- The same for unit tests. Many wait for a socket or a disk, so three keep two cores busy. -->
+    <waggle.unit.jvms>3</waggle.unit.jvms>
+    <!-- The optimizing compiler costs unit tests more than it saves them, unless they play all seeds. -->
+    <waggle.unit.jit>1</waggle.unit.jit>
+    <!-- Tests with this tag are left out. -Pfull sets a name that no test has. -->
+    <waggle.skip.tag>long</waggle.skip.tag>
     <skipTests>false</skipTests>
     <waggle.skip.units>${skipTests}</waggle.skip.units>
     <!-- Which seeds the long property tests and simulations play (SeedShare). -->
@@ -470,8 +476,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx1g -XX:+UseSerialGC -Dwaggle.seeds=${waggle.seeds} -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
-            <forkCount>${waggle.test.jvms}</forkCount>
+            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${waggle.unit.jit} -Dwaggle.seeds=${waggle.seeds} -Dwaggle.test.jvm=${surefire.forkNumber} ${surefire.jvm.options}</argLine>
+            <forkCount>${waggle.unit.jvms}</forkCount>
+            <excludedGroups>${waggle.skip.tag}</excludedGroups>
             <!-- In every clone the same, with long classes among the first: none runs alone at the end. -->
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -587,11 +594,13 @@
         <waggle.warnings>-nowarn</waggle.warnings>
       </properties>
     </profile>
-    <!-- All seeds, and the formatter; integration-tests adds the ITs. -->
+    <!-- All seeds, the long scenes and the formatter; integration-tests adds the ITs. -->
     <profile>
       <id>full</id>
       <properties>
         <waggle.seeds>all</waggle.seeds>
+        <waggle.unit.jit>4</waggle.unit.jit>
+        <waggle.skip.tag>unused</waggle.skip.tag>
       </properties>
       <build>
         <plugins>
@@ -618,11 +627,12 @@
         <module>ear/dist</module>
       </modules>
     </profile>
-    <!-- Leaves out the tests of a plain verify: -Pfull,rest runs what -Pfull adds to them. -->
+    <!-- Of the unit tests, only the seeds that a plain verify leaves out. -Pfull,rest adds the lanes. -->
     <profile>
       <id>rest</id>
       <properties>
         <waggle.seeds>rest</waggle.seeds>
+        <waggle.unit.jit>4</waggle.unit.jit>
       </properties>
       <build>
         <pluginManagement>
@@ -639,13 +649,13 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Switched off by -Dfast: compile without Error Prone and NullAway, for the inner loop only. -->
+    <!-- -Dlint: Error Prone and NullAway check what is compiled, which then takes twice as long. -->
     <profile>
-      <id>checked</id>
+      <id>lint</id>
       <activation>
         <jdk>[17,26)</jdk>
         <property>
-          <name>!fast</name>
+          <name>lint</name>
         </property>
       </activation>
       <build>

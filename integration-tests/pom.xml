@@ -14,6 +14,8 @@
   <properties>
     <!-- This module has tests only. -->
     <maven.install.skip>true</maven.install.skip>
+    <!-- A third would take the processor from the Arquillian cluster, which ends last. -->
+    <waggle.unit.jvms>2</waggle.unit.jvms>
   </properties>
 
   <dependencies>
@@ -129,7 +131,7 @@
   </build>
 
   <profiles>
-    <!-- Adds the ITs that need root, an engine or much time: those of all modules, in two lanes. -->
+    <!-- Adds the ITs that need root, an engine or much time: those of all modules, in three lanes. -->
     <profile>
       <id>full</id>
       <!-- What the server gives to the WARs, for their ITs. -->
@@ -158,6 +160,9 @@
               <includes>
                 <include>**/*Lane.java</include>
               </includes>
+              <excludes>
+                <exclude>**/OldEngine*Lane.java</exclude>
+              </excludes>
               <additionalClasspathElements>
                 <element>${project.basedir}/../manager-war/target/test-classes</element>
                 <element>${project.basedir}/../agent-war/target/test-classes</element>
@@ -188,6 +193,53 @@
                       <arg value="prepare"/>
                     </exec>
                   </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A JVM for each lane. ITs that are named keep the lower limit: each may be a swarm. -->
+    <profile>
+      <id>lanes</id>
+      <activation>
+        <property>
+          <name>!it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <waggle.test.jvms>3</waggle.test.jvms>
+      </properties>
+    </profile>
+    <!-- With -Pfull: after the lanes, the tests of engine and networks run again beside the engine in this
+         directory. Another start of Maven would have to create the class archive again. -->
+    <profile>
+      <id>old-engine</id>
+      <activation>
+        <property>
+          <name>waggle.old.engine</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>old-engine</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <test>OldEngine*Lane</test>
+                  <environmentVariables>
+                    <PATH>${waggle.old.engine}:${env.PATH}</PATH>
+                  </environmentVariables>
+                  <reportsDirectory>${project.build.directory}/old-engine-reports</reportsDirectory>
+                  <summaryFile>${project.build.directory}/old-engine-reports/summary.xml</summaryFile>
                 </configuration>
               </execution>
             </executions>

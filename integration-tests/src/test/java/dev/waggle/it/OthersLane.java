@@ -8,12 +8,18 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The ITs of all modules that {@link HostsLane} leaves, in one queue. The Arquillian cluster is not
- * among them: every build runs it.
+ * The ITs of all modules that {@link HostsLane} and {@link ManagersLane} leave, in one queue. The
+ * Arquillian cluster is not among them: every build runs it.
  */
 @Suite
 @SelectPackages("dev.waggle")
-@ExcludePackages({HostsLane.CHAOS, HostsLane.CLIENTS, HostsLane.COMPAT, HostsLane.GOLDEN})
+@ExcludePackages({
+  HostsLane.CHAOS,
+  HostsLane.CLIENTS,
+  HostsLane.COMPAT,
+  HostsLane.GOLDEN,
+  ManagersLane.MANAGER
+})
 @IncludeClassNamePatterns(".*IT")
 @ExcludeClassNamePatterns(".*ContainerIT")
 @ExcludeTags("broad")

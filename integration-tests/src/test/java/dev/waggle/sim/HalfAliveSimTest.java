@@ -13,6 +13,8 @@ import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.NetworkFixtures;
+import dev.waggle.testing.SeedShare;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Machines that answer while their nodes do not serve, on a network that is nearly full. */
@@ -101,6 +103,7 @@ class HalfAliveSimTest {
   }
 
   @Test
+  @Tag(SeedShare.TAG)
   void no_balancer_and_no_name_leads_to_another_service_whoever_is_away() {
     Seeds.tryShare(16, seed -> takeTurns(begun(seed)));
   }

@@ -13,9 +13,11 @@ import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.NetworkSpec;
 import dev.waggle.testing.NetworkInvariants;
+import dev.waggle.testing.SeedShare;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stacks come and go on small networks while all goes wrong that can. */
@@ -23,8 +25,9 @@ class NetworksSimTest {
   private static final int REPLICAS = 4;
 
   @Test
+  @Tag(SeedShare.TAG)
   void nothing_is_held_twice_meanwhile_and_every_agent_has_its_table_in_the_end() {
-    Seeds.tryAll(8, NetworksSimTest::run);
+    Seeds.tryShare(8, NetworksSimTest::run);
   }
 
   private static void run(long seed) {

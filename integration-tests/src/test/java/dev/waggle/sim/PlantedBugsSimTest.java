@@ -2,6 +2,7 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -20,9 +22,16 @@ import org.junit.jupiter.api.TestFactory;
 class PlantedBugsSimTest {
   private static final int SEEDS = 60;
 
+  /** A search cannot be cut short, so a run takes its share of the bugs. */
   @TestFactory
+  @Tag(SeedShare.TAG)
   Stream<DynamicTest> each_planted_bug_is_caught_by_some_seed() {
-    return Stream.of(
+    List<DynamicTest> all = searches();
+    return SeedShare.current().of(0, all.size()).mapToObj(index -> all.get((int) index));
+  }
+
+  private static List<DynamicTest> searches() {
+    return List.of(
         caught(Bug.TERM_NOT_CHECKED, "whose term was over"),
         caught(Bug.REPORT_ACKNOWLEDGED_BEFORE_COMMIT, "acknowledged to"),
         caught(Bug.RESTARTS_FORGOTTEN, "attempts, not 1 + "),

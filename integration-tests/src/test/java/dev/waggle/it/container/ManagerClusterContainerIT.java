@@ -39,6 +39,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -351,6 +352,7 @@ class ManagerClusterContainerIT {
 
   @Test
   @Order(4)
+  @Tag("long")
   void a_log_that_is_damaged_or_gone_is_set_aside_and_fetched_from_the_others() throws IOException {
     List<ServiceWriter> writers = trio.writers("damaged");
     try {

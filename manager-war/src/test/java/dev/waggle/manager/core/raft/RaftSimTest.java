@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
 import dev.waggle.manager.adapter.raft.disk.Tears;
+import dev.waggle.testing.SeedShare;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,11 +27,13 @@ class RaftSimTest {
       RaftTuning.DEFAULT.withSnapshotEntries(40).withSlowFollowerEntries(5);
 
   @Test
+  @Tag(SeedShare.TAG)
   void nothing_acknowledged_is_lost_whatever_happens() {
-    long first = Long.getLong("raft.seed", 1L);
-    long runs = Long.getLong("raft.runs", 60L);
+    SeedShare share = SeedShare.current();
+    long[] seeds =
+        share.of(Long.getLong("raft.seed", 1L), Long.getLong("raft.runs", 60L)).toArray();
     Map<String, Integer> counts = new TreeMap<>();
-    for (long seed = first; seed < first + runs; seed++) {
+    for (long seed : seeds) {
       SimulatedGroup group = explore(seed, RaftRules.ALL);
       group.counts.forEach((what, n) -> counts.merge(what, n, Integer::sum));
       counts.merge("acknowledged", group.acknowledged.size(), Integer::sum);
@@ -40,6 +44,12 @@ class RaftSimTest {
           group.members.values().stream().mapToInt(m -> m.installs).sum(),
           Integer::sum);
     }
+    if (share != SeedShare.FEW) {
+      assertAllHappened(counts, seeds.length);
+    }
+  }
+
+  private static void assertAllHappened(Map<String, Integer> counts, int runs) {
     assertThat(counts)
         .as("a fault that never fired tests nothing: %s", counts)
         .containsKeys(
@@ -60,9 +70,9 @@ class RaftSimTest {
             "added",
             "removed",
             "copied disk");
-    assertThat(counts.get("acknowledged")).isGreaterThan((int) runs * 50);
-    assertThat(counts.get("installed")).isGreaterThan((int) runs / 10);
-    assertThat(counts.get("terms")).isGreaterThan((int) runs * 3);
+    assertThat(counts.get("acknowledged")).isGreaterThan(runs * 50);
+    assertThat(counts.get("installed")).isGreaterThan(runs / 10);
+    assertThat(counts.get("terms")).isGreaterThan(runs * 3);
     assertThat(counts.get("unknown")).isPositive();
   }
 
