@@ -117,11 +117,7 @@ final class NameService {
     views.starting(starting.expected()).keySet().stream()
         .filter(guest -> detoured.contains(guest.pid()))
         .forEach(guest -> starting.detoured(guest.id(), guest.pid()));
-    Map<NameView, Integer> wanted = new LinkedHashMap<>();
-    for (NameView view : views.starting(starting.expected()).values()) {
-      Optional.ofNullable(ports.get(view)).ifPresent(port -> wanted.put(view, port));
-    }
-    starting.keep(views.firstLookups(wanted), nameservers);
+    starting.keep(views.firstLookups(starting.expected(), ports), nameservers);
   }
 
   /** Whether the last {@link #publish} has left out a resolver that was busy. */

@@ -1,11 +1,16 @@
 package dev.waggle.agent.core.names;
 
+import dev.waggle.agent.core.mesh.NameRules;
 import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.network.Devices;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Rules for the moment in which a container runs and has no {@link Detour} yet. Its engine forwards
@@ -13,9 +18,10 @@ import java.util.TreeMap;
  * there tells who has asked, so the rules go by the name in the query.
  *
  * @param ports by name, the resolver that knows it
+ * @param senders their addresses on overlays, where no other container's query is caught
  */
-public record FirstLookups(SortedMap<String, Integer> ports) {
-  public static final FirstLookups NONE = new FirstLookups(new TreeMap<>());
+public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> senders) {
+  public static final FirstLookups NONE = new FirstLookups(new TreeMap<>(), new TreeSet<>());
 
   /** Takes the rules away, if they are there. */
   public static final String REMOVAL =
@@ -32,6 +38,7 @@ public record FirstLookups(SortedMap<String, Integer> ports) {
 
   public FirstLookups {
     ports = new TreeMap<>(ports);
+    senders = new TreeSet<>(senders);
   }
 
   /**
@@ -53,6 +60,14 @@ public record FirstLookups(SortedMap<String, Integer> ports) {
           "    udp dport 53 %sdnat to %s:%s\n"
               .formatted(match(name.getKey()), Wiring.HOST, name.getValue()));
     }
+    // Until a restart, a container's queries go through the detour of its present run.
+    String ofSenders =
+        senders.stream()
+            .map(
+                ip ->
+                    "    udp dport 53 iifname \"%s*\" ip saddr %s ip dscp != %s jump names\n"
+                        .formatted(Devices.BRIDGES, ip, NameRules.DETOUR_DSCP))
+            .collect(Collectors.joining());
     return REMOVAL
         + """
         table ip waggle_lookups {
@@ -66,10 +81,10 @@ public record FirstLookups(SortedMap<String, Integer> ports) {
             type nat hook prerouting priority -111;
             udp dport 53 iifname "docker0" jump names
             udp dport 53 iifname "br-*" jump names
-          }
+        %s  }
         }
         """
-            .formatted(names);
+            .formatted(names, ofSenders);
   }
 
   private static String match(String name) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -116,17 +117,26 @@ public final class Views {
   }
 
   /**
-   * @param ports of the resolvers of views that {@link #starting} has returned
+   * For those guests.
+   *
+   * @param ports of the resolvers that run
    */
-  public FirstLookups firstLookups(Map<NameView, Integer> ports) {
+  public FirstLookups firstLookups(Set<String> ids, Map<NameView, Integer> ports) {
     SortedMap<String, Integer> names = new TreeMap<>();
-    ports.forEach(
-        (view, port) ->
-            catalog.zone(view).names().stream()
-                .filter(FirstLookups::takes)
-                .takeWhile(name -> names.size() < FirstLookups.MOST_NAMES)
-                .forEach(name -> names.putIfAbsent(name, port)));
-    return new FirstLookups(names);
+    SortedSet<String> senders = new TreeSet<>();
+    starting(ids)
+        .forEach(
+            (guest, view) -> {
+              senders.addAll(addresses(guest).values());
+              Optional.ofNullable(ports.get(view))
+                  .ifPresent(
+                      port ->
+                          catalog.zone(view).names().stream()
+                              .filter(FirstLookups::takes)
+                              .takeWhile(name -> names.size() < FirstLookups.MOST_NAMES)
+                              .forEach(name -> names.putIfAbsent(name, port)));
+            });
+    return new FirstLookups(names, senders);
   }
 
   /** The views that pass queries on to the host's first nameserver, and to its others. */

@@ -180,18 +180,19 @@ class ViewsTest {
 
   @Test
   void a_guest_without_the_gateway_has_its_short_names_caught_while_it_starts() {
-    Views views = views(TABLE, guest(0, List.of(), at(FRONT, null)));
+    Views views = views(TABLE, guest(0, List.of(), at(FRONT, "10.200.1.99")));
     assertThat(views.starting(Set.of("another"))).isEmpty();
     NameView view = List.copyOf(views.starting(Set.of("guest")).values()).get(0);
 
-    FirstLookups lookups = views.firstLookups(Map.of(view, 61_000));
+    FirstLookups lookups = views.firstLookups(Set.of("guest"), Map.of(view, 61_000));
 
     assertThat(lookups.ports()).containsKeys("shop_web", "tasks.shop_web", "site");
     assertThat(lookups.ports().keySet())
         .as("the host must go on finding domains outside")
         .allMatch(name -> !name.replace("tasks.", "").contains("."));
     assertThat(lookups.rules())
-        .contains("udp dport 53 @th,160,48 0x047369746500 dnat to 169.254.187.2:61000");
+        .contains("udp dport 53 @th,160,48 0x047369746500 dnat to 169.254.187.2:61000")
+        .contains("iifname \"wb-*\" ip saddr 10.200.1.99 ");
   }
 
   @Test
