@@ -109,7 +109,9 @@ abstract class ProjectScenes {
   void so_does_that_of_a_container_that_was_connected_to_the_overlay_later() {
     bridge("notes");
     serve(HERE, "notes-cache", "--network notes --network-alias memo");
-    create(HERE, "late", "--network notes", "traffic ask 1 shop_db:80 memo:80 outside.test:80");
+    // The engines of these hosts do not have their nameserver.
+    String options = "--network notes --dns " + swarm.hosts().address(OUTSIDE);
+    create(HERE, "late", options, "traffic ask 1 shop_db:80 memo:80 outside.test:80");
     docker(HERE, "network connect common late");
 
     assertThat(Reply.answered(docker(HERE, "start -a late")))
