@@ -188,6 +188,19 @@ class UpdateRemediesTest {
     assertThat(fewestContainers).isEqualTo(1);
   }
 
+  @Test
+  void scaling_is_not_judged_by_a_slot_that_failed_before() {
+    begin(service("web").updating(START_FIRST));
+    ends.put("release", TaskState.FAILED);
+    release("release");
+    pass(20);
+
+    world.scale("web", 2);
+    pass(20);
+
+    assertThat(status()).isNotEqualTo(Optional.of(UpdateState.PAUSED));
+  }
+
   // ---- the placement
 
   @Test
@@ -270,7 +283,7 @@ class UpdateRemediesTest {
   @ValueSource(booleans = {true, false})
   void a_task_that_completes_beside_the_old_one_takes_its_place(boolean global) {
     ends.put("release", TaskState.COMPLETE);
-    begin(three(global).restart("on-failure").updating(START_FIRST));
+    begin(three(global).restart("none").updating(START_FIRST));
 
     release("release");
     pass(40);
@@ -278,6 +291,20 @@ class UpdateRemediesTest {
     assertThat(status()).contains(UpdateState.COMPLETED);
     assertThat(count("release", TaskState.COMPLETE)).isEqualTo(3);
     assertThat(wanted()).isEmpty();
+  }
+
+  /** As a release does that prints its usage, or goes into the background. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_server_whose_release_exits_with_0_is_not_taken_down(boolean startFirst) {
+    ends.put("release", TaskState.COMPLETE);
+    begin(three(false).restart("on-failure").updating(startFirst ? START_FIRST : STOP_FIRST));
+
+    release("release");
+    pass(40);
+
+    assertThat(status()).contains(UpdateState.PAUSED);
+    assertThat(count("before", TaskState.RUNNING)).isEqualTo(startFirst ? 3 : 2);
   }
 
   @ParameterizedTest

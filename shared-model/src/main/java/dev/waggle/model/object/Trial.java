@@ -1,6 +1,7 @@
 package dev.waggle.model.object;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -11,13 +12,16 @@ import java.util.OptionalLong;
  * @param ranAtMillis when it was first known to run
  * @param endedAtMillis when it was first known to have ended by itself; empty if it was told to
  *     stop before
+ * @param mayComplete whether exit status 0 can be meant: it replaces no task that was running, or
+ *     is part of a rollback. Versions up to 0.2 do not say
  */
 @RecordBuilder
-public record Trial(long run, OptionalLong ranAtMillis, OptionalLong endedAtMillis)
+public record Trial(
+    long run, OptionalLong ranAtMillis, OptionalLong endedAtMillis, Optional<Boolean> mayComplete)
     implements TrialBuilder.With {
   /** Of a task that was made for this run. */
   public static Trial in(long run) {
-    return new Trial(run, OptionalLong.empty(), OptionalLong.empty());
+    return new Trial(run, OptionalLong.empty(), OptionalLong.empty(), Optional.empty());
   }
 
   /** Whether nothing is known yet. */

@@ -117,7 +117,11 @@ public final class RestartRule {
   public static boolean hasCompletedAsIntended(ClusterState state, Task task) {
     return task.state() == TaskState.COMPLETE
         && hasEndedByItself(task)
-        && specOf(state, task).restartOrDefault().conditionOrDefault() != RestartCondition.ANY;
+        && conditionOf(state, task) != RestartCondition.ANY;
+  }
+
+  public static RestartCondition conditionOf(ClusterState state, Task task) {
+    return specOf(state, task).restartOrDefault().conditionOrDefault();
   }
 
   /** Complete, failed or rejected; and nobody had told it to stop. */

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.update;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
 import java.util.Base64;
@@ -17,6 +18,18 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   private static final Pattern USER = Pattern.compile("(?i)\"username\"\\s*+:\\s*+\"([^\"]*+)");
   private static final Pattern SECRET =
       Pattern.compile("(?i)\"(?:password|auth|identitytoken|registrytoken)\"\\s*+:\\s*+\"[^\"]");
+  private static final Pattern REFUSED =
+      Pattern.compile(
+          "(?is)^No such image: .*: the pull failed: .*(unauthorized|denied|forbidden|authenticat|authorization)");
+
+  /** The same as {@link #forPrevious}, unless the registry has just refused the newest. */
+  static Optional<String> forPreviousAfter(Task failed, Service service) {
+    boolean refused = failed.status().err().filter(REFUSED.asPredicate()).isPresent();
+    return previous(service)
+        .filter(older -> refused && older.isLoggedIn())
+        .flatMap(RegistryLogin::auth)
+        .or(() -> forPrevious(service));
+  }
 
   /** The credentials for the service's previous spec; none without one. */
   public static Optional<String> forPrevious(Service service) {

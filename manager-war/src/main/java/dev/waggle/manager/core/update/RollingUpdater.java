@@ -135,7 +135,7 @@ public final class RollingUpdater implements Decider {
     }
     Optional<Service> previous =
         goesBack
-            ? SpecChange.backBecause("update rolled back" + cause, service, context)
+            ? SpecChange.backBecause("update rolled back" + cause, failed, service, context)
             : Optional.empty();
     Optional<String> obstacle =
         previous.flatMap(back -> SpecChange.obstacle(draft.state(), back)).map(Rejection::reason);

@@ -76,7 +76,7 @@ record SlotUpdate(
   private boolean isDone() {
     return attempts.stream()
         .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
-        .filter(task -> RestartRule.hasCompletedAsIntended(state, task) && !isDirty(task))
+        .filter(task -> Trials.isDone(state, task) && !isDirty(task))
         .isPresent();
   }
 
@@ -133,7 +133,16 @@ record SlotUpdate(
         .filter(
             run ->
                 !UpdateRules.of(service).isStartFirst()
-                    || (run.slots().isEmpty() && !Trials.isUndecided(clean)))
+                    || (run.slots().isEmpty() && !Trials.isUndecided(clean) && !isScaled()))
+        .isPresent();
+  }
+
+  /** A slot that failed before must not pause a change of the replicas, or roll it back. */
+  private boolean isScaled() {
+    return service
+        .previousSpec()
+        .filter(before -> before.taskTemplate().equals(service.spec().taskTemplate()))
+        .filter(before -> !before.mode().equals(service.spec().mode()))
         .isPresent();
   }
 
@@ -165,7 +174,10 @@ record SlotUpdate(
     Optional<TaskId> owed = created.bookkeeping().awaits().or(this::stoppedBefore);
     Task.Bookkeeping kept =
         created.bookkeeping().withAwaits(owed, created.bookkeeping().awaitUntilMillis());
-    draft.put(Trials.movedTo(run, created.withBookkeeping(kept)));
+    boolean mayComplete =
+        UpdateStatuses.isRollingBack(service)
+            || wanted().stream().noneMatch(task -> task.state() == TaskState.RUNNING);
+    draft.put(Trials.movedTo(run, created.withBookkeeping(kept), mayComplete));
   }
 
   /**

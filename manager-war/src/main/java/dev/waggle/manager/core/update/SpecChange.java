@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.UpdateRun;
 import dev.waggle.model.object.UpdateState;
 import dev.waggle.model.object.UpdateStatus;
@@ -120,7 +121,8 @@ public final class SpecChange {
    * The service with its previous spec because its update failed; there is none to go back to after
    * that. Empty without a previous spec.
    */
-  static Optional<Service> backBecause(String why, Service service, DecisionContext context) {
+  static Optional<Service> backBecause(
+      String why, Task failed, Service service, DecisionContext context) {
     return service
         .previousSpec()
         .map(
@@ -129,7 +131,7 @@ public final class SpecChange {
                     UpdateStatuses.moved(
                         service.withoutPreviousSpec(), UpdateState.ROLLBACK_STARTED, why),
                     previous,
-                    swapped(service, RegistryLogin.forPrevious(service))
+                    swapped(service, RegistryLogin.forPreviousAfter(failed, service))
                         .withPreviousSpecVersion(0)
                         .withPreviousRegistryAuth(Optional.empty()),
                     context));

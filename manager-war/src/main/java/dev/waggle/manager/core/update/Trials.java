@@ -10,6 +10,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Trial;
 import dev.waggle.model.object.UpdateRun;
+import dev.waggle.model.spec.RestartCondition;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
@@ -112,9 +113,25 @@ record Trials(
         : task;
   }
 
-  /** The task as one of that run, whatever was known of it. */
+  /** The task as one of that run, whatever it has shown so far. */
   static Task movedTo(UpdateRun run, Task task) {
-    return with(task, Trial.in(run.number()));
+    return movedTo(run, task, trialOf(task).mayComplete().orElse(false));
+  }
+
+  static Task movedTo(UpdateRun run, Task task, boolean mayComplete) {
+    return with(
+        task,
+        Trial.in(run.number()).withMayComplete(mayComplete ? Optional.of(true) : Optional.empty()));
+  }
+
+  /**
+   * Whether the task has completed, and was meant to. Servers have the condition on-failure, too:
+   * if a release that exits with 0 were done there, the update would take the service down.
+   */
+  static boolean isDone(ClusterState state, Task task) {
+    return RestartRule.hasCompletedAsIntended(state, task)
+        && (trialOf(task).mayComplete().orElse(false)
+            || RestartRule.conditionOf(state, task) == RestartCondition.NONE);
   }
 
   /** The task as one of no run. */
@@ -166,7 +183,7 @@ record Trials(
   private boolean hasFailed(Task task) {
     Trial trial = trialOf(task);
     return trial.endedAtMillis().isPresent()
-        && !RestartRule.hasCompletedAsIntended(state, task)
+        && !isDone(state, task)
         && trial.endedAtMillis().getAsLong() - rules.monitorMillis()
             <= trial.ranAtMillis().orElse(Long.MAX_VALUE);
   }

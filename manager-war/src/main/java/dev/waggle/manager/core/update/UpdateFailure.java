@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.update;
 
 import dev.waggle.manager.core.history.TaskErrors;
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -33,7 +34,9 @@ public final class UpdateFailure {
 
   private static String reason(ClusterState state, Task failed) {
     if (failed.state() == TaskState.COMPLETE) {
-      return "it exited with 0, but its restart condition is any";
+      return RestartRule.hasCompletedAsIntended(state, failed)
+          ? "it exited with 0 in place of a task that was running"
+          : "it exited with 0, but its restart condition is any";
     }
     String err = CheckOutput.without(failed.status().err().orElse(""));
     return TaskErrors.unquoted(

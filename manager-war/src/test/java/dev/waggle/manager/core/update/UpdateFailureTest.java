@@ -19,8 +19,11 @@ import dev.waggle.model.object.UpdateStatus;
 import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an update says, and keeps, when a task has failed it. */
 class UpdateFailureTest {
@@ -30,7 +33,7 @@ class UpdateFailureTest {
       " due to failure or early termination of task " + taskId("new1");
 
   private static ServiceFixture old() {
-    return service("web").replicas(2).image("app:1").registryAuth("expired");
+    return service("web").replicas(2).image("app:1").registryAuth("older");
   }
 
   private static Draft after(String action, TaskState end, String err) {
@@ -117,5 +120,16 @@ class UpdateFailureTest {
               assertThat(spec.registryAuth()).contains("fresh");
             });
     assertThat(find(draft.state(), "old2").desiredState()).isEqualTo(TaskState.RUNNING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"manifest unknown, fresh", "unauthorized: authentication required, older"})
+  void a_rollback_does_not_keep_credentials_that_the_registry_has_refused(String why, String kept) {
+    Draft draft =
+        after("rollback", TaskState.REJECTED, "No such image: app:2: the pull failed: " + why);
+
+    assertThat(created(draft, "web"))
+        .extracting(task -> draft.state().specOf(task).orElseThrow().registryAuth())
+        .containsExactly(Optional.of(kept));
   }
 }
