@@ -73,8 +73,8 @@ class ArchiveIT {
     user.run("cd; echo correct horse >waggle-backup.passphrase");
     user.run(run);
     user.run(
-        "cd ~/kept; mv swarm-* swarm-20200101T000000Z.bak; cp swarm-* swarm-20210101T000000Z.bak");
-    assertThat(user.run(run)).contains("Deleted kept/swarm-20200101T000000Z.bak");
+        "cd ~/kept; f=$(ls); cp $f ${f%-*}-20210101T000000Z.bak; mv $f ${f%-*}-20200101T000000Z.bak");
+    assertThat(user.run(run)).containsPattern("Deleted kept/swarm-\\w{12}-20200101T000000Z.bak");
     String kept = user.run("ls -A ~/kept");
     assertThat(kept).hasLineCount(2);
 

@@ -59,7 +59,10 @@ public final class BackupCommand {
           boolean byUnlockKey = given.containsKey("unlock-key");
           Optional<Integer> keep = option.apply("keep").map(Integer::valueOf);
           if (keep.isPresent()) {
-            command.backup(new Series(Path.of(target), keep.get()), Instant.now(), byUnlockKey);
+            command.backup(
+                new Series(Path.of(target), command.node.shortSwarmId(), keep.get()),
+                Instant.now(),
+                byUnlockKey);
           } else {
             command.backup(Path.of(target), byUnlockKey);
           }

@@ -1,6 +1,7 @@
 package dev.waggle.up.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
@@ -27,6 +28,7 @@ final class NodeSocket {
   /** Longer than the node waits for a restore. */
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
+  private static final int SHORT_ID = 12;
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final int LONGEST_LINE = 8192;
@@ -35,13 +37,32 @@ final class NodeSocket {
 
   private record Message(String message) {}
 
+  private record Swarm(String id) {}
+
+  private interface Call {
+    HttpAnswer send(LocalHttp http) throws IOException;
+  }
+
   NodeSocket(Path socket) {
     this.socket = socket;
   }
 
+  /** The swarm's id, as short as Docker prints ids. */
+  String shortSwarmId() throws Failure {
+    byte[] swarm = bodyOf(http -> http.get("/swarm", LIMIT));
+    return EngineJson.api()
+        .fromJson(new String(swarm, UTF_8), Swarm.class)
+        .id()
+        .substring(0, SHORT_ID);
+  }
+
   byte[] post(String path, Object body) throws Failure {
+    return bodyOf(http -> http.post(path, EngineJson.api().toJson(body), LIMIT));
+  }
+
+  private byte[] bodyOf(Call call) throws Failure {
     try {
-      HttpAnswer answer = new LocalHttp(socket).post(path, EngineJson.api().toJson(body), LIMIT);
+      HttpAnswer answer = call.send(new LocalHttp(socket));
       if (!answer.isSuccess()) {
         throw refusal(answer.status(), answer.body());
       }

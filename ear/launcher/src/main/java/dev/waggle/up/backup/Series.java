@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 /**
  * A directory of backups whose names sort by their time.
  *
+ * @param swarm the start of its id. The backups of a lost swarm must outlast those of a new one
  * @param keep how many stay, the newest one included
  */
-record Series(Path directory, int keep) {
+record Series(Path directory, String swarm, int keep) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-  private static final Pattern NAME = Pattern.compile("swarm-\\d{8}T\\d{6}Z\\.bak");
 
   /** Creates the directory, but not its parent: that may be on a disk that is not mounted. */
   Path next(Instant now) throws Failure {
@@ -38,7 +38,7 @@ record Series(Path directory, int keep) {
     } catch (IOException e) {
       throw Failure.of("cannot create " + directory, e);
     }
-    return directory.resolve("swarm-" + TIME.format(now) + ".bak");
+    return directory.resolve("swarm-" + swarm + "-" + TIME.format(now) + ".bak");
   }
 
   /**
@@ -46,8 +46,9 @@ record Series(Path directory, int keep) {
    * place. Later names stay, so that two runs at once do not delete each other's file.
    */
   List<Path> surplus(Path written, Predicate<Path> intact) throws Failure {
+    Pattern own = Pattern.compile("swarm-" + Pattern.quote(swarm) + "-\\d{8}T\\d{6}Z\\.bak");
     try (Stream<Path> all = Files.list(directory)) {
-      return all.filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
+      return all.filter(file -> own.matcher(String.valueOf(file.getFileName())).matches())
           .filter(file -> file.compareTo(written) < 0)
           .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
           .filter(intact)

@@ -116,7 +116,7 @@ class BackupCommandTest {
   }
 
   private static String ofDay(int day) {
-    return "swarm-197001%02dT000000Z.bak".formatted(day);
+    return "swarm-new-197001%02dT000000Z.bak".formatted(day);
   }
 
   @Test
@@ -124,13 +124,13 @@ class BackupCommandTest {
     Path kept = dir.resolve("kept");
     byte[] whole = backup(100);
     for (int day = 1; day <= 3; day++) {
-      takes(new Series(kept, 2), day, "200 OK", whole);
+      takes(new Series(kept, "new", 2), day, "200 OK", whole);
     }
     assertThat(kept.toFile().list()).containsExactlyInAnyOrder(ofDay(2), ofDay(3));
     assertThat(Files.getPosixFilePermissions(kept))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
 
-    Series one = new Series(kept, 1);
+    Series one = new Series(kept, "new", 1);
     assertThatThrownBy(() -> takes(one, 4, "200 OK", Arrays.copyOf(whole, 120)))
         .hasMessageContaining("incomplete");
     assertThatThrownBy(() -> takes(one, 5, "503 No", "{\"message\":\"no\"}".getBytes(UTF_8)))
@@ -140,24 +140,25 @@ class BackupCommandTest {
 
   @Test
   void a_series_neither_counts_nor_deletes_damaged_later_or_other_files() throws Exception {
+    String lost = ofDay(1).replace("new", "lost");
     Path kept = Files.createDirectory(dir.resolve("kept"));
     byte[] whole = backup(100);
-    for (String name : List.of(ofDay(1), ofDay(2), ofDay(9), "before-upgrade.bak")) {
+    for (String name : List.of(ofDay(1), ofDay(2), ofDay(9), lost, "before-upgrade.bak")) {
       Files.write(kept.resolve(name), whole);
     }
     Files.write(kept.resolve(ofDay(3)), Arrays.copyOf(whole, 120));
     Files.createSymbolicLink(kept.resolve(ofDay(4)), kept.resolve(ofDay(1)));
 
-    takes(new Series(kept, 2), 5, "200 OK", whole);
+    takes(new Series(kept, "new", 2), 5, "200 OK", whole);
 
     assertThat(kept.toFile().list())
         .containsExactlyInAnyOrder(
-            ofDay(2), ofDay(3), ofDay(4), ofDay(5), ofDay(9), "before-upgrade.bak");
+            ofDay(2), ofDay(3), ofDay(4), ofDay(5), ofDay(9), lost, "before-upgrade.bak");
   }
 
   @Test
   void a_series_is_not_begun_on_a_disk_that_is_not_mounted() {
-    assertThatThrownBy(() -> new Series(dir.resolve("mnt/backups"), 2).next(Instant.EPOCH))
+    assertThatThrownBy(() -> new Series(dir.resolve("mnt/backups"), "new", 2).next(Instant.EPOCH))
         .hasMessageContaining("no such file or directory");
   }
 
