@@ -61,7 +61,7 @@ public record SharedSocket(Path data, Path engine) {
   }
 
   /** The name of the engine's socket, if this path of the host is its directory. */
-  Optional<String> nameIn(String source) {
+  public Optional<String> nameIn(String source) {
     Path socket = isOffered(source) ? real(engine) : Path.of("/");
     return Optional.ofNullable(socket.getParent())
         .filter(parent -> isSame(source, parent))

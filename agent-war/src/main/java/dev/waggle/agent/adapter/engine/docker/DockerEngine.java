@@ -240,9 +240,14 @@ public final class DockerEngine
     if (view.phase() == Phase.CREATED && refused.text().contains("marked for removal")) {
       throw EngineFailure.unclear(refused.text(), refused); // it is being pruned
     }
-    files.discard(
-        TaskRef.of(task), view.id(), new ContainerSpecTranslator(task).filePlaces().size());
+    discardFiles(TaskRef.of(task), view);
     throw refused;
+  }
+
+  private void discardFiles(TaskRef task, ContainerView view) {
+    if (view.phase() == Phase.CREATED) {
+      questions.container(view.id()).ifPresent(shown -> files.discard(task, shown));
+    }
   }
 
   @Override
@@ -263,6 +268,7 @@ public final class DockerEngine
   public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
     Optional<ContainerView> found = inspect(task);
     if (found.isEmpty() || found.get().phase() != Phase.RUNNING) {
+      found.ifPresent(view -> discardFiles(task, view));
       return found;
     }
     asked(

@@ -131,9 +131,14 @@ final class SocketKeeper implements AutoCloseable {
   private boolean lacksSocket(JsonNode shown) {
     ContainerMounts mounts = mountsOf(shown);
     Instant started = Instant.parse(shown.path("State").path("StartedAt").asText(""));
+    boolean coversEngines =
+        shown
+            .path("Mounts")
+            .valueStream()
+            .anyMatch(mount -> socket.nameIn(mount.path("Source").asText("")).isPresent());
     boolean older =
-        List.of(socket.file(), socket.engine()).stream()
-            .anyMatch(file -> made(file).filter(started::isBefore).isPresent());
+        made(socket.file()).filter(started::isBefore).isPresent()
+            || coversEngines && made(socket.engine()).filter(started::isBefore).isPresent();
     return !mounts.pointsOf(STALE).isEmpty()
         || older && mounts.pointsOf(CURRENT).size() < placesOf(socket.file(), shown).size();
   }

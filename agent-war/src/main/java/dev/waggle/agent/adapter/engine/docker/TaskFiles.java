@@ -31,6 +31,8 @@ final class TaskFiles {
   /** Names the run that got the payloads. A symbolic link is written in one step. */
   private static final String RUN = "run";
 
+  private static final String UNSTARTED = " unstarted";
+
   private final MemoryFiles memory;
 
   TaskFiles(MemoryFiles memory) {
@@ -48,13 +50,18 @@ final class TaskFiles {
       return;
     }
     Optional<String> run = memory.directoryOf(task).flatMap(TaskFiles::runOf);
-    if (run.filter(it -> it.startsWith(container + " ")).isPresent()) {
+    if (run.filter(it -> it.startsWith(container + " ") && !it.endsWith(UNSTARTED)).isPresent()) {
       throw EngineFailure.unclear("container " + container + " was started meanwhile");
     }
     if (run.isPresent()) {
-      memory.remove(task); // those of a container that is gone
+      memory.remove(task); // those of a container that is gone, or of a start that was refused
     }
-    memory.write(task, files, confinement);
+    try {
+      memory.write(task, files, confinement);
+    } catch (EngineFailure e) {
+      discard(task, container, files.size());
+      throw e;
+    }
   }
 
   /**
@@ -93,9 +100,13 @@ final class TaskFiles {
     }
   }
 
-  /** The engine has refused to start the container, so the task has ended. */
-  void discard(TaskRef task, String container, int number) {
-    seal(task, number, container + " refused", true);
+  /** The container has not run, and will not: its start was refused, or its task has ended. */
+  void discard(TaskRef task, JsonNode container) {
+    discard(task, EngineAnswers.id(container), count(task, container));
+  }
+
+  private void discard(TaskRef task, String container, int number) {
+    seal(task, number, container + UNSTARTED, true);
   }
 
   synchronized void remove(TaskRef task) {

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
@@ -171,5 +172,22 @@ class MemoryFilesTest {
       Files.delete(planted);
       Files.move(elsewhere, planted);
     }
+  }
+
+  @Test
+  void a_container_that_never_ran_loses_its_payloads_and_gets_them_for_another_start()
+      throws IOException {
+    TaskFiles ofTasks = new TaskFiles(files);
+    Path source = ofTasks.reserve(TASK, 1).get(0);
+    ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), Confinement.NONE);
+
+    ofTasks.discard(
+        TASK,
+        new ObjectMapper()
+            .readTree("{\"Id\":\"c1\",\"Mounts\":[{\"Source\":\"" + source + "\"}]}"));
+    assertThat(source).isEmptyFile();
+
+    ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), Confinement.NONE);
+    assertThat(source).hasContent("one");
   }
 }

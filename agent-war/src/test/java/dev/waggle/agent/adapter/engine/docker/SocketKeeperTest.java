@@ -84,4 +84,11 @@ class SocketKeeperTest {
     Files.delete(socket.file());
     assertThat(isLost(EARLIER, 200, stale)).isFalse();
   }
+
+  @Test
+  void a_new_socket_of_the_engine_does_not_concern_a_container_without_its_directory()
+      throws IOException {
+    Files.createFile(socket.engine());
+    assertThat(isLost(LATER, 200, "")).isFalse();
+  }
 }

@@ -50,7 +50,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     List<Bind> mounts = mountsOf(host);
     object(container.get("Volumes")).keySet().forEach(target -> mounts.add(new Bind("", target)));
     // Some tools recreate a container from what the engine tells of the old one.
-    askAgain(links(text(container, "Labels", SharedSocket.LABEL), mounts), socket, mounts);
+    askAgain(links(text(container, "Labels", SharedSocket.LABEL), socket, mounts), socket, mounts);
     donors.values().forEach(donor -> inherit(donor, socket, mounts));
 
     // After a reboot the engine starts such a container before the node has a new socket.
@@ -88,23 +88,23 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
   /** The engine hands on a container's mounts, but not its links. */
   private static void inherit(@Nullable Object donor, SharedSocket socket, List<Bind> mounts) {
     List<Bind> inherited = new ArrayList<>();
-    boolean ours = false;
     for (Object mount : list(JsonTree.at(donor, "Mounts"))) {
-      inherited.add(Bind.of("", text(mount, "Destination"), text(mount, "Propagation")));
-      ours |= SharedSocket.isSame(text(mount, "Source"), socket.directory());
+      Bind bind =
+          Bind.of(text(mount, "Source"), text(mount, "Destination"), text(mount, "Propagation"));
+      inherited.add(bind);
+      mounts.add(new Bind("", bind.target(), bind.shared()));
     }
-    mounts.addAll(inherited);
-    if (ours) {
-      String label = text(donor, "Config", "Labels", SharedSocket.LABEL);
-      askAgain(links(label.isEmpty() ? USUAL_LINK : label, inherited), socket, mounts);
-    }
+    String label = text(donor, "Config", "Labels", SharedSocket.LABEL);
+    askAgain(links(label.isEmpty() ? USUAL_LINK : label, socket, inherited), socket, mounts);
   }
 
-  /** The label alone says nothing: {@code docker commit} copies it into an image. */
-  private static List<String> links(String label, List<Bind> mounts) {
-    return !label.isEmpty() && mounts.stream().anyMatch(mount -> mount.isAt(SharedSocket.INSIDE))
-        ? List.of(label.split(","))
-        : List.of();
+  /** The label counts only beside the socket's directory: an image can bring labels and volumes. */
+  private static List<String> links(String label, SharedSocket socket, List<Bind> mounts) {
+    boolean hasSocket =
+        mounts.stream()
+            .filter(mount -> mount.isAt(SharedSocket.INSIDE))
+            .anyMatch(mount -> SharedSocket.isSame(mount.source(), socket.directory()));
+    return hasSocket && !label.isEmpty() ? List.of(label.split(",")) : List.of();
   }
 
   private static void askAgain(List<String> links, SharedSocket socket, List<Bind> mounts) {

@@ -174,4 +174,13 @@ class ContainerRequestTest {
     assertThat(of("[]")).isEmpty();
     assertThat(of("")).isEmpty();
   }
+
+  /** As a tool recreates a container: with the labels and volumes of its image. */
+  @Test
+  void an_image_cannot_ask_for_the_socket_by_a_label_and_a_volume() {
+    String config = "\"Labels\":{\"dev.waggle.socket\":\"/run/waggle/s\"}";
+
+    assertThat(of("{" + config + ",\"Volumes\":{\"/run/waggle\":{}}}")).isEmpty();
+    assertThat(of("{" + config + ",\"HostConfig\":{\"Binds\":[\"v:/run/waggle\"]}}")).isEmpty();
+  }
 }
