@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.host;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The first process of a container, as this machine's {@code /proc/PID/status} tells of it. */
-final class FirstProcess {
+public final class FirstProcess {
   private static final long TERM = 1L << 14;
 
   /** It has a number here, and number 1 in its container: any other process is not meant. */
@@ -22,7 +22,7 @@ final class FirstProcess {
    * Whether a container's first process does not hear {@code SIGTERM}: unlike others it is not
    * ended by a signal that it does not handle. False if that is not known.
    */
-  static boolean isDeaf(long pid) {
+  public static boolean isDeaf(long pid) {
     try {
       Path status = Path.of("/proc", Long.toString(pid), "status");
       return isDeaf(Files.readString(status, StandardCharsets.ISO_8859_1));

@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
