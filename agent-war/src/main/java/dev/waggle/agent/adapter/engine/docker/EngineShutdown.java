@@ -19,8 +19,11 @@ import java.util.stream.Stream;
  * the running engine started.
  */
 final class EngineShutdown {
-  /** A clean exit, SIGKILL, SIGTERM, and what the engine writes after a power cut. */
-  private static final Set<Integer> EXIT_CODES = Set.of(0, 137, 143, 255);
+  /** What an engine writes if it has not seen the exit. */
+  private static final int UNKNOWN = 255;
+
+  /** Also a clean exit, SIGKILL and SIGTERM. */
+  private static final Set<Integer> EXIT_CODES = Set.of(UNKNOWN, 0, 137, 143);
 
   private final EngineClients clients;
   private final Duration timeout;
@@ -36,14 +39,18 @@ final class EngineShutdown {
    * @param container the inspect response of one that has exited
    */
   boolean hasStopped(JsonNode container) {
-    Optional<Instant> finished = ContainerStates.time(container.at("/State/FinishedAt"));
-    if (finished.isEmpty() || !EXIT_CODES.contains(container.at("/State/ExitCode").asInt())) {
+    int exitCode = container.at("/State/ExitCode").asInt();
+    // After a power cut the next engine notes the exit, and may do so after its start.
+    Optional<Instant> ran =
+        ContainerStates.time(
+            container.at(exitCode == UNKNOWN ? "/State/StartedAt" : "/State/FinishedAt"));
+    if (ran.isEmpty() || !EXIT_CODES.contains(exitCode)) {
       return false;
     }
     // An engine that shuts down still answers on old connections, but takes no new one.
     try (DockerHttpClient fresh = clients.connection(Optional.of(timeout))) {
       EngineQuestions questions = new EngineQuestions(fresh);
-      return startOfEngine(questions).filter(finished.get()::isBefore).isPresent()
+      return startOfEngine(questions).filter(ran.get()::isBefore).isPresent()
           && !questions.info().path("LiveRestoreEnabled").asBoolean();
     } catch (IOException e) {
       throw EngineAnswers.failure("", new UncheckedIOException(e));

@@ -37,7 +37,8 @@ class ExitReasonsTest {
         200,
         """
         {"Id":"c1","Config":{"Healthcheck":{"Retries":2}},"HostConfig":{"Memory":%d},
-         "State":{"Status":"exited","ExitCode":%d,"FinishedAt":"2024-05-01T12:00:00.5Z"%s}}\
+         "State":{"Status":"exited","ExitCode":%d,"StartedAt":"2024-05-01T11:00:00Z",
+         "FinishedAt":"2024-05-01T12:00:00.5Z"%s}}\
         """
             .formatted(memory, exitCode, moreState));
     LocalTask task = TestTasks.local(1, TaskState.RUNNING, TaskState.RUNNING);
@@ -90,6 +91,8 @@ class ExitReasonsTest {
   @CsvSource({
     "0,   2024-05-01T14:00:01+02:00, false, failed the engine or its machine was shut down",
     "143, 2024-05-01T12:00:01Z, false, failed task: non-zero exit (143): the engine or its machine was shut down",
+    "255, 2024-05-01T11:59:59Z, false, failed task: non-zero exit (255): the engine or its machine was shut down",
+    "255, 2024-05-01T10:59:59Z, false, failed task: non-zero exit (255)",
     "3,   2024-05-01T12:00:01Z, false, failed task: non-zero exit (3)",
     "0,   2024-05-01T14:00:00+02:00, false, complete",
     "0,   2024-05-01T12:00:01Z, true,  complete",
