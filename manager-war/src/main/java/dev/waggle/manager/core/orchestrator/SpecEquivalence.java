@@ -6,6 +6,7 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.EndpointSpec;
 import dev.waggle.model.spec.FileTarget;
+import dev.waggle.model.spec.Mount;
 import dev.waggle.model.spec.Placement;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.Privileges;
@@ -64,10 +65,20 @@ public final class SpecEquivalence {
   private static ContainerSpec canonical(ContainerSpec container) {
     return container
         .withEnv(sorted(container.env(), comparing(SpecEquivalence::variable)))
-        .withMounts(sorted(container.mounts(), comparing(mount -> mount.target().orElse(""))))
+        .withMounts(
+            sorted(
+                container
+                    .mounts()
+                    .map(all -> all.stream().map(SpecEquivalence::canonical).toList()),
+                comparing(mount -> mount.target().orElse(""))))
         .withSecrets(sorted(container.secrets(), comparing(secret -> name(secret.file()))))
         .withConfigs(sorted(container.configs(), comparing(config -> name(config.file()))))
         .withPrivileges(Optional.of(canonical(container.privileges().orElse(NO_PRIVILEGES))));
+  }
+
+  /** Docker's swarm drops both: the consistency means nothing on Linux. */
+  private static Mount canonical(Mount mount) {
+    return mount.withConsistency(Optional.empty()).withExtra(Extra.NONE);
   }
 
   /** A newer docker command sends {@code NoNewPrivileges: false} where an older one is silent. */

@@ -112,6 +112,15 @@ class TaskDirtTest {
     assertThat(replaces("", "'Privileges':{'NoNewPrivileges':false}")).isFalse();
   }
 
+  /** Portainer's editor sends its own fields with each mount. */
+  @Test
+  void what_a_mount_says_without_effect_replaces_nothing() {
+    String plain = "'Mounts':[{'Target':'/a'}]";
+    assertThat(replaces(plain, "'Mounts':[{'Target':'/a','Id':'a','Consistency':'default'}]"))
+        .isFalse();
+    assertThat(replaces(plain, "'Mounts':[{'Target':'/a','ReadOnly':true}]")).isTrue();
+  }
+
   @Test
   void other_values_than_the_defaults_replace() {
     assertThat(replaces("", "'StopGracePeriod':1")).isTrue();
