@@ -3,7 +3,7 @@ package dev.waggle.testing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -40,8 +40,11 @@ public final class FreePorts {
 
   private static boolean allFree(int first, int count) {
     for (int port = first; port < first + count; port++) {
-      try {
-        new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+      // A process that is being spawned holds all open sockets for a moment. One that does not
+      // listen keeps nobody from binding its port.
+      try (Socket probe = new Socket()) {
+        probe.setReuseAddress(true);
+        probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       } catch (IOException e) {
         return false;
       }
