@@ -1,0 +1,109 @@
+package dev.waggle.node;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a full disk (ENOSPC, also for inodes, and EDQUOT) from a failing one. Java has no error
+ * numbers, only the C library's message in the language of the process.
+ */
+public final class DiskSpace {
+  private static final String NO_SPACE = "no space left on device";
+
+  /** No device fails with EDQUOT on request, so these are parts of its translations. */
+  private static final List<String> QUOTA =
+      List.of(
+          "quota",
+          "cuota",
+          "cota d",
+          "kvot",
+          "kvót",
+          "kvóc",
+          "kotası",
+          "kiintiö",
+          "квот",
+          "配额",
+          "配額",
+          "使用量制限",
+          "할당량",
+          "limit dyskowy",
+          "hạn ngạch");
+
+  private static volatile Optional<String> translated = Optional.empty();
+
+  private DiskSpace() {}
+
+  /** Whether this failure, or an I/O error among its causes, is for lack of space. */
+  public static boolean isFull(Throwable failure) {
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable e = failure; e != null && seen.add(e); e = e.getCause()) {
+      if (e instanceof IOException io && saysFull(reason(io))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The bytes that this user may still write there; empty if the system does not say. */
+  public static OptionalLong free(Path path) {
+    // Unlike a FileStore, this reads no table of mounts. It gives 0 for an error.
+    return path.toFile().getTotalSpace() == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(path.toFile().getUsableSpace());
+  }
+
+  /** Without the file's name, which may contain any word. */
+  private static @Nullable String reason(IOException e) {
+    if (e instanceof FileSystemException named) {
+      return named.getReason();
+    }
+    String message = e.getMessage();
+    return message != null && message.startsWith("/") && message.endsWith(")")
+        ? message.substring(Math.max(0, message.indexOf(" (")))
+        : message;
+  }
+
+  private static boolean saysFull(@Nullable String reason) {
+    if (reason == null) {
+      return false;
+    }
+    String said = reason.toLowerCase(Locale.ROOT);
+    return said.contains(NO_SPACE)
+        || QUOTA.stream().anyMatch(said::contains)
+        || noSpaceHere().filter(said::contains).isPresent();
+  }
+
+  /** Each write to /dev/full fails with ENOSPC, which shows that message in this language. */
+  private static Optional<String> noSpaceHere() {
+    if (translated.isEmpty()) {
+      try (OutputStream full =
+          Files.newOutputStream(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
+        translated = failureOf(full);
+      } catch (IOException e) {
+        return Optional.empty(); // no such device
+      }
+    }
+    return translated;
+  }
+
+  private static Optional<String> failureOf(OutputStream full) {
+    try {
+      full.write(0);
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.ofNullable(e.getMessage()).map(text -> text.toLowerCase(Locale.ROOT));
+    }
+  }
+}
