@@ -26,6 +26,12 @@ public final class SimulatedDisk implements LogFiles {
   private UnaryOperator<byte[]> tear = written -> new byte[0];
   private boolean killed;
   private boolean forcesAtStart = true;
+  private long forces;
+
+  /** How many writes have waited for an fsync. */
+  public long forces() {
+    return forces;
+  }
 
   /** Every write fails from now on. */
   public void fill() {
@@ -147,6 +153,7 @@ public final class SimulatedDisk implements LogFiles {
   }
 
   private void force() throws IOException {
+    forces++;
     if (forceFails) {
       throw new IOException("Input/output error");
     }
