@@ -12,7 +12,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Fires "over" when a manager does not know the session. */
+/** Fires "over" when a manager does not know the session, and "view-only" when it may no longer write. */
 export const sessionEvents = new EventTarget();
 
 export const storedKey = () => localStorage.getItem(KEY);
@@ -51,6 +51,9 @@ export async function open(method, path, body, { signal, headers } = {}) {
       ...headers,
     },
   }).catch((error) => Promise.reject(asRefusal(error)));
+  if (response.headers.has("X-Waggle-View-Only") && key === storedKey()) {
+    sessionEvents.dispatchEvent(new Event("view-only"));
+  }
   if (response.ok) return response;
   // A refused link says nothing about the session, nor does an answer to an earlier key.
   const signsIn = method === "POST" && path.endsWith("/console/session");

@@ -6,13 +6,17 @@ const PATH = "/waggle/v1/console/session";
 const ROLES = ["viewer", "operator", "administrator"];
 
 /** @typedef {"viewer" | "operator" | "administrator"} Role */
-/** @typedef {{ID: string, Name: string, Role: Role, ExpiresAt: string, Local: boolean, Hostname: string}} Session */
+/** @typedef {{ID: string, Name: string, Role: Role, ExpiresAt: string, Local: boolean, Hostname: string, lowered?: boolean}} Session */
 
 /** @type {Session | undefined} It outlasts its end, so that the page stays as it was. */
 let current;
 
 /** Whether a link is needed, why the last one was refused, and a link that is still good. */
 export const signIn = { needed: false, refusal: "", unused: "" };
+
+/** Other users of this machine can take such a port, so each link has an origin of its own. */
+export const onLoopback =
+  location.protocol === "http:" && /(^|\.)localhost$|^127\.0\.0\.1$/.test(location.hostname);
 
 export const session = () => current;
 
@@ -40,6 +44,7 @@ export async function openLink(link) {
     const { Key, ...begun } = await request("POST", PATH, {
       Code,
       Secure: location.protocol === "https:",
+      Loopback: onLoopback,
     });
     storeKey(Key);
     begin(begun);
@@ -73,5 +78,10 @@ export async function signOut() {
 }
 
 sessionEvents.addEventListener("over", sessionIsOver);
+sessionEvents.addEventListener("view-only", () => {
+  if (!current || current.Role === "viewer") return;
+  current = { ...current, Role: "viewer", lowered: true };
+  redraw();
+});
 // Another tab has signed in or out.
 addEventListener("storage", (event) => event.key === "waggle.key" && resume());

@@ -6,6 +6,7 @@ import { icon } from "../parts/icons.js";
 import { text } from "../parts/text.js";
 import { clockTime, dateTime } from "../parts/time.js";
 import { hrefWith, route } from "../router.js";
+import { onLoopback } from "../session.js";
 import { notKnown } from "./clock.js";
 import { askForLink } from "./sign-in.js";
 
@@ -59,11 +60,24 @@ function expiry({ ExpiresAt }) {
     "warn",
     "clock",
     title,
-    "Nothing that you typed is lost.",
+    onLoopback ? "A new link opens a new page." : "Nothing that you typed is lost.",
+    button("Use a new link", askForLink),
+  );
+}
+
+/** @param {import("../session.js").Session} who */
+function viewOnly({ lowered }) {
+  if (!lowered) return nothing;
+  return band(
+    "view-only",
+    "warn",
+    "key-round",
+    "This session is view-only now.",
+    "Its manager has restarted or is another one, and other users could take the port meanwhile.",
     button("Use a new link", askForLink),
   );
 }
 
 /** @param {import("../session.js").Session} who */
 export const bands = (who) =>
-  html`${trouble()}${past()}${route().query.at ? notKnown() : nothing}${expiry(who)}`;
+  html`${trouble()}${past()}${route().query.at ? notKnown() : nothing}${viewOnly(who)}${expiry(who)}`;

@@ -5,7 +5,7 @@ import { command } from "../parts/command.js";
 import { button } from "../parts/controls.js";
 import { field, valuesOf } from "../parts/form.js";
 import { redraw } from "../redraw.js";
-import { openLink, resume, session, signIn } from "../session.js";
+import { onLoopback, openLink, resume, session, signIn } from "../session.js";
 
 /** Whether the person opened the box before the session expired. */
 let early = false;
@@ -35,6 +35,13 @@ export function signInBox() {
   }
   const over = session() && signIn.needed && !signIn.refusal;
   const refusal = signIn.refusal ? { field: "Link", message: signIn.refusal } : undefined;
+  // A pasted link would open in this origin, where another user's code may have stayed.
+  const pastes = !onLoopback || signIn.unused;
+  const linkField = html`<div aria-live="polite">
+      ${field({ name: "Link", label: "Link", value: signIn.unused, mono: true }, refusal)}
+    </div>
+    <button class="button primary">Sign in</button>`;
+  const reason = refusal ? html`<p class="field-error">${refusal.message}</p>` : nothing;
   return html`<dialog
     id="sign-in"
     class=${session() ? "" : "alone"}
@@ -46,15 +53,13 @@ export function signInBox() {
       <div>
         <h1 id="sign-in-title">${over ? "Your session is over" : "Sign in to Waggle"}</h1>
         <p class="muted">
-          Run this on a manager. Then open the link that it prints, or paste it here.
+          Run this on a manager. Then open the link that it
+          prints${pastes ? ", or paste it here" : ""}.
         </p>
       </div>
       ${command("waggle console")}
       <p class="muted">In a clone of the repository, the command is bin/waggle.</p>
-      <div aria-live="polite">
-        ${field({ name: "Link", label: "Link", value: signIn.unused, mono: true }, refusal)}
-      </div>
-      <button class="button primary">Sign in</button>
+      ${pastes ? linkField : html`<div aria-live="polite">${reason}</div>`}
       ${storedKey() && (early || signIn.refusal) ? button("Keep this session", keepSession) : nothing}
     </form>
   </dialog>`;

@@ -10,7 +10,7 @@ import { table } from "../parts/table.js";
 import { capital, text, titled } from "../parts/text.js";
 import { ago, clockTime, dateTime, duration } from "../parts/time.js";
 import { toast } from "../parts/toast.js";
-import { session } from "../session.js";
+import { onLoopback, session } from "../session.js";
 
 /**
  * @typedef {import("../session.js").Session & {CreatedAt: string, CreatedBy: string, Opened: boolean}} Session
@@ -82,7 +82,7 @@ export function invite() {
       },
     ],
     submit: async (values) => {
-      const { Code, Name, OpenBy, Warning } = await request(
+      const { Code, Link, Name, OpenBy, Warning } = await request(
         "POST",
         "/waggle/v1/console/links",
         values,
@@ -92,7 +92,7 @@ export function invite() {
             It opens once, until ${clockTime(OpenBy)}. Its session does not outlast yours.
             ${text(Warning)}
           </p>
-          ${command(`${location.origin}/ui/#${Code}`)}`;
+          ${command(onLoopback ? Link : `${location.origin}/ui/#${Code}`)}`;
       openDialog({ title: `Link for ${Name}`, draw });
     },
   });

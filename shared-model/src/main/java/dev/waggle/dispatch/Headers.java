@@ -52,6 +52,9 @@ public final class Headers {
 
   // On answers.
 
+  /** Tells the console's page that its session has lost the right to write. */
+  public static final String VIEW_ONLY = "X-Waggle-View-Only";
+
   /** To the gate, below a context root: the manager has answered, and not the server. */
   public static final String SERVED = "X-Waggle-Served";
 

@@ -43,7 +43,7 @@ abstract class AccessScenes {
 
   @Test
   @Order(2)
-  void a_manager_listens_only_while_there_is_a_link_or_a_session_and_only_on_loopback()
+  void the_loopback_port_is_free_without_a_session_and_who_takes_it_is_in_no_later_one()
       throws IOException {
     long pid = shop.swarm.process(1).pid();
     int port = URI.create(shop.firstLink).getPort();
@@ -51,8 +51,21 @@ abstract class AccessScenes {
     shop.swarm.send("DELETE", "/waggle/v1/console/sessions", "");
     Browser.soon("the listener to close").until(() -> !ListeningPorts.of(pid).containsKey(port));
 
-    assertThat(URI.create(shop.swarm.link(1, "ben", "viewer"))).hasPort(port);
-    assertThat(ListeningPorts.of(pid).get(port)).as("127.0.0.1").endsWith("0100007F");
+    String earlier = shop.firstLink.replaceFirst("#.*", "");
+    Squatter squatter = new Squatter(port);
+    try (squatter) {
+      browser.open(earlier);
+      browser.shows("#installed");
+    }
+
+    shop.signIn("ben", "administrator");
+    assertThat(URI.create(browser.address())).hasPort(port);
+    assertThat(browser.run("return navigator.serviceWorker.controller")).isNull();
+    assertThat(ListeningPorts.of(pid).get(port))
+        .as("127.0.0.1 or ::1")
+        .matches(".*0100007F|0{24}01000000");
+    browser.open(earlier);
+    browser.shows("#squatter");
   }
 
   @Test
@@ -124,13 +137,15 @@ abstract class AccessScenes {
     assertThat(browser.text("table[aria-label=Services]")).contains("web");
     browser.assertAccessible("session-over");
 
-    browser.fill("Link", shop.swarm.link(1, "anna", "administrator"));
-    browser.click("Sign in");
-    browser.shows("#who", "anna");
+    assertThat(browser.count("input[name=Link]"))
+        .as("a field for a link of another origin")
+        .isZero();
+
+    shop.signIn("anna", "administrator");
     browser.shows("#connection", "Live");
   }
 
-  /** A program that has opened a link. */
+  /** A program that has opened a link. Java does not resolve the names below localhost. */
   private static final class Curl {
     private final HttpClient client =
         HttpClient.newBuilder()
@@ -141,7 +156,7 @@ abstract class AccessScenes {
     private String key = "none";
 
     Curl(String link) throws Exception {
-      this.link = URI.create(link);
+      this.link = URI.create(link.replaceFirst("\\w+\\.localhost", "127.0.0.1"));
       HttpResponse<String> opened =
           send(
               "POST",

@@ -76,5 +76,8 @@ abstract class OutageScenes {
     shop.create("after", "after:1", 0, "exec sleep 1", "", "");
     browser.shows("table[aria-label=Services]", "after");
     browser.shows("#who", "anna");
+    browser.shows("#band-view-only", "Use a new link");
+    browser.lacks("button[aria-label='Scale web']");
+    browser.assertAccessible("view-only");
   }
 }

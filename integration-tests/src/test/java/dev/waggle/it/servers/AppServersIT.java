@@ -105,7 +105,7 @@ class AppServersIT {
         machine.run(
             "curl -s -X POST --unix-socket %s http://x/waggle/v1/console/links | grep -o 'http[^\"]*'"
                 .formatted(machine.socket()));
-    assertThat(link).startsWith("http://127.0.0.1:2382/");
+    assertThat(link).contains(".localhost:2382/ui/#");
     assertThat(machine.get("http://127.0.0.1:2382/")).isEqualTo("302");
     assertThat(machine.get("http://127.0.0.1:2382/ui/")).startsWith("200 ").contains("<html");
   }

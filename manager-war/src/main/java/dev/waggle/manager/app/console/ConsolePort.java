@@ -139,6 +139,7 @@ public final class ConsolePort implements AutoCloseable {
 
   /** The port of last time comes first: a page that is open knows no other, nor does its key. */
   private InetSocketAddress openOnLoopback() {
+    sessions.pageKeys().portWasFree();
     int cluster = gate.get().clusterAddress().orElseThrow(ConsolePort::notReady).getPort();
     int first = Math.min(cluster + ABOVE_CLUSTER_PORT, HIGHEST_PORT - PORTS_TRIED + 1);
     List<String> words = List.of(KeptFile.read(kept).orElse("").strip().split(" "));

@@ -39,6 +39,7 @@ public final class KnownSessions implements People {
   private final String hostname;
   private final InstantSource clock;
   private final Map<ConsoleSessionId, Local> local = new ConcurrentHashMap<>();
+  private final PageKeys pageKeys = new PageKeys();
   private volatile Set<String> exposed = Set.of();
   private final AtomicLong refusals = new AtomicLong();
   private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
@@ -129,6 +130,15 @@ public final class KnownSessions implements People {
 
   Optional<ClusterState> state() {
     return state.get();
+  }
+
+  PageKeys pageKeys() {
+    return pageKeys;
+  }
+
+  @Override
+  public boolean onlyViews(String key) {
+    return pageKeys.isOutdated(key);
   }
 
   String hostname() {

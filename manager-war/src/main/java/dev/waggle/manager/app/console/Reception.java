@@ -128,17 +128,13 @@ public final class Reception implements ConsoleDesk {
   private LinkGrant grant(ConsoleSession link, String code, Optional<String> warning) {
     ConsolePort.Listening listening = parts.port().open();
     InetSocketAddress bound = listening.address();
-    String host =
-        bound.getAddress().isAnyLocalAddress()
-            ? parts.self().get().address()
-            : bound.getHostString();
-    String origin =
-        (listening.fingerprint().isPresent() ? "https://" : "http://")
-            + (host.contains(":") ? "[" + host + "]" : host)
-            + ":"
-            + bound.getPort();
+    // A browser keeps what another user served on the port. A new origin has none of that.
+    String site =
+        listening.fingerprint().isPresent()
+            ? "https://" + host(bound)
+            : "http://" + secrets.name() + ".localhost";
     return new LinkGrant(
-        origin + "/ui/#" + code,
+        site + ":" + bound.getPort() + "/ui/#" + code,
         code,
         link.name(),
         link.role(),
@@ -148,6 +144,14 @@ public final class Reception implements ConsoleDesk {
         sessions.hostname(),
         warning,
         listening.fingerprint());
+  }
+
+  private String host(InetSocketAddress bound) {
+    String host =
+        bound.getAddress().isAnyLocalAddress()
+            ? parts.self().get().address()
+            : bound.getHostString();
+    return host.contains(":") ? "[" + host + "]" : host;
   }
 
   @Override
@@ -161,7 +165,9 @@ public final class Reception implements ConsoleDesk {
             .findFirst()
             .orElseThrow(Reception::noLink);
     String cookie = secrets.half();
-    String key = secrets.half();
+    boolean secure = request.secure() || parts.port().open().fingerprint().isPresent();
+    String key =
+        request.loopback() && !secure ? sessions.pageKeys().tied(secrets.half()) : secrets.half();
     String proof = Secrets.proof(cookie, key);
     ConsoleSession session;
     if (sessions.isLocal(link.id())) {
@@ -174,7 +180,6 @@ public final class Reception implements ConsoleDesk {
                   link.id(), proof, sessions.person(link).actor().orElseThrow()));
       session = applied(link.id(), ConsoleSession::isOpened);
     }
-    boolean secure = request.secure() || parts.port().open().fingerprint().isPresent();
     return new Opened(
         summary(session).withKey(Optional.of(key)), setCookie(cookie, session, secure));
   }

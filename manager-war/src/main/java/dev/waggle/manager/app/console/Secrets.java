@@ -28,6 +28,11 @@ final class Secrets {
     return HexFormat.of().formatHex(bytes);
   }
 
+  /** A name that nobody can know beforehand: 62 bits. */
+  String name() {
+    return text(ID_LETTERS, 12);
+  }
+
   ConsoleSessionId id() {
     return new ConsoleSessionId(text(ID_LETTERS, Ids.LENGTH));
   }

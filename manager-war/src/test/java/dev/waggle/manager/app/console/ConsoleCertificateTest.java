@@ -84,7 +84,7 @@ class ConsoleCertificateTest {
             Clusters.clusterWith(ofFormat(2)), options(port), dir, TestNode.PATIENT)) {
       LinkGrant link = manager.link(ConsoleRole.VIEWER);
       assertThat(link.link()).startsWith("https://127.0.0.1:" + port + "/ui/#");
-      assertThat(manager.desk(ROOT).open(new SignIn(link.code(), false)).setCookie())
+      assertThat(manager.desk(ROOT).open(new SignIn(link.code(), false, false)).setCookie())
           .startsWith("__Host-");
       assertThatThrownBy(() -> status(port, first, "TLSv1.2")).isInstanceOf(IOException.class);
 

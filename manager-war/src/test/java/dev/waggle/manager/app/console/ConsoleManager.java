@@ -93,7 +93,11 @@ final class ConsoleManager implements AutoCloseable {
   }
 
   Browser signIn(ConsoleRole role) {
-    ConsoleDesk.Opened opened = desk(ROOT).open(new SignIn(link(role).code(), false));
+    return signIn(role, false);
+  }
+
+  Browser signIn(ConsoleRole role, boolean loopback) {
+    ConsoleDesk.Opened opened = desk(ROOT).open(new SignIn(link(role).code(), false, loopback));
     return new Browser(
         opened.session().id().value(),
         "Cookie: other=1; " + opened.setCookie().substring(0, opened.setCookie().indexOf(';')),

@@ -84,7 +84,7 @@ class ReceptionTest {
     assertThat(isBound(cluster + 5)).isFalse();
 
     assertThat(manager.link(ConsoleRole.VIEWER).link())
-        .matches("http://127.0.0.1:" + (cluster + 5) + "/ui/#[A-Z2-7]{4}(-[A-Z2-7]{4}){7}");
+        .matches("http://\\w+\\.localhost:" + (cluster + 5) + "/ui/#[A-Z2-7]{4}(-[A-Z2-7]{4}){7}");
     IntStream.range(0, 2 * ConsolePort.POLLS_TO_CLOSE).forEach(i -> manager.port.poll());
     assertThat(isBound(cluster + 5)).isTrue();
 
@@ -148,7 +148,7 @@ class ReceptionTest {
   @Test
   void a_link_opens_once_and_no_secret_leaves_this_manager() {
     LinkGrant link = manager.link(ConsoleRole.OPERATOR);
-    ConsoleDesk.Opened opened = manager.desk(ROOT).open(new SignIn(link.code(), true));
+    ConsoleDesk.Opened opened = manager.desk(ROOT).open(new SignIn(link.code(), true, false));
 
     assertThat(opened.setCookie())
         .matches(
@@ -157,7 +157,7 @@ class ReceptionTest {
                 + "=[0-9a-f]{64}; Max-Age=86401; Path=/; HttpOnly; SameSite=Strict; Secure");
     assertThat(opened.session().createdBy()).isEqualTo("uid 0 @ leader");
     for (String code : List.of(link.code(), "guess", "")) {
-      assertThatThrownBy(() -> manager.desk(ROOT).open(new SignIn(code, false)))
+      assertThatThrownBy(() -> manager.desk(ROOT).open(new SignIn(code, false, false)))
           .hasMessageContaining("has been used");
     }
     assertThat(manager.sent).as("guesses do not reach the leader").hasSize(2);
@@ -185,8 +185,9 @@ class ReceptionTest {
     assertThat(link.role()).isEqualTo(ConsoleRole.VIEWER);
     assertThat(link.expiresAt()).isEqualTo(manager.now.plus(Duration.ofHours(1)));
     assertThat(link.warning().orElseThrow()).contains("no leader answers");
-    assertThat(manager.desk(ROOT).open(new SignIn(link.code(), false)).session().local()).isTrue();
-    assertThatThrownBy(() -> manager.desk(ROOT).open(new SignIn(link.code(), false)))
+    assertThat(manager.desk(ROOT).open(new SignIn(link.code(), false, false)).session().local())
+        .isTrue();
+    assertThatThrownBy(() -> manager.desk(ROOT).open(new SignIn(link.code(), false, false)))
         .hasMessageContaining("has been used");
 
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.ADMINISTRATOR);
@@ -201,7 +202,7 @@ class ReceptionTest {
     manager.state =
         Clusters.clusterWith(ofFormat(2), Swarms.member("m2", Role.MANAGER, Swarms.OLDER));
     LinkGrant link = manager.link(ConsoleRole.ADMINISTRATOR);
-    manager.desk(ROOT).open(new SignIn(link.code(), false));
+    manager.desk(ROOT).open(new SignIn(link.code(), false, false));
     manager.desk(ROOT).endAll();
 
     assertThat(link.local()).isTrue();

@@ -24,6 +24,11 @@ public interface People {
         }
 
         @Override
+        public boolean onlyViews(String key) {
+          return false;
+        }
+
+        @Override
         public void refused(String what) {}
       };
 
@@ -32,6 +37,9 @@ public interface People {
 
   /** Whether the session is still valid, and has at least the role that the person is given. */
   boolean holds(Caller.Person person);
+
+  /** Whether another program may have got this key, because its page's port has been free. */
+  boolean onlyViews(String key);
 
   /** Notes that a request to the console got 401 or 403. */
   void refused(String what);

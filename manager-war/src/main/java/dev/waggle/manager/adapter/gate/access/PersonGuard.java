@@ -26,8 +26,18 @@ public final class PersonGuard {
       new Caller.Barred(
           503,
           "this manager has no contact to a leader, so every session is view-only: start the other managers, or use one of them");
+  private static final Caller PORT_WAS_FREE =
+      new Caller.Barred(
+          403,
+          "this session is view-only, because its manager has restarted or is another one, and plain HTTP cannot tell who had the port meanwhile: run \"waggle console\" for a new link");
 
   private PersonGuard() {}
+
+  /** Whether the request's key, which {@link #caller} takes out, is only good for viewing. */
+  public static boolean onlyViews(HttpRequest request, Trust trust) {
+    String key = request.headers().get(Headers.KEY);
+    return key != null && trust.people().onlyViews(key);
+  }
 
   /**
    * Who sends a request to the console's listener. Takes the session's secrets out of the request,
@@ -38,6 +48,7 @@ public final class PersonGuard {
   public static Caller caller(HttpRequest request, String address, Trust trust, boolean starting) {
     HttpHeaders headers = request.headers();
     Optional<Caller.Person> person = identify(headers, trust.people());
+    boolean onlyViews = onlyViews(request, trust);
     headers.remove(HttpHeaderNames.COOKIE);
     for (String name : List.copyOf(headers.names())) {
       if (name.toLowerCase(Locale.ROOT).startsWith("x-waggle-")
@@ -54,7 +65,11 @@ public final class PersonGuard {
     if (person.isEmpty()) {
       return new Caller.Visitor(address, starting ? STARTING : NO_SESSION);
     }
-    return trust.clients().isInformed() ? person.get() : cutOff(person.get(), request);
+    if (onlyViews) {
+      return asViewer(person.get(), request, PORT_WAS_FREE);
+    }
+    // The session may have been ended meanwhile. It still shows that there is no leader.
+    return trust.clients().isInformed() ? person.get() : asViewer(person.get(), request, CUT_OFF);
   }
 
   /** Any cookie of ours counts, since the managers behind one proxy each name their own. */
@@ -74,11 +89,11 @@ public final class PersonGuard {
         .findFirst();
   }
 
-  /** The session may have been ended meanwhile. It still shows that there is no leader. */
-  private static Caller cutOff(Caller.Person person, HttpRequest request) {
+  /** A request that only the lost role allows gets the reason, not the table's refusal. */
+  private static Caller asViewer(Caller.Person person, HttpRequest request, Caller why) {
     Caller.Person viewer = person.asViewer();
     return refusal(viewer, request).isPresent() && refusal(person, request).isEmpty()
-        ? CUT_OFF
+        ? why
         : viewer;
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate.listener;
 
+import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
 import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
@@ -50,6 +51,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   /** Whether the last request reads with that session, and so may be a stream. */
   private boolean reading;
 
+  private boolean onlyViews;
   private int pollsWithoutSession;
   private String lastRequest = "";
 
@@ -81,6 +83,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
 
   private Caller sender(HttpRequest request) {
     boolean starting = gate.backends().leaderChanges().isStartingWithin(gate.limits().startWait());
+    onlyViews = PersonGuard.onlyViews(request, gate.trust());
     Caller caller = PersonGuard.caller(request, peer, gate.trust(), starting);
     lastRequest = request.method().name() + " " + request.uri();
     lastRequest = lastRequest.substring(0, Math.min(lastRequest.length(), LOGGED_PATH));
@@ -137,6 +140,9 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     }
     if (part instanceof HttpResponse answer) {
       protect(answer.headers());
+      if (onlyViews) {
+        answer.headers().set(Headers.VIEW_ONLY, true);
+      }
       noteRefusal(answer.status().code());
     }
     context.write(part, promise);

@@ -10,8 +10,11 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,10 +23,12 @@ import javax.net.ssl.SSLEngine;
 
 /** The console's port: plain HTTP on loopback, or TLS 1.3. It asks nobody for a certificate. */
 public final class ConsoleListener {
-  private final Channel listening;
+  private static final String OPTION = "--console";
+
+  private final List<Channel> listening;
   private final Front front;
 
-  private ConsoleListener(Channel listening, Front front) {
+  private ConsoleListener(List<Channel> listening, Front front) {
     this.listening = listening;
     this.front = front;
   }
@@ -41,18 +46,32 @@ public final class ConsoleListener {
       EventLoopGroup accepting,
       EventLoopGroup io) {
     Front front = new Front(context.withOwnStrangers(), tls);
-    Channel listening = TcpPort.bind(listen, "--console", front, accepting, io);
-    listening.config().setAutoRead(true);
+    List<Channel> listening = new ArrayList<>();
+    listening.add(TcpPort.bind(listen, OPTION, front, accepting, io));
+    if (tls.isEmpty()) {
+      // Browsers look for a name below localhost there first, so nobody else may listen there.
+      try {
+        InetSocketAddress twin = new InetSocketAddress(NetUtil.LOCALHOST6, listen.getPort());
+        listening.add(TcpPort.bind(twin, OPTION, front, accepting, io));
+      } catch (GateException e) {
+        // Any other failure means that the machine has no IPv6.
+        if (TcpPort.isInUse(e)) {
+          listening.get(0).close().awaitUninterruptibly();
+          throw e;
+        }
+      }
+    }
+    listening.forEach(port -> port.config().setAutoRead(true));
     return new ConsoleListener(listening, front);
   }
 
   public InetSocketAddress address() {
-    return (InetSocketAddress) listening.localAddress();
+    return (InetSocketAddress) listening.get(0).localAddress();
   }
 
   /** Closes the port and all its connections; waits for that. */
   public void close() {
-    listening.close().awaitUninterruptibly();
+    listening.forEach(port -> port.close().awaitUninterruptibly());
     front.open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
   }
 

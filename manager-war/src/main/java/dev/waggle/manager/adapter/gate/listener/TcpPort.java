@@ -3,13 +3,17 @@ package dev.waggle.manager.adapter.gate.listener;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.socket.InternetProtocolFamily;
 import io.netty.channel.unix.Errors.NativeIoException;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** The binding of a TCP port that strangers may connect to. */
 final class TcpPort {
@@ -32,10 +36,15 @@ final class TcpPort {
       ChannelHandler front,
       EventLoopGroup accepting,
       EventLoopGroup io) {
+    // By name, since a server may have been told to prefer IPv4.
+    ChannelFactory<EpollServerSocketChannel> sockets =
+        listen.getAddress() instanceof Inet6Address only && only.isLoopbackAddress()
+            ? () -> new EpollServerSocketChannel(InternetProtocolFamily.IPv6)
+            : EpollServerSocketChannel::new;
     ChannelFuture binding =
         new ServerBootstrap()
             .group(accepting, io)
-            .channel(EpollServerSocketChannel.class)
+            .channelFactory(sockets)
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.SO_BACKLOG, 1024)
             .option(ChannelOption.AUTO_READ, false)
@@ -52,9 +61,17 @@ final class TcpPort {
     return binding.channel();
   }
 
+  static boolean isInUse(GateException failure) {
+    return number(failure.getCause()) == ADDRESS_IN_USE;
+  }
+
+  /** The system's words are in the machine's language, its numbers are not. */
+  private static int number(@Nullable Throwable cause) {
+    return cause instanceof NativeIoException told ? -told.expectedErr() : 0;
+  }
+
   private static String why(InetSocketAddress listen, String option, Throwable cause) {
-    // The system's words are in the machine's language, its numbers are not.
-    int error = cause instanceof NativeIoException told ? -told.expectedErr() : 0;
+    int error = number(cause);
     if (error == ADDRESS_IN_USE) {
       return "port "
           + listen.getPort()
