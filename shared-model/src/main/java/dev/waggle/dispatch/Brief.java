@@ -5,6 +5,7 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.CsiInfo;
 import dev.waggle.model.object.EngineDescription;
 import dev.waggle.model.object.NodeDescription;
@@ -14,6 +15,7 @@ import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.model.task.PayloadErrors;
 import dev.waggle.model.task.PortStatus;
 import dev.waggle.model.task.TaskStatus;
 import java.util.ArrayList;
@@ -23,11 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 
 /**
  * The size limits on what a node reports about itself and its tasks, because each manager keeps
- * that in memory for every task and node. Short values stay as they are, and truncating twice
- * changes nothing.
+ * that in memory for every task and node. People read it in terminals, so it also loses its control
+ * characters: a text gets spaces for them, and an entry of a list is left out. Short, plain values
+ * stay as they are, and a second call changes nothing.
  */
 public final class Brief {
   /** Characters of a text, such as an error of the engine. */
@@ -48,12 +52,22 @@ public final class Brief {
   private static final int GUESTS = 96_000;
 
   private static final int ADDRESSES = 16;
+
+  /** The one value that has lines. */
+  private static final Pattern PEM =
+      Pattern.compile(
+          "(?:-----BEGIN CERTIFICATE-----\\n[A-Za-z0-9+/=\\n]++-----END CERTIFICATE-----\\n?)++");
+
   private static final String MORE = "…";
 
   private Brief() {}
 
-  /** The beginning of a text that is too long. */
+  /** A text as one line; its beginning if it is too long. */
   public static String text(String said) {
+    return Printable.line(cut(said));
+  }
+
+  private static String cut(String said) {
     if (said.length() <= TEXT) {
       return said;
     }
@@ -73,10 +87,11 @@ public final class Brief {
         said.timestamp(),
         said.state(),
         said.message().map(Brief::text),
-        said.err().map(Brief::text),
+        said.err().map(PayloadErrors::withoutContent).map(Brief::text),
         said.containerStatus()
             .map(own -> new ContainerStatus(text(own.containerId()), own.pid(), own.exitCode())),
-        new PortStatus(said.portStatus().ports().map(all -> fitting(all, room, Brief::size))));
+        new PortStatus(
+            said.portStatus().ports().map(all -> fitting(plain(all), room, Brief::size))));
   }
 
   /** What a node says when it opens a session. */
@@ -137,8 +152,15 @@ public final class Brief {
             extra(said.platform().extra())),
         resources(said.resources()),
         engine(said.engine()),
-        String.valueOf(said.tlsInfo()).length() <= LIST ? said.tlsInfo() : TlsInfo.EMPTY,
-        said.csiInfo().map(all -> fitting(all, (CsiInfo one) -> one.toString().length())));
+        String.valueOf(said.tlsInfo()).length() <= LIST ? tls(said.tlsInfo()) : TlsInfo.EMPTY,
+        said.csiInfo().map(all -> fitting(plain(all), (CsiInfo one) -> one.toString().length())));
+  }
+
+  private static TlsInfo tls(TlsInfo said) {
+    return new TlsInfo(
+        said.trustRoot().map(root -> PEM.matcher(root).matches() ? root : Printable.line(root)),
+        said.certIssuerSubject().map(Printable::line),
+        said.certIssuerPublicKey().map(Printable::line));
   }
 
   private static Resources resources(Resources said) {
@@ -146,7 +168,7 @@ public final class Brief {
         said.nanoCpus(),
         said.memoryBytes(),
         said.genericResources()
-            .map(all -> fitting(all, (GenericResource one) -> one.toString().length())),
+            .map(all -> fitting(plain(all), (GenericResource one) -> one.toString().length())),
         extra(said.extra()));
   }
 
@@ -155,7 +177,9 @@ public final class Brief {
         said.engineVersion().map(Brief::text),
         said.labels().map(Brief::labels),
         said.plugins()
-            .map(all -> fitting(all, one -> ENTRY + one.type().length() + one.name().length())));
+            .map(
+                all ->
+                    fitting(plain(all), one -> ENTRY + one.type().length() + one.name().length())));
   }
 
   private static Map<String, String> labels(Map<String, String> said) {
@@ -164,7 +188,7 @@ public final class Brief {
             List.copyOf(said.entrySet()),
             (Map.Entry<String, String> one) ->
                 ENTRY + one.getKey().length() + one.getValue().length())
-        .forEach(one -> kept.put(one.getKey(), one.getValue()));
+        .forEach(one -> kept.put(Printable.line(one.getKey()), Printable.line(one.getValue())));
     return kept;
   }
 
@@ -181,7 +205,17 @@ public final class Brief {
   }
 
   private static Extra extra(Extra said) {
-    return said.toString().length() <= TEXT ? said : Extra.NONE;
+    return said.toString().length() <= TEXT && isPlain(said) ? said : Extra.NONE;
+  }
+
+  private static <T> List<T> plain(List<T> all) {
+    return all.stream().filter(Brief::isPlain).toList();
+  }
+
+  /** Unknown fields are kept as JSON, where a control character hides behind a backslash. */
+  private static boolean isPlain(Object entry) {
+    String text = entry.toString();
+    return Printable.is(text) && text.indexOf('\\') < 0;
   }
 
   private static <T> List<T> fitting(List<T> all, ToIntFunction<T> size) {

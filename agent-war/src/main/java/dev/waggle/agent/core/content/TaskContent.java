@@ -12,6 +12,7 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.FileTarget;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.task.PayloadErrors;
 import dev.waggle.model.template.SpecTemplates;
 import dev.waggle.model.template.Template;
 import dev.waggle.model.template.TemplateException;
@@ -139,7 +140,7 @@ public final class TaskContent {
       String expanded = Template.ofPayload(text(plain)).expand(payloadScope());
       return Payload.of(expanded.getBytes(StandardCharsets.UTF_8));
     } catch (TemplateException e) {
-      throw ContentFault.fatal(prefix + ": " + e.text());
+      throw ContentFault.fatal(PayloadErrors.withoutContent(prefix + ": " + e.text()));
     } catch (CharacterCodingException e) {
       throw ContentFault.fatal(prefix + ": " + NO_TEXT);
     }

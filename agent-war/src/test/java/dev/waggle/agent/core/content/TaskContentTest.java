@@ -184,10 +184,23 @@ class TaskContentTest {
     String prefix = "unable to get secret from secret store: failed to expand templated secret ";
     AssignedTask task = using(use(TEMPLATED, target("t", "0", 292)));
 
-    assertThat(
-            failure(task, supply(secret(TEMPLATED, bytes("hush {{.Bad}}"), Optional.of("golang")))))
-        .startsWith(prefix + TEMPLATED + ": template: expansion:1:7: executing")
-        .doesNotContain("hush");
+    for (String text :
+        List.of(
+            "ab{{hush}}z",
+            "{{.hush}}",
+            "{{$hush}}",
+            "{{1hush}}",
+            "{{\"hush\" 1}}",
+            "{{define \"hush\"}}",
+            "{{printf \"%hush\" 1}}",
+            "hush{{secret (secret \"t\")}}",
+            "hush{{range secret \"t\"}}{{end}}")) {
+      assertThat(failure(task, supply(secret(TEMPLATED, bytes(text), Optional.of("golang")))))
+          .startsWith(prefix + TEMPLATED + ": template: expansion:")
+          .doesNotContain("hush");
+    }
+    assertThat(failure(task, supply(secret(TEMPLATED, bytes("a\n{{.B}}"), Optional.of("golang")))))
+        .endsWith(": template: expansion:2:2: it names a field that does not exist");
     assertThat(failure(task, supply(secret(TEMPLATED, bytes("x"), Optional.of("nosuch")))))
         .isEqualTo(prefix + TEMPLATED + ": unrecognized template type");
     assertThat(

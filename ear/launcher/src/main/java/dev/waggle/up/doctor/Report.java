@@ -1,5 +1,6 @@
 package dev.waggle.up.doctor;
 
+import dev.waggle.model.meta.Printable;
 import dev.waggle.up.doctor.Finding.Level;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ record Report(List<Finding> findings) {
             .formatted(
                 count(Level.FAIL), count(Level.WARN), count(Level.UNKNOWN), count(Level.OK)));
     // Names and messages come from other nodes, and must not control the terminal.
-    return lines.stream().map(line -> line.replaceAll("\\p{Cc}", " ")).toList();
+    return lines.stream().map(Printable::line).toList();
   }
 
   private static String word(Level level) {

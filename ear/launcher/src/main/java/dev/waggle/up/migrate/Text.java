@@ -1,5 +1,6 @@
 package dev.waggle.up.migrate;
 
+import dev.waggle.model.meta.Printable;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -7,7 +8,6 @@ import java.util.regex.Pattern;
 /** Names and labels of a swarm as text for a terminal and a shell. */
 final class Text {
   private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
-  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
   private Text() {}
 
@@ -24,14 +24,14 @@ final class Text {
     if (PLAIN.matcher(text).matches()) {
       return text;
     }
-    return CONTROL.matcher(text).find()
+    return !Printable.is(text)
         ? "$'" + printable(text.replace("\\", "\\\\").replace("'", "\\'")) + "'"
         : "'" + text.replace("'", "'\\''") + "'";
   }
 
   /** The text with its control characters as the escapes that bash reads. */
   static String printable(String text) {
-    return CONTROL
+    return Printable.CONTROL
         .matcher(text)
         .replaceAll(
             found -> Matcher.quoteReplacement("\\u%04x".formatted((int) found.group().charAt(0))));

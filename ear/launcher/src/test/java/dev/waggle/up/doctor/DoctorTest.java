@@ -58,6 +58,12 @@ class DoctorTest {
   }
 
   @Test
+  void a_name_that_an_earlier_version_has_stored_cannot_control_the_terminal() {
+    Finding finding = new Finding(Finding.Level.OK, "a\nb\u202ec\u2028d", "\u009b2J", List.of());
+    assertThat(text(List.of(finding))).startsWith("ok a b c d 2J\n");
+  }
+
+  @Test
   void a_bare_machine_is_told_all_that_it_lacks_and_stays_as_it_is() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, LOOPBACK)) {
       String port = Integer.toString(taken.getLocalPort());

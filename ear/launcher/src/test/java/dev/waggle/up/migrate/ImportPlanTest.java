@@ -270,6 +270,7 @@ class ImportPlanTest {
     assertThat(said(PayloadSteps.toFetch(docker).get(0)))
         .contains("on host1", " shop_db.1.", " token.secret");
     assertThat(Text.quoted("a\n'$(b)\u001b")).isEqualTo("$'a\\u000a\\'$(b)\\u001b'");
+    assertThat(Text.printable("a\u202e\u2028")).isEqualTo("a\\u202e\\u2028");
   }
 
   @Test

@@ -229,7 +229,10 @@ public final class HistoryRows {
             .withChanged(changed);
     Optional<UpdateStatus> update = service.updateStatus();
     if (update.isPresent()) {
-      facts = facts.withState(update.get().state().apiName()).withMessage(update.get().message());
+      facts =
+          facts
+              .withState(update.get().state().apiName())
+              .withMessage(TaskErrors.withoutTemplates(update.get().message()));
     }
     boolean seen =
         before.isEmpty()

@@ -1,15 +1,18 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Healthcheck;
 import dev.waggle.model.spec.TaskSpec;
 import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.task.PayloadErrors;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,9 +24,14 @@ public final class TaskErrors {
   /** Shorter values, such as {@code true} or a port, are in errors by chance. */
   private static final int SHORTEST_HIDDEN = 6;
 
-  private static final String TEMPLATE = "expanding env";
-  private static final String BAD_TEMPLATE =
-      "the template in an environment variable cannot be expanded";
+  /** How the errors of a spec's templates begin. */
+  private static final Pattern TEMPLATE =
+      Pattern.compile("expanding (env|mounts(?= failed)|hostname(?= failed))");
+
+  private static final Map<String, String> TEMPLATED =
+      Map.of("env", "an environment variable", "mounts", "a mount", "hostname", "the host name");
+
+  private static final Pattern ACTION = Pattern.compile("(?s)\\{\\{.*?(?:}}|$)");
 
   /** A string as Go quotes it. A row may be cut before its end. */
   private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.?)*+(?:\"|$)");
@@ -51,9 +59,17 @@ public final class TaskErrors {
 
   /** The row with a message that is {@link #unquoted(String)}. */
   public static HistoryRow unquoted(HistoryRow row) {
-    return row.type().equals("task")
-        ? row.withFacts(row.facts().withMessage(row.facts().message().map(TaskErrors::unquoted)))
-        : row;
+    return row.withFacts(
+        row.facts().withMessage(row.facts().message().map(text -> unquoted(row.type(), text))));
+  }
+
+  /** The message of a row of this type. That of a service may end in the error of a task. */
+  public static String unquoted(String type, String message) {
+    return switch (type) {
+      case "task" -> unquoted(message);
+      case "service" -> withoutTemplates(message);
+      default -> message;
+    };
   }
 
   /**
@@ -61,17 +77,28 @@ public final class TaskErrors {
    * and mount options. It needs no spec, so it also cleans what earlier versions have recorded. A
    * second call changes nothing.
    */
-  public static String unquoted(String message) {
-    if (message.contains(TEMPLATE)) {
-      String status = message.substring(0, message.indexOf(TEMPLATE));
-      return status.substring(0, status.indexOf(':') + 1) + " " + BAD_TEMPLATE;
-    }
+  public static String unquoted(String stored) {
+    String message = withoutTemplates(stored);
     if (isPlain(message)) {
       return message;
     }
     String text = STAT.matcher(withoutCredentials(message)).replaceFirst("$1" + MORE + "$2");
     text = QUOTED.matcher(text).replaceAll('"' + MORE + '"');
     return ANY_VALUE.matcher(text).replaceAll("=" + MORE);
+  }
+
+  /** A template's error has its text escaped, and parts of it: no search would find those. */
+  public static String withoutTemplates(String message) {
+    String text = PayloadErrors.withoutContent(message);
+    Matcher template = TEMPLATE.matcher(text);
+    if (!template.find()) {
+      return text;
+    }
+    String status = text.substring(0, template.start());
+    return (status.isEmpty() ? "" : status.substring(0, status.indexOf(':') + 1) + " ")
+        + "the template in "
+        + TEMPLATED.get(template.group(1))
+        + " cannot be expanded";
   }
 
   /**
@@ -92,11 +119,7 @@ public final class TaskErrors {
 
   /** The error without the spec's variables, arguments, driver options and label values. */
   public static String hidden(String error, RetainedSpec spec) {
-    // A template's error has the variable escaped, and parts of it: no search would find those.
-    if (error.contains(TEMPLATE)) {
-      return BAD_TEMPLATE;
-    }
-    String text = error;
+    String text = Printable.line(withoutTemplates(error));
     for (String value : values(spec)) {
       text = without(text, value);
     }
@@ -104,7 +127,7 @@ public final class TaskErrors {
       return text;
     }
     text = PASSWORD.matcher(withoutCredentials(text)).replaceAll("$1=" + MORE);
-    // Nor would a search find a value that has been escaped.
+    // No search would find a value that has been escaped.
     return QUOTED
         .matcher(text)
         .replaceAll(quoted -> quoted.group().contains("\\") ? '"' + MORE + '"' : "$0");
@@ -146,6 +169,9 @@ public final class TaskErrors {
             container.labels().orElse(Map.of()).values().stream(),
             spec.serviceLabels().values().stream())
         .flatMap(Function.identity())
+        // The engine gets a template expanded, and the leader stores each error as one line.
+        .flatMap(value -> Stream.concat(Stream.of(value), ACTION.splitAsStream(value)).distinct())
+        .map(Printable::line)
         .filter(value -> value.length() >= SHORTEST_HIDDEN)
         .filter(value -> !container.imageOrEmpty().contains(value))
         .filter(value -> !value.equals(spec.serviceLabels().get(STACK)))

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.logs;
 
 import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Printable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -44,8 +45,7 @@ record LogForm(LogOrder order, boolean idsOnly) {
 
   /** As a line of the task: the docker command ends at an error frame, or at a line of no task. */
   ByteBuffer warning(String node, TaskId task, long nanos, String words) {
-    String text =
-        "warning: " + words.replaceAll("\\p{Cntrl}", " ") + (order.terminal() ? "\r\n" : "\n");
+    String text = "warning: " + Printable.line(words) + (order.terminal() ? "\r\n" : "\n");
     return line(
         node,
         new LogPiece(

@@ -55,7 +55,7 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
                 .map(CheckedReport::guest)
                 .toList(),
             said.otherAddresses().stream()
-                .filter(text -> Ipv4.parse(text).isPresent())
+                .filter(CheckedReport::isOfAMachine)
                 .distinct()
                 .sorted()
                 .toList(),
@@ -95,6 +95,14 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
             .limit(LeaseWishes.MOST_REQUESTS)
             .toList(),
         said.returned().stream().distinct().limit(MOST_NETWORKS).toList());
+  }
+
+  /** Every node accepts VXLAN from it. No other machine sends from loopback or from a group. */
+  private static boolean isOfAMachine(String text) {
+    return Ipv4.parse(text).stream()
+        .map(number -> number >> 24)
+        .anyMatch(
+            first -> first != 0 && first != 127 && (first < 224 || first > 239 && first < 255));
   }
 
   /** In its one spelling, so that no address gets two leases. */

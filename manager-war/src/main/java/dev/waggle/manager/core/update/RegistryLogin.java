@@ -7,7 +7,9 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -18,17 +20,33 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   private static final Pattern USER = Pattern.compile("(?i)\"username\"\\s*+:\\s*+\"([^\"]*+)");
   private static final Pattern SECRET =
       Pattern.compile("(?i)\"(?:password|auth|identitytoken|registrytoken)\"\\s*+:\\s*+\"[^\"]");
+  private static final Pattern PULL_FAILED =
+      Pattern.compile("(?s)No such image: (\\S+).*?: the pull failed: (.*)");
   private static final Pattern REFUSED =
-      Pattern.compile(
-          "(?is)^No such image: .*: the pull failed: .*(unauthorized|denied|forbidden|authenticat|authorization)");
+      Pattern.compile("(?i)unauthorized|denied|forbidden|authenticat|authorization");
+
+  /** What separates the parts of an image's name, also in a URL. */
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("%\\p{XDigit}{2}|[^\\w.-]");
 
   /** The same as {@link #forPrevious}, unless the registry has just refused the newest. */
   static Optional<String> forPreviousAfter(Task failed, Service service) {
-    boolean refused = failed.status().err().filter(REFUSED.asPredicate()).isPresent();
+    boolean refused = failed.status().err().filter(RegistryLogin::isRefusal).isPresent();
     return previous(service)
         .filter(older -> refused && older.isLoggedIn())
         .flatMap(RegistryLogin::auth)
         .or(() -> forPrevious(service));
+  }
+
+  /** The engine repeats the image's name, whole and in parts, and that may have any word. */
+  private static boolean isRefusal(String err) {
+    Matcher pull = PULL_FAILED.matcher(err);
+    if (!pull.matches()) {
+      return false;
+    }
+    List<String> name = BETWEEN_WORDS.splitAsStream(pull.group(1)).toList();
+    return BETWEEN_WORDS
+        .splitAsStream(pull.group(2))
+        .anyMatch(word -> !name.contains(word) && REFUSED.matcher(word).find());
   }
 
   /** The credentials for the service's previous spec; none without one. */

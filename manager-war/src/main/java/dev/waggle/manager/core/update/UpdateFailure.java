@@ -3,6 +3,7 @@ package dev.waggle.manager.core.update;
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.UpdateState;
@@ -25,7 +26,7 @@ public final class UpdateFailure {
 
   /** What follows "update paused" or "update rolled back". */
   static String dueTo(ClusterState state, Task failed) {
-    String reason = reason(state, failed).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+    String reason = Printable.line(reason(state, failed)).replaceAll(" +", " ").strip();
     if (reason.codePointCount(0, reason.length()) > LONGEST) {
       reason = reason.substring(0, reason.offsetByCodePoints(0, LONGEST - 1)) + "…";
     }
@@ -48,7 +49,7 @@ public final class UpdateFailure {
     return service
         .updateStatus()
         .flatMap(status -> REASON.matcher(status.message()).results().findFirst())
-        .map(found -> found.group(1));
+        .map(found -> TaskErrors.withoutTemplates(found.group(1)));
   }
 
   /** Whether an update or a rollback has stopped half-way. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TaskErrorsTest {
 
@@ -38,8 +39,8 @@ class TaskErrorsTest {
         MountBuilder.builder().volumeOptions(Optional.of(volume)).extra(Extra.NONE).build();
     ContainerSpec container =
         ContainerSpec.of("app")
-            .withArgs(List.of("--code=hush-argument"))
-            .withEnv(List.of("PEM=" + LONG))
+            .withArgs(List.of("--code=hush-argument", "set -e\nlogin hush"))
+            .withEnv(List.of("PEM=" + LONG, "DSN=hush-before{{.Task.Slot}}hush-behind"))
             .withMounts(List.of(mount));
     return service("web")
         .task(task -> task.withContainerSpec(container).withLogDriver(driver("t", "hush-logs")))
@@ -60,10 +61,32 @@ class TaskErrorsTest {
         "mount //nas/a:/v, data: user=a,auth=hu sh: permission denied|mount //nas/a:/v, data: …: permission denied",
         "refused PASSWORD=hush: try mode=host|refused PASSWORD=…: try mode=host",
         "dial https://a:hush@logs: timeout|dial https://…@logs: timeout",
+        "cannot run set -e login hush|cannot run …",
+        "bad value hush-before1hush-behind|bad value …1…",
         "task: non-zero exit (1)|task: non-zero exit (1)"
       })
   void an_error_is_shown_without_values(String error, String shown) {
     assertThat(TaskErrors.hidden(error, spec())).isEqualTo(shown);
+  }
+
+  /** As released versions have stored them. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "failed to expand templated secret x1: template: expansion:1:2: executing \"expansion\" at <.hush>: can't evaluate field hush",
+        "failed to expand templated config x1: template: expansion:1: function \"hush\" not defined",
+        "expanding mounts failed: expanding volume driver config: template: expansion:1:2: at <.hush>",
+        "expanding hostname failed: template: expansion:1:2: at <.hush>",
+        "cannot run set -e\nlogin hush: exec: \"set -e\nlogin hush\""
+      })
+  void nothing_of_a_template_or_a_script_is_shown(String error) {
+    String shown = TaskErrors.hidden(error, spec());
+    assertThat(shown).doesNotContain("hush");
+    if (error.contains("template")) {
+      String row = TaskErrors.unquoted("preparing: " + error);
+      assertThat(row).startsWith("preparing: ").doesNotContain("hush");
+      assertThat(TaskErrors.unquoted(row)).isEqualTo(row).isEqualTo("preparing: " + shown);
+    }
   }
 
   @Test

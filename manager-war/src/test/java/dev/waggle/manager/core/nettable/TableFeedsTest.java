@@ -328,7 +328,14 @@ class TableFeedsTest {
                 .withAddress("fd00::3")
                 .withTunnelKey(Optional.of("no key"))
                 .withUsed(List.of("none"))
-                .withOtherAddresses(List.of("eth0", "198.51.100.3"))
+                .withOtherAddresses(
+                    List.of(
+                        "eth0",
+                        "198.51.100.3",
+                        "0.0.0.0",
+                        "127.0.0.1",
+                        "224.0.0.1",
+                        "255.255.255.255"))
                 .withGuests(
                     List.of(
                         guest(1, ov, "10.0.4.3").withNames(List.of("two words", "one")),

@@ -132,4 +132,29 @@ class UpdateFailureTest {
         .extracting(task -> draft.state().specOf(task).orElseThrow().registryAuth())
         .containsExactly(Optional.of(kept));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          shop/authentication:2|manifest for shop/authentication:2 not found: manifest unknown|fresh
+          denied:2|failed to resolve reference docker.io/library/denied:2: not found|fresh
+          r.example/shop/app:forbidden|Get https://r.example/v2/shop/app/manifests/forbidden: EOF|fresh
+          authentication.example/app:2|dial tcp: lookup authentication.example: no such host|fresh
+          shop/authentication:2|pull access denied for shop/authentication|older
+          auth:2|unauthorized: authentication required|older
+          authentication:2|unauthorized: authentication required|older
+          """)
+  void a_word_in_the_name_of_the_image_is_no_refusal(String image, String why, String kept) {
+    Draft draft =
+        after(
+            "rollback",
+            TaskState.REJECTED,
+            "No such image: " + image + ": the pull failed: " + why);
+
+    assertThat(created(draft, "web"))
+        .extracting(task -> draft.state().specOf(task).orElseThrow().registryAuth())
+        .containsExactly(Optional.of(kept));
+  }
 }

@@ -1,0 +1,21 @@
+package dev.waggle.model.meta;
+
+import java.util.regex.Pattern;
+
+/** Texts that cannot control a terminal, start a line of their own or reorder their neighbours. */
+public final class Printable {
+  /** C0, DEL, C1, the bidirectional controls, and the separators of lines and paragraphs. */
+  public static final Pattern CONTROL =
+      Pattern.compile("[\\p{Cc}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069]");
+
+  private Printable() {}
+
+  public static boolean is(String text) {
+    return !CONTROL.matcher(text).find();
+  }
+
+  /** The text with a space for each control character, so that its words stay apart. */
+  public static String line(String text) {
+    return CONTROL.matcher(text).replaceAll(" ");
+  }
+}

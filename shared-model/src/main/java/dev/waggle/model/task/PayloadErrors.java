@@ -1,0 +1,52 @@
+package dev.waggle.model.task;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The errors of templated secrets and configs. A template's own error quotes its text, and what its
+ * functions returned, which may be another secret. So only the position and a fixed reason are
+ * kept. Released agents report the whole error.
+ */
+public final class PayloadErrors {
+  private static final Pattern FAILED =
+      Pattern.compile(
+          "failed to expand templated (?:secret|config) \\w+: template: expansion:(?:\\d+:){0,2} ?");
+
+  /** A fixed sentence for the errors that have these words. */
+  private record Reason(String words, String sentence) {}
+
+  private static final List<Reason> REASONS =
+      List.of(
+          new Reason(
+              " is not supported in ", "it uses a keyword or function that is not supported"),
+          new Reason(" target ", "it names a secret or config that the service does not have"),
+          new Reason("not valid UTF-8", "it names a secret or config that is not valid UTF-8"),
+          new Reason("can't evaluate field", "it names a field that does not exist"),
+          new Reason("map has no entry", "it names a label that the service does not have"),
+          new Reason("undefined variable", "it uses a variable that is not defined"),
+          new Reason(" not defined", "it calls a function that is not defined"),
+          new Reason("unclosed action", "it has an action that is not closed"),
+          new Reason("too much work", "it takes too much work: use fewer loops"),
+          new Reason("the result is longer", "its result is too long"),
+          new Reason("executing ", "it has an action that fails"),
+          new Reason("", "it is not a valid template"));
+
+  private PayloadErrors() {}
+
+  /** The error without the bytes of any secret or config. A second call changes nothing. */
+  public static String withoutContent(String err) {
+    Matcher failed = FAILED.matcher(err);
+    if (!failed.find()) {
+      return err;
+    }
+    String own = err.substring(failed.end());
+    if (REASONS.stream().anyMatch(reason -> reason.sentence().equals(own))) {
+      return err;
+    }
+    Reason reason =
+        REASONS.stream().filter(one -> own.contains(one.words())).findFirst().orElseThrow();
+    return err.substring(0, failed.end()) + reason.sentence();
+  }
+}
