@@ -27,7 +27,7 @@ final class HistoryFile {
   private static final String NAME = "history";
   private static final String SUFFIX = ".mv.db";
   private static final String DAMAGED = ".damaged-";
-  private static final String CLEANED = "cleaned";
+  private static final String CLEANED = "cleaned-2";
   private static final int KEPT_ASIDE = 3;
   private static final Duration SET_ASIDE_EVERY = Duration.ofHours(1);
   private static final DateTimeFormatter STAMP =

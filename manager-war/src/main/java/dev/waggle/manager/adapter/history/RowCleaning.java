@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * One pass over a database that removes what earlier versions have copied from errors into rows of
- * tasks. It goes by time, in steps that hold no lock for long. Confined to one thread.
+ * tasks and services. It goes by time, in steps that hold no lock for long. Confined to one thread.
  */
 final class RowCleaning {
 
@@ -20,8 +20,7 @@ final class RowCleaning {
           + STEP_ROWS
           + ") step";
 
-  private static final String OF_STEP =
-      " at_micros > ? and at_micros <= ? and object_type = 'task'";
+  private static final String OF_STEP = " at_micros > ? and at_micros <= ? and object_type = ?";
 
   private long after = Long.MIN_VALUE;
   private boolean done;
@@ -41,18 +40,24 @@ final class RowCleaning {
         instanceof Number end)) {
       return Optional.empty();
     }
+    List.of("task", "service").forEach(type -> clean(em, type, end.longValue()));
+    return Optional.of(end.longValue());
+  }
+
+  private void clean(EntityManager em, String type, long end) {
     List<?> messages =
         em.createNativeQuery(
                 "select distinct message from history where message is not null and" + OF_STEP)
             .setParameter(1, after)
-            .setParameter(2, end.longValue())
+            .setParameter(2, end)
+            .setParameter(3, type)
             .getResultList();
     for (Object stored : messages) {
       String message = stored.toString();
       // Through the facts, which cut it to its column.
       String clean =
           HistoryFacts.NONE
-              .withMessage(Optional.of(TaskErrors.unquoted(message)))
+              .withMessage(Optional.of(TaskErrors.unquoted(type, message)))
               .message()
               .orElseThrow();
       if (!clean.equals(message)) {
@@ -60,10 +65,10 @@ final class RowCleaning {
             .setParameter(1, clean)
             .setParameter(2, message)
             .setParameter(3, after)
-            .setParameter(4, end.longValue())
+            .setParameter(4, end)
+            .setParameter(5, type)
             .executeUpdate();
       }
     }
-    return Optional.of(end.longValue());
   }
 }

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The projector with EclipseLink and H2, as it is in a node. */
@@ -501,9 +502,16 @@ class HistoryProjectorTest {
     assertThat(bytes).contains("web").doesNotContain("HIDDEN");
   }
 
-  @Test
-  void what_an_earlier_version_copied_from_errors_leaves_the_rows_and_the_file()
-      throws IOException {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          task|starting: bad A=HIDDEN|starting: bad A=…
+          service|paused: failed to expand templated secret x: template: expansion:1: HIDDEN|paused: failed to expand templated secret x: template: expansion:1: it is not a valid template
+          """)
+  void what_an_earlier_version_copied_from_errors_leaves_the_rows_and_the_file(
+      String type, String stored, String cleaned) throws IOException {
     HistoryProjector earlier = projector();
     earlier.feed(LINE).applied(log.put(Clusters.task("web", 1).on("n1").build()));
     awaitRows(earlier, 1);
@@ -512,15 +520,17 @@ class HistoryProjectorTest {
         new HistoryFile(home(), "file:", InstantSource.system()).open()) {
       database.change(
           em ->
-              em.createNativeQuery("update history set message = 'starting: bad A=HIDDEN'")
+              em.createNativeQuery("update history set object_type = ?, message = ?")
+                  .setParameter(1, type)
+                  .setParameter(2, stored)
                   .executeUpdate());
     }
-    Files.delete(home().resolve("cleaned"));
+    Files.move(home().resolve("cleaned-2"), home().resolve("cleaned"));
     assertThat(Files.readString(file(), StandardCharsets.ISO_8859_1)).contains("HIDDEN");
 
     HistoryProjector projector = projector();
 
-    assertThat(awaitRows(projector, 1).get(0).facts().message()).contains("starting: bad A=…");
+    assertThat(awaitRows(projector, 1).get(0).facts().message()).contains(cleaned);
     projector.close();
     assertThat(Files.readString(file(), StandardCharsets.ISO_8859_1)).doesNotContain("HIDDEN");
   }
