@@ -1,5 +1,6 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
@@ -23,7 +24,6 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.Threads;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -40,6 +40,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The one thread that owns the core. Others only put what they have to tell into its inbox; it asks
@@ -72,6 +73,7 @@ final class AgentLoop
   private final EffectRunner effects;
   private final Membership membership;
   private final NodeTasks tasks;
+  private final DiskWatch disks;
   private final Thread thread = Threads.daemon("waggle-agent", this::run);
   private Optional<Member> member = Optional.empty();
   private Optional<Link> link = Optional.empty();
@@ -107,6 +109,7 @@ final class AgentLoop
     this.effects = new EffectRunner(ports.store(), kept, ports.engine(), runner, this);
     this.membership = new Membership(ports.directory());
     this.tasks = new NodeTasks(ports.store().fence(), kept);
+    this.disks = new DiskWatch(config.dataDir(), DiskWatch::measure);
     engine.recall(kept);
     ports.networks().onReport(() -> inbox.add(() -> {})); // each turn ends by showing it
   }
@@ -277,7 +280,8 @@ final class AgentLoop
   /** Returns whether the node has a session and no trouble: then no time limit is running. */
   private boolean show() {
     swarm.holds(tasks.work().highest());
-    Optional<String> notReady = effects.trouble().or(engine::trouble).or(runner::trouble);
+    Optional<String> notReady =
+        effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadPart);
     NodeFaults faults = engine.absence().faults(ports.networks().broken(), nowMillis());
     ports.networks().blind(faults.engineAway());
     swarm.follows(followed());
@@ -296,7 +300,7 @@ final class AgentLoop
                 tasks.refused(),
                 notReady.or(tasks::whyNotReady),
                 tasks.beside(),
-                remark.filter(said -> nowMillis() < remarkUntilMillis),
+                remarks(),
                 ports.networks().report())
             .with(faults));
     ports
@@ -309,6 +313,13 @@ final class AgentLoop
                 tasks.tasks().size(),
                 ports.networks().report().map(NetworkReport::troubles).orElse(List.of())));
     return swarm.hasSession() && notReady.isEmpty() && !faults.engineAway();
+  }
+
+  private Optional<String> remarks() {
+    return Stream.concat(
+            disks.warnings(engine.facts().flatMap(EngineFacts::dataRoot), nowMillis()).stream(),
+            remark.filter(said -> nowMillis() < remarkUntilMillis).stream())
+        .reduce((one, another) -> one + "; " + another);
   }
 
   /** A swarm that was made anew on this node is followed at once. */
@@ -385,14 +396,7 @@ final class AgentLoop
   @Override
   public void removed() {
     leave();
-    try {
-      member.ifPresent(m -> ports.store().putRemoval(m.identity().nodeId()));
-    } catch (UncheckedIOException e) {
-      LOG.log(
-          Level.WARNING,
-          "cannot save that this node was removed, so docker info will not show it: {0}",
-          e.getMessage());
-    }
+    member.ifPresent(m -> swarm.noteRemoval(m.identity().nodeId()));
   }
 
   @Override

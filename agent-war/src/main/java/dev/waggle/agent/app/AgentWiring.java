@@ -120,14 +120,17 @@ public class AgentWiring {
     NetworkDesk desk = new NetworkDesk();
     engine.use(new NetworkedEngine(chosen, desk, config.networks()));
     NetworkFile file = new NetworkFile(config.dataDir());
-    networks =
-        Optional.of(new NetworkKeeper(desk, planeOf(config, chosen, file), file, HostSurvey::look));
-    networks.ifPresent(NetworkKeeper::start);
+    NetworkKeeper wiring =
+        new NetworkKeeper(desk, planeOf(config, chosen, file), file, HostSurvey::look);
+    networks = Optional.of(wiring);
+    wiring.start();
+    condition.needs("networks", wiring::isAlive);
     LeaseKeeper keeper =
         new LeaseKeeper(
             desk, chosen instanceof DockerEngine docker ? docker.tenants() : Tenants.NONE);
     leases = Optional.of(keeper);
     keeper.start();
+    condition.needs("leases", keeper::isAlive);
     Consumer<Network> provider =
         chosen instanceof DockerEngine docker ? docker::provide : network -> {};
     listen(AgentSocket.in(config.dataDir()), new GateRequests(desk, keeper, provider));

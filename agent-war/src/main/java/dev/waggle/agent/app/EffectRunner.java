@@ -80,11 +80,13 @@ final class EffectRunner {
     }
     Unwritten.Refused refused = unwritten.refused(nowMillis);
     refused.now().forEach(effect -> begin(effect, node));
-    refused.brokenOff().forEach(held -> ended(held, NOT_BEGUN));
-    refused.givenUp().forEach(held -> ended(held, StepOutcome.fatal(trouble.orElse(""))));
+    StepOutcome waits = new StepOutcome.Progress("waiting for the node's disk", trouble);
+    refused.heldUp().forEach(held -> tell(held, waits));
+    refused.brokenOff().forEach(held -> tell(held, NOT_BEGUN));
+    refused.givenUp().forEach(held -> tell(held, StepOutcome.fatal(trouble.orElse(""))));
   }
 
-  private void ended(Effect.Begin held, StepOutcome outcome) {
+  private void tell(Effect.Begin held, StepOutcome outcome) {
     outcomes.finished(held.task().id(), held.action(), outcome);
   }
 
@@ -99,7 +101,7 @@ final class EffectRunner {
     } catch (UncheckedIOException e) {
       String why = "cannot save the state of tasks: " + e.getMessage();
       if (trouble.isEmpty()) {
-        LOG.log(Level.ERROR, "{0} ({1})", why, e.getCause());
+        LOG.log(Level.ERROR, "{0}", why);
       }
       trouble = Optional.of(why);
       retryAtMillis = nowMillis + RETRY_MILLIS;

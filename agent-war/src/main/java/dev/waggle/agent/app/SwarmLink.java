@@ -52,17 +52,20 @@ final class SwarmLink implements AutoCloseable {
 
   private static final Duration LEAVING = Duration.ofSeconds(30);
 
+  private static final String MANAGERS = "the list of managers";
+  private static final String PROBE = "the probe address";
+
   private final LocalTaskStore store;
   private final Executor loop;
   private final Listener listener;
   private final RandomGenerator random;
+  private final PendingWrites files = new PendingWrites();
   private Optional<ManagerSession> session = Optional.empty();
   private Optional<ManagerSession> leaving = Optional.empty();
   private Optional<SessionMail> mail = Optional.empty();
   private Optional<ManagerClient> managers = Optional.empty();
   private Optional<ManagerClient.Session> current = Optional.empty();
   private Optional<Hello> introduced = Optional.empty();
-  private Optional<ToldRole> unwritten = Optional.empty();
   private Optional<String> probe = Optional.empty();
   private StatusReporter reporter = new StatusReporter();
   private boolean unhurried;
@@ -180,13 +183,9 @@ final class SwarmLink implements AutoCloseable {
     known = List.of();
     own = Optional.empty();
     remember(Optional.empty());
-    try {
-      probe = Optional.empty();
-      store.forgetProbe();
-      store.putManagers(List.of());
-    } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "cannot delete the saved list of managers: {0}", e.getMessage());
-    }
+    probe = Optional.empty();
+    files.write(PROBE, store::forgetProbe);
+    files.write(MANAGERS, () -> store.putManagers(List.of()));
   }
 
   private static void goOnLeaving(ManagerSession left) {
@@ -286,8 +285,9 @@ final class SwarmLink implements AutoCloseable {
     return reporter.dueMillis(tasks.outbox());
   }
 
-  /** Sends what is to be told, one report at a time. */
+  /** Sends what is to be told, one report at a time, and saves what is not saved yet. */
   void report(NodeTasks tasks) {
+    files.retry(listener.nowMillis());
     reporter.next(tasks, listener.nowMillis()).ifPresent(this::send);
   }
 
@@ -363,9 +363,6 @@ final class SwarmLink implements AutoCloseable {
     if (!current.equals(Optional.of(from))) {
       return;
     }
-    if (unwritten.isPresent()) {
-      remember(unwritten); // the leader says it once in a session
-    }
     if (message instanceof ManagerMessage.Networks table) {
       unhurried = table.unhurried();
     }
@@ -404,52 +401,34 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** For {@code docker info}, which the node's manager part answers. */
+  void noteRemoval(NodeId self) {
+    files.write("that this node was removed", () -> store.putRemoval(self));
+  }
+
+  /** For {@code docker info}, which the node's manager part answers. */
   void noteUnlisted(boolean refused) {
-    try {
-      hello.map(Hello::nodeId).ifPresent(refused ? store::putUnlisted : store::forgetUnlisted);
-    } catch (UncheckedIOException e) {
-      LOG.log(Level.DEBUG, "cannot save whether this node''s key is refused: {0}", e.getMessage());
-    }
+    Optional<NodeId> self = hello.map(Hello::nodeId);
+    files.write(
+        "whether this node's key is refused",
+        () -> self.ifPresent(refused ? store::putUnlisted : store::forgetUnlisted));
   }
 
   /** Not before a session is open: until then the managers probe the port of the last process. */
   private void rememberProbe(Hello said) {
-    if (said.probeAddress().equals(probe)) {
-      return;
-    }
-    try {
-      said.probeAddress().ifPresent(address -> store.putProbe(said.nodeId(), address));
+    if (!said.probeAddress().equals(probe)) {
       probe = said.probeAddress();
-    } catch (UncheckedIOException e) {
-      LOG.log(
-          Level.WARNING,
-          "cannot save the probe address, so the managers will not see this node restarting: {0}",
-          e.getMessage());
+      probe.ifPresent(address -> files.write(PROBE, () -> store.putProbe(said.nodeId(), address)));
     }
   }
 
   private void remember(Optional<ToldRole> role) {
-    try {
-      store.putRole(role);
-      unwritten = Optional.empty();
-    } catch (UncheckedIOException e) {
-      LOG.log(
-          unwritten.isEmpty() ? Level.WARNING : Level.DEBUG,
-          "cannot save the role of this node: {0}",
-          e.getMessage());
-      unwritten = role;
-    }
+    files.write("the role of this node", () -> store.putRole(role));
   }
 
   private void remember(List<ManagerAddress> managersNow) {
-    if (managersNow.isEmpty() || managersNow.equals(known)) {
-      return;
-    }
-    known = List.copyOf(managersNow);
-    try {
-      store.putManagers(known);
-    } catch (UncheckedIOException e) {
-      LOG.log(Level.WARNING, "cannot save the list of managers: {0}", e.getMessage());
+    if (!managersNow.isEmpty() && !managersNow.equals(known)) {
+      known = List.copyOf(managersNow);
+      files.write(MANAGERS, () -> store.putManagers(managersNow));
     }
   }
 }

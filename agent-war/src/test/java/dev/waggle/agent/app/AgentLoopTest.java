@@ -76,6 +76,7 @@ class AgentLoopTest {
   @TempDir Path data;
 
   private final List<Error> faults = new CopyOnWriteArrayList<>();
+  private final AgentCondition condition = new AgentCondition();
   private volatile Runnable whileDialing = () -> {};
   private TestManager manager;
   private Engine engine;
@@ -112,7 +113,7 @@ class AgentLoopTest {
                 (identity, credentials) -> dial(),
                 new LocalTaskStore(data),
                 new NodeDirectory(data),
-                new AgentCondition(),
+                condition,
                 networks));
     started.start();
     return started;
@@ -265,6 +266,21 @@ class AgentLoopTest {
     awaitReport(id(1), TaskState.RUNNING);
     assertThat(manager.heartbeats)
         .anySatisfy(beat -> assertThat(beat.remark()).get().asString().contains("zip file closed"));
+  }
+
+  @Test
+  void a_thread_that_has_died_for_good_is_told_to_the_check_and_the_managers() throws IOException {
+    join();
+    awaitSession(1);
+
+    condition.needs("networks", () -> false);
+
+    Optional<String> why =
+        Optional.of("the agent's thread for networks has died: restart the node");
+    await().atMost(BUDGET).until(() -> condition.current().notReady().equals(why));
+    await()
+        .atMost(BUDGET)
+        .until(() -> manager.heartbeats.stream().anyMatch(beat -> beat.notReady().equals(why)));
   }
 
   @Test

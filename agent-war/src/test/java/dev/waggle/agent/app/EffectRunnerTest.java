@@ -37,6 +37,7 @@ class EffectRunnerTest {
   private final EngineRunner runner = new EngineRunner(engine, Optional.empty());
   private final List<TaskId> finished = new CopyOnWriteArrayList<>();
   private final List<StepOutcome> outcomes = new CopyOnWriteArrayList<>();
+  private final List<String> waits = new CopyOnWriteArrayList<>();
   private LocalTaskStore store;
   private EffectRunner effects;
 
@@ -55,8 +56,12 @@ class EffectRunnerTest {
             engine,
             runner,
             (task, action, outcome) -> {
-              outcomes.add(outcome);
-              finished.add(task);
+              if (outcome instanceof StepOutcome.Progress progress) {
+                progress.trouble().ifPresent(waits::add);
+              } else {
+                outcomes.add(outcome);
+                finished.add(task);
+              }
             });
   }
 
@@ -100,6 +105,15 @@ class EffectRunnerTest {
     assertThat(effects.trouble()).isEmpty();
     await().atMost(BUDGET).until(() -> finished.contains(id(1)));
     assertThat(store.tasks()).containsExactly(TASK);
+  }
+
+  @Test
+  void a_task_that_waits_for_the_disk_says_so_once_with_the_cause() throws IOException {
+    fillDisk();
+    effects.perform(preparing(), Optional.of(NODE), 0);
+    effects.perform(List.of(), Optional.of(NODE), 5_000);
+    assertThat(waits).containsExactly(effects.trouble().orElseThrow());
+    assertThat(waits.get(0)).contains(data.resolve("agent/assigned") + ": ");
   }
 
   @Test

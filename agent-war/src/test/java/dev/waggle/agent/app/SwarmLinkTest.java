@@ -2,6 +2,7 @@ package dev.waggle.agent.app;
 
 import static dev.waggle.agent.core.TestTasks.NODE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
@@ -182,31 +183,6 @@ class SwarmLinkTest {
   }
 
   @Test
-  void a_role_that_could_not_be_written_is_written_with_the_next_message() throws Exception {
-    following(
-        new OneSession() {
-          @Override
-          public void assignments(ManagerClient.Session session, Consumer<ManagerMessage> sink) {
-            super.assignments(
-                session,
-                role -> {
-                  sink.accept(role);
-                  sink.accept(new ManagerMessage.KeepAlive(0));
-                });
-          }
-        });
-    Path inTheWay = Files.createDirectories(ToldRole.file(data).resolve("x"));
-    onItsWay().run();
-    onItsWay().run();
-    Files.delete(inTheWay);
-    Files.delete(ToldRole.file(data));
-
-    onItsWay().run();
-
-    assertThat(ToldRole.read(data).flatMap(ToldRole.Read::trust)).contains("mark");
-  }
-
-  @Test
   void the_nodes_own_manager_is_reached_on_this_machine_whatever_others_are_told() {
     OneSession managers = new OneSession();
     ManagerAddress told = new ManagerAddress(NODE, "203.0.113.5:2377");
@@ -319,6 +295,29 @@ class SwarmLinkTest {
     onItsWay().run();
 
     assertThat(following.hasSession()).isTrue();
+  }
+
+  /** Else a node that restarts after the managers were replaced would find none of them. */
+  @Test
+  void what_a_full_disk_did_not_take_is_saved_when_it_has_room() throws Exception {
+    Path agent = Files.createFile(data.resolve("agent"));
+    SwarmLink following = following(new OneSession());
+    onItsWay().run();
+    onItsWay().run();
+
+    Files.delete(agent);
+    LocalTaskStore store = new LocalTaskStore(data);
+    NodeTasks tasks = new NodeTasks(Optional.empty(), List.of());
+
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .pollInSameThread()
+        .untilAsserted(
+            () -> {
+              following.report(tasks);
+              assertThat(store.managers()).hasSize(2);
+            });
+    assertThat(ToldRole.read(data).flatMap(ToldRole.Read::trust)).contains("mark");
   }
 
   @Test

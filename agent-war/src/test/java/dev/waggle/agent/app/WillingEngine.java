@@ -57,7 +57,8 @@ final class WillingEngine implements Engine {
         1L << 30,
         List.of(),
         new EngineDescription(Optional.of("1"), Optional.empty(), Optional.empty()),
-        false);
+        false,
+        Optional.empty());
   }
 
   @Override

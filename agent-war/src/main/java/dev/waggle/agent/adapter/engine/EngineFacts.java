@@ -5,6 +5,7 @@ import dev.waggle.model.object.EngineDescription;
 import dev.waggle.model.object.PluginDescription;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.Platform;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param genericResources of kinds that the operator made up
  * @param description version, labels, and plugins by type and name
  * @param liveRestore whether its containers outlast its restart
+ * @param dataRoot where it keeps images and containers, on its host
  */
 public record EngineFacts(
     String hostname,
@@ -26,7 +28,8 @@ public record EngineFacts(
     long memoryBytes,
     List<GenericResource> genericResources,
     EngineDescription description,
-    boolean liveRestore) {
+    boolean liveRestore,
+    Optional<Path> dataRoot) {
   public EngineFacts {
     genericResources = Copies.of(genericResources);
   }
@@ -43,6 +46,7 @@ public record EngineFacts(
         memoryBytes,
         genericResources,
         new EngineDescription(description.engineVersion(), description.labels(), Optional.of(all)),
-        liveRestore);
+        liveRestore,
+        dataRoot);
   }
 }

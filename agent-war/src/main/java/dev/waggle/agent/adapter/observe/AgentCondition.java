@@ -2,8 +2,11 @@ package dev.waggle.agent.adapter.observe;
 
 import dev.waggle.node.AgentSocket.Condition;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** How the agent is, told by its loop and shown by the readiness check. Shared between threads. */
@@ -13,6 +16,7 @@ public class AgentCondition {
   private static final long HUNG_SECONDS = 30;
 
   private final LongSupplier nanoTime;
+  private final Map<String, BooleanSupplier> parts = new ConcurrentSkipListMap<>();
   private volatile Condition current = Condition.down("starting");
   private volatile long toldAt;
 
@@ -34,6 +38,19 @@ public class AgentCondition {
     String why = "the agent has made no progress for " + silence + " s: check its disk";
     return new Condition(
         Optional.of(why), told.member(), told.session(), told.tasks(), told.troubles());
+  }
+
+  /** Watches a thread that nothing starts again. */
+  public void needs(String part, BooleanSupplier isAlive) {
+    parts.put(part, isAlive);
+  }
+
+  /** Says which of those has died; empty while all run. */
+  public Optional<String> deadPart() {
+    return parts.entrySet().stream()
+        .filter(part -> !part.getValue().getAsBoolean())
+        .findFirst()
+        .map(part -> "the agent's thread for " + part.getKey() + " has died: restart the node");
   }
 
   public void set(Condition condition) {

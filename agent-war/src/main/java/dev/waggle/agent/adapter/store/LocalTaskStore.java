@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -168,7 +169,7 @@ public final class LocalTaskStore {
         DurableFiles.write(directory, Map.of(String.valueOf(file.getFileName()), padded));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("writing " + file, e);
+      throw new UncheckedIOException("writing " + file + ": " + reason(e), e);
     }
   }
 
@@ -247,7 +248,7 @@ public final class LocalTaskStore {
     try {
       DurableFiles.write(directory, files);
     } catch (IOException e) {
-      throw new UncheckedIOException("writing to " + directory, e);
+      throw new UncheckedIOException("writing to " + directory + ": " + reason(e), e);
     }
   }
 
@@ -255,8 +256,14 @@ public final class LocalTaskStore {
     try {
       DurableFiles.delete(file);
     } catch (IOException e) {
-      throw new UncheckedIOException("deleting " + file, e);
+      throw new UncheckedIOException("deleting " + file + ": " + reason(e), e);
     }
+  }
+
+  /** Without the name of a file: the same fault gives the same text for each task. */
+  private static String reason(IOException e) {
+    String said = e instanceof FileSystemException named ? named.getReason() : e.getMessage();
+    return said == null ? e.getClass().getSimpleName() : said;
   }
 
   static <T> Optional<T> read(Path file, Class<T> type) {

@@ -195,13 +195,15 @@ public final class NetworkFile {
     }
   }
 
-  /** Notes whose key is on disk. */
-  public void keyBelongsTo(NodeId node) {
+  /** Notes whose key is on disk; false if that has failed. */
+  public boolean keyBelongsTo(NodeId node) {
     try {
       DurableFiles.write(
           directory, Map.of(KEY_OWNER, node.value().getBytes(StandardCharsets.UTF_8)));
+      return true;
     } catch (IOException e) {
       LOG.log(Level.WARNING, "cannot save the owner of the tunnel key: {0}", e.toString());
+      return false;
     }
   }
 

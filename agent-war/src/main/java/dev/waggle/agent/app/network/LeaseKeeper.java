@@ -91,6 +91,11 @@ public final class LeaseKeeper implements AutoCloseable {
     }
   }
 
+  /** False before the start, and after an error that has ended its thread. */
+  public boolean isAlive() {
+    return thread.isAlive();
+  }
+
   private void run() {
     List<Object> listedFor = List.of();
     List<NetworkRow> seen = List.of();

@@ -105,6 +105,11 @@ public final class NetworkKeeper implements AutoCloseable {
     Threads.end(AGAIN, thread);
   }
 
+  /** False before the start, and after an error that has ended its thread. */
+  public boolean isAlive() {
+    return thread.isAlive();
+  }
+
   private void run() {
     written = file.read();
     held = written;

@@ -47,8 +47,7 @@ final class TunnelKey {
   void load(boolean supported) {
     publicKey = supported && owner.isPresent() ? plane.tunnelKey() : Optional.empty();
     if (publicKey.isPresent() && !noted) {
-      owner.ifPresent(file::keyBelongsTo);
-      noted = true;
+      noted = owner.filter(file::keyBelongsTo).isPresent();
     }
   }
 

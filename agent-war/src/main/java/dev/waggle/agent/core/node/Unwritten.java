@@ -98,11 +98,15 @@ public final class Unwritten {
    * What goes on while nothing can be written.
    *
    * @param now to be begun, in its order
+   * @param heldUp those that begin to wait now
    * @param brokenOff held up before, and not wanted any more: they have ended without being begun
    * @param givenUp held up for too long: they have failed without being begun
    */
   public record Refused(
-      List<Effect> now, List<Effect.Begin> brokenOff, List<Effect.Begin> givenUp) {}
+      List<Effect> now,
+      List<Effect.Begin> heldUp,
+      List<Effect.Begin> brokenOff,
+      List<Effect.Begin> givenUp) {}
 
   /**
    * The disk has taken nothing; what is to be written stays so.
@@ -121,9 +125,10 @@ public final class Unwritten {
         now.add(effect);
       }
     }
+    List<Effect.Begin> heldUp = heldOnes(one -> fresh.contains(one.begin()));
     fresh.clear();
     return new Refused(
-        now, brokenOff, release(one -> nowMillis - one.sinceMillis() >= PATIENCE_MILLIS));
+        now, heldUp, brokenOff, release(one -> nowMillis - one.sinceMillis() >= PATIENCE_MILLIS));
   }
 
   /** Of its container nobody would know after a crash. */

@@ -20,6 +20,7 @@ import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.spec.Resources;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -128,7 +129,9 @@ final class EngineAnswers {
             text(info, "ServerVersion"),
             labels(info.path("Labels")),
             Optional.of(plugins(info.path("Plugins")))),
-        info.path("LiveRestoreEnabled").asBoolean());
+        info.path("LiveRestoreEnabled").asBoolean(),
+        // Java has no Path for other characters in an ASCII locale.
+        text(info, "DockerRootDir").filter(root -> root.matches("/[ -~]*")).map(Path::of));
   }
 
   private static Optional<String> text(JsonNode object, String field) {

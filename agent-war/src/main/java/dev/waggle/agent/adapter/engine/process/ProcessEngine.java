@@ -111,7 +111,8 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
         HostFacts.memoryBytes(),
         List.of(),
         new EngineDescription(Optional.of("process"), Optional.empty(), Optional.of(List.of())),
-        true);
+        true,
+        Optional.empty());
   }
 
   @Override
