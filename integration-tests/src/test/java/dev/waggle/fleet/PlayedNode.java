@@ -47,7 +47,8 @@ record PlayedNode(String address, JoinGrant grant, SSLContext tls, Hello hello) 
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            OptionalLong.of(Cluster.FORMAT));
+            OptionalLong.of(Cluster.FORMAT),
+            OptionalLong.empty());
     JoinClient client = new JoinClient(InstantSource.system(), Duration.ofSeconds(20));
     for (int attempt = 1; ; attempt++) {
       JoinOutcome<JoinGrant> outcome = client.join(manager, request, key);

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  *     the others could not reach is found out before it is one; older versions say nothing
  * @param readsFormat the newest format of the state that its version reads; empty from older
  *     versions
+ * @param patienceMillis how long it waits for the answer; empty from older versions
  */
 public record JoinRequest(
     String token,
@@ -25,7 +26,8 @@ public record JoinRequest(
     Optional<String> raftAddr,
     Optional<String> dataPathAddr,
     Optional<String> greeting,
-    OptionalLong readsFormat) {
+    OptionalLong readsFormat,
+    OptionalLong patienceMillis) {
 
   /** As older versions ask: nobody greets. */
   public JoinRequest(
@@ -43,6 +45,7 @@ public record JoinRequest(
         raftAddr,
         dataPathAddr,
         Optional.empty(),
+        OptionalLong.empty(),
         OptionalLong.empty());
   }
 

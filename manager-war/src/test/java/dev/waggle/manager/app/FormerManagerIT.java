@@ -231,6 +231,7 @@ class FormerManagerIT {
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
+              OptionalLong.empty(),
               OptionalLong.empty());
       assertThatThrownBy(() -> leader.admission().join(request, "127.0.0.1"))
           .hasMessageContaining("expected HOST:PORT");

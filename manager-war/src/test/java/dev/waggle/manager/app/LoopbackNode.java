@@ -196,6 +196,11 @@ final class LoopbackNode implements AutoCloseable {
     return new LoopbackNode(config, clock).start();
   }
 
+  /** One more request for this path gets this error, and is not carried out. */
+  void failOnce(String path, int status, String message) {
+    server.orElseThrow().failOnce(path, status, message);
+  }
+
   String clusterAddress() {
     return config.listen().orElseThrow();
   }
@@ -291,7 +296,7 @@ final class LoopbackNode implements AutoCloseable {
                   Optional.empty(),
                   Extra.NONE));
     } catch (RejectedException e) {
-      if (!e.rejection().equals(SwarmMembership.JOIN_TIMEOUT)) {
+      if (!e.rejection().message().startsWith(SwarmMembership.JOIN_TIMEOUT.message())) {
         throw e;
       }
       await()

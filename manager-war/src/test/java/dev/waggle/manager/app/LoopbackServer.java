@@ -20,6 +20,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -31,6 +33,10 @@ final class LoopbackServer implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private volatile Admission admission;
   private volatile BackupDesk backups;
+
+  private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
+
+  private record Fault(String path, int status, String message) {}
 
   LoopbackServer() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
@@ -48,8 +54,20 @@ final class LoopbackServer implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
+  /** One more request for this path gets this error, and is not carried out. */
+  void failOnce(String path, int status, String message) {
+    faults.add(new Fault(path, status, message));
+  }
+
   private void handle(HttpExchange exchange) throws IOException {
     byte[] body = exchange.getRequestBody().readAllBytes();
+    Fault fault = faults.peek();
+    if (fault != null
+        && fault.path().equals(exchange.getRequestURI().getPath())
+        && faults.remove(fault)) {
+      send(exchange, fault.status(), refusal(fault.message()));
+      return;
+    }
     try {
       send(exchange, 200, answer(exchange, body));
     } catch (RejectedException e) {

@@ -25,6 +25,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 
 /**
@@ -42,6 +44,15 @@ public final class JoinClient {
   private static final KeyManager[] NO_KEYS = {};
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
+
+  /** As in Docker, a swarm without a leader and a write that timed out answer with 500. */
+  private static final Set<Integer> UNDECIDED = Set.of(408, 429, 500, 502, UNAVAILABLE, 504);
+
+  /** Older leaders refuse with 400 even if their connection to this node only timed out. */
+  private static final Pattern OLDER_TIMEOUT =
+      Pattern.compile(
+          "the managers cannot reach this node at \\S+ \\("
+              + "(Connect timed out|Read timed out|No route to host|Connection reset)");
 
   private final InstantSource clock;
   private final Duration limit;
@@ -265,8 +276,8 @@ public final class JoinClient {
 
   private static <G> JoinOutcome<G> notGranted(ManagerCall.Answer answer) {
     String message = message(answer);
-    if (answer.status() == UNAVAILABLE) {
-      return new Unanswered<>(message);
+    if (UNDECIDED.contains(answer.status()) || OLDER_TIMEOUT.matcher(message).lookingAt()) {
+      return new Unanswered<>(message, true);
     }
     EngineKind kind =
         switch (answer.status()) {

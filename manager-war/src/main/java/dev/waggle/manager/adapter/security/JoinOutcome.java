@@ -19,7 +19,12 @@ public sealed interface JoinOutcome<G> {
   /**
    * Nobody answered, or nobody who could decide; asking again may help.
    *
-   * @param why for the log
+   * @param why for people
+   * @param reached whether these are the words of the other side
    */
-  record Unanswered<G>(String why) implements JoinOutcome<G> {}
+  record Unanswered<G>(String why, boolean reached) implements JoinOutcome<G> {
+    public Unanswered(String why) {
+      this(why, false);
+    }
+  }
 }

@@ -26,7 +26,9 @@ import dev.waggle.manager.core.cluster.OlderManagers;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.cluster.RootCommands;
 import dev.waggle.manager.core.cluster.StateFormat;
+import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
@@ -95,7 +97,8 @@ final class LeaderAdmission implements Admission {
             why -> {
               throw new RejectedException(why);
             });
-    NodeId id = askedBefore(state, request, role).orElseGet(LeaderAdmission::freshNode);
+    Predicate<X509Certificate> hasItsKey = SameKey.as(request.certificateRequest());
+    NodeId id = askedBefore(state, hasItsKey, role).orElseGet(LeaderAdmission::freshNode);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
     String addr = reachedAt(request.addr(), peer);
     Optional<String> raftAddr =
@@ -103,26 +106,23 @@ final class LeaderAdmission implements Admission {
     Stream.concat(Stream.of(addr), raftAddr.stream())
         .filter(text -> role == Role.MANAGER || !text.isEmpty())
         .forEach(LeaderAdmission::requireAddress);
-    raftAddr.ifPresent(
-        raft -> request.greeting().ifPresent(said -> requireReached(List.of(addr, raft), said)));
+    raftAddr.ifPresent(raft -> requireReached(List.of(addr, raft), request));
+    NewNode joining =
+        new NewNode(
+            id,
+            role,
+            request.availability().orElse(Availability.ACTIVE),
+            certificate,
+            NodeDescription.EMPTY,
+            addr,
+            raftAddr);
     Admitted admitted =
         runtime
             .current()
             .submit(
                 RootCommands.signedBy(
                     cluster,
-                    StateFormat.admitting(
-                        role,
-                        request.readsFormat(),
-                        ClusterCommands.admit(
-                            new NewNode(
-                                id,
-                                role,
-                                request.availability().orElse(Availability.ACTIVE),
-                                certificate,
-                                NodeDescription.EMPTY,
-                                addr,
-                                raftAddr)))));
+                    StateFormat.admitting(role, request.readsFormat(), once(joining, hasItsKey))));
     Roster roster = Roster.of(runtime.current().stale());
     return new JoinGrant(
         id,
@@ -137,26 +137,27 @@ final class LeaderAdmission implements Admission {
   }
 
   /** A manager that the others do not reach would stay in the list of nodes, and never be one. */
-  private static void requireReached(List<String> addresses, String greeting) {
+  private static void requireReached(List<String> addresses, JoinRequest request) {
     for (String address : addresses) {
-      ReachabilityCheck.miss(address, greeting)
-          .ifPresent(
-              why -> {
-                throw new RejectedException(
-                    Rejection.badParameter(
-                        "the managers cannot reach this node at "
-                            + address
-                            + " ("
-                            + why
-                            + "): set --advertise-addr to an address of this machine, and open"
-                            + " that port in the firewall"));
-              });
+      request
+          .greeting()
+          .ifPresent(said -> ReachabilityCheck.require(address, said, request.patienceMillis()));
     }
   }
 
+  /** A request that timed out may still be carried out, beside the one that repeats it. */
+  private Command<Admitted> once(NewNode joining, Predicate<X509Certificate> hasItsKey) {
+    return (draft, context) ->
+        askedBefore(draft.state(), hasItsKey, joining.role())
+                .orElse(joining.id())
+                .equals(joining.id())
+            ? ClusterCommands.admit(joining).decide(draft, context)
+            : Verdict.refused(Rejection.unavailable("this node has just been admitted: try again"));
+  }
+
   /** The node that the same machine was admitted as, when it did not hear the answer. */
-  private Optional<NodeId> askedBefore(ClusterState state, JoinRequest request, Role role) {
-    Predicate<X509Certificate> hasItsKey = SameKey.as(request.certificateRequest());
+  private Optional<NodeId> askedBefore(
+      ClusterState state, Predicate<X509Certificate> hasItsKey, Role role) {
     return state.nodes().stream()
         .filter(node -> node.bookkeeping().observedRole() == role)
         .filter(node -> runtime.issued(node).newest().filter(hasItsKey).isPresent())

@@ -28,6 +28,7 @@ final class LocalStatus {
           + " a backup, finish the restore instead.";
 
   private volatile Optional<PendingJoin> joining = Optional.empty();
+  private volatile Optional<Stuck> stuck = Optional.empty();
   private volatile String error = "";
   private volatile List<String> warnings = List.of();
   private volatile Optional<String> otherSwarm = Optional.empty();
@@ -35,6 +36,12 @@ final class LocalStatus {
   private volatile Map<NodeId, List<ManagerAddress>> told = Map.of();
   private volatile Optional<NodeId> removed = Optional.empty();
   private volatile Optional<NodeId> unlisted = Optional.empty();
+
+  private record Stuck(String warning, long fromNanos) {
+    boolean isDue() {
+      return System.nanoTime() - fromNanos >= 0;
+    }
+  }
 
   /** The node that the swarm has removed, as its agent knows; empty if it is not this one. */
   void removed(Optional<NodeId> self) {
@@ -62,6 +69,12 @@ final class LocalStatus {
   /** The join that is under way; empty when none is any more. */
   void joining(Optional<PendingJoin> join) {
     joining = join;
+    stuck = Optional.empty();
+  }
+
+  /** The warning of the join that is under way, shown from that moment on. */
+  void stuck(String warning, long fromNanos) {
+    stuck = Optional.of(new Stuck(warning, fromNanos));
   }
 
   /** The node cannot take up its part: shown as its error until it succeeds or leaves. */
@@ -146,7 +159,8 @@ final class LocalStatus {
                     join.advertise().map(Addressing::host).orElse(""),
                     false,
                     "",
-                    List.of(new RemoteManager("", join.remote()))))
+                    List.of(new RemoteManager("", join.remote())),
+                    stuck.filter(Stuck::isDue).map(Stuck::warning).stream().toList()))
         .orElse(LocalSwarm.INACTIVE);
   }
 

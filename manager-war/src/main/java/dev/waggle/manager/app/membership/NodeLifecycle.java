@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +41,6 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   private static final long JOIN_SECONDS = 20;
   private static final long CHANGE_SECONDS = 60;
   private static final long RESTORE_SECONDS = 240;
-  private static final Rejection RESTORE_TIMEOUT =
-      Rejection.unavailable(
-          "The restore has not ended yet, and continues. \"docker info\" shows the result.");
 
   /** Looks between two attempts to open what has failed for long. */
   private static final int SELDOM = 12;
@@ -283,7 +281,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
                   return ways.init().found(request);
                 }),
             CHANGE_SECONDS,
-            JOIN_TIMEOUT);
+            continues("initialization"));
     if (!isReadyWithin(TimeUnit.SECONDS.toNanos(JOIN_SECONDS))) {
       LOG.log(Level.WARNING, "the swarm is initialized, but this node cannot run tasks yet");
     }
@@ -306,7 +304,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
                   requireInactive();
                   return restore.restore(backup, request);
                 });
-        RestoreReport report = await(done, RESTORE_SECONDS, RESTORE_TIMEOUT);
+        RestoreReport report = await(done, RESTORE_SECONDS, continues("restore"));
         then.run();
         return report;
       }
@@ -330,7 +328,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
             joined.completeExceptionally(e);
           }
         });
-    await(joined, JOIN_SECONDS, JOIN_TIMEOUT);
+    await(joined, JOIN_SECONDS, ways.join()::timeout);
     long left = TimeUnit.SECONDS.toNanos(JOIN_SECONDS) - (System.nanoTime() - start);
     if (!isReadyWithin(left)) {
       throw new RejectedException(JOIN_TIMEOUT);
@@ -365,7 +363,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
               return runtime;
             }),
         CHANGE_SECONDS,
-        JOIN_TIMEOUT);
+        continues("leave"));
     CleanHost.await(
         new AgentDirectory(runtime.home().directory()),
         () -> runtime.identity().isPresent(),
@@ -375,7 +373,8 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   @Override
   public void unlock(String key) {
     runtime.lock().requireLocked(); // at once, also while a join is under way
-    await(thread.submit(() -> runtime.lock().unlock(key)), CHANGE_SECONDS, Undecided.DEADLINE);
+    await(
+        thread.submit(() -> runtime.lock().unlock(key)), CHANGE_SECONDS, () -> Undecided.DEADLINE);
     resume(Optional.empty());
     // The rest may need managers that are locked, too: their turn comes when this one has answered.
     CompletableFuture.runAsync(() -> {}, thread)
@@ -386,7 +385,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   @Override
   public void awaitSealed() {
     Optional<String> failure =
-        await(thread.submit(runtime.lock()::follow), CHANGE_SECONDS, Undecided.DEADLINE);
+        await(thread.submit(runtime.lock()::follow), CHANGE_SECONDS, () -> Undecided.DEADLINE);
     if (failure.isPresent()) {
       throw new RejectedException(
           new ByEngine(EngineKind.SYSTEM, "The swarm was updated. " + failure.get()));
@@ -411,14 +410,21 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
     }
   }
 
-  private static <T> T await(Future<T> change, long seconds, Rejection late) {
+  private static Supplier<Rejection> continues(String change) {
+    return () ->
+        Rejection.unavailable(
+            "The %s has not ended yet, and continues. \"docker info\" shows the result."
+                .formatted(change));
+  }
+
+  private static <T> T await(Future<T> change, long seconds, Supplier<Rejection> late) {
     try {
       return change.get(seconds, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      throw new RejectedException(late);
+      throw new RejectedException(late.get());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RejectedException(late);
+      throw new RejectedException(late.get());
     } catch (ExecutionException e) {
       throw refusal(e.getCause() == null ? e : e.getCause());
     }

@@ -6,10 +6,13 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.node.Threads;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -17,7 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,7 +31,12 @@ import java.util.random.RandomGenerator;
 final class ReachabilityCheck implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ReachabilityCheck.class.getName());
   private static final int GREETING_BYTES = 16;
-  private static final int PATIENCE_MILLIS = 1_000;
+  private static final Duration END = Duration.ofSeconds(1);
+
+  /** Enough for one lost SYN. Older versions wait 5 s for the check of two ports. */
+  private static final long SHORTEST_MILLIS = 2_000;
+
+  private static final long LONGEST_MILLIS = 15_000;
 
   private final String greeting;
   private final List<ServerSocket> doors = new ArrayList<>();
@@ -111,21 +120,59 @@ final class ReachabilityCheck implements AutoCloseable {
   }
 
   /**
-   * Why a machine is not reached at an address, or empty if it is. Blocks two seconds at most.
+   * Returns if the machine greets at that address.
    *
    * @param at host and port
+   * @param patienceMillis how long the machine waits for the answer to its join
+   * @throws RejectedException 400 for a wrong greeting or a refused connection. Anything else may
+   *     be a lost packet or a busy machine: 503, so that it asks again
    */
-  static Optional<String> miss(String at, String greeting) {
-    try (Socket socket = new Socket()) {
-      socket.connect(Addressing.socketAddress(at), PATIENCE_MILLIS);
-      socket.setSoTimeout(PATIENCE_MILLIS);
-      String heard = new String(socket.getInputStream().readNBytes(greeting.length()), US_ASCII);
-      return heard.equals(greeting)
-          ? Optional.empty()
-          : Optional.of("a different process answers at that address");
-    } catch (IOException | IllegalArgumentException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+  static void require(String at, String greeting, OptionalLong patienceMillis) {
+    long millis = Math.max(SHORTEST_MILLIS, Math.min(patienceMillis.orElse(0) / 3, LONGEST_MILLIS));
+    try {
+      if (!greets(at, greeting, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis))) {
+        throw unreachable(at, "a different process answers at that address");
+      }
+    } catch (ConnectException | IllegalArgumentException e) {
+      throw unreachable(at, String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw new RejectedException(
+          Rejection.unavailable(
+              ("the managers get no answer from this node at %s (%s): if this lasts, open that"
+                      + " port in the firewall, and check --advertise-addr")
+                  .formatted(at, e.getMessage())));
     }
+  }
+
+  private static boolean greets(String at, String greeting, long deadline) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.connect(Addressing.socketAddress(at), millisUntil(deadline));
+      InputStream in = socket.getInputStream();
+      for (byte expected : greeting.getBytes(US_ASCII)) {
+        socket.setSoTimeout(millisUntil(deadline));
+        int heard = in.read();
+        if (heard < 0) {
+          throw new EOFException("the connection was closed");
+        }
+        if (heard != expected) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
+
+  /** Never zero, which a socket takes for no limit. */
+  private static int millisUntil(long deadline) {
+    return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+  }
+
+  private static RejectedException unreachable(String at, String why) {
+    return new RejectedException(
+        Rejection.badParameter(
+            ("the managers cannot reach this node at %s (%s): set --advertise-addr to an address"
+                    + " of this machine, and open that port in the firewall")
+                .formatted(at, why)));
   }
 
   @Override
@@ -138,6 +185,6 @@ final class ReachabilityCheck implements AutoCloseable {
       }
     }
     // The port is free only when its thread has come back from accepting.
-    threads.forEach(thread -> Threads.end(Duration.ofMillis(PATIENCE_MILLIS), thread));
+    threads.forEach(thread -> Threads.end(END, thread));
   }
 }

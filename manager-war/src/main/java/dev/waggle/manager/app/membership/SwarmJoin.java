@@ -15,7 +15,9 @@ import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.JoinToken;
 import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.node.NodeCredentials;
@@ -43,10 +45,20 @@ final class SwarmJoin {
 
   private static final long PAUSE_MILLIS = 500;
 
+  /** Longer than lost packets, an election or a busy machine explain. */
+  private static final Duration SUSPICIOUS = Duration.ofSeconds(30);
+
+  private static final String STUCK =
+      "WARNING: This node has not joined the swarm yet: %s. Check the addresses, and the firewalls"
+          + " of both machines. The node keeps trying until you run \"docker swarm leave\".";
+
   private final NodeRuntime runtime;
   private final NodeAddresses addresses;
   private final LearnerPromotion seating;
   private volatile boolean cancelled;
+
+  /** Why a manager has put the join off. */
+  private volatile Optional<String> putOff = Optional.empty();
 
   SwarmJoin(NodeRuntime runtime, NodeAddresses addresses, LearnerPromotion seating) {
     this.runtime = runtime;
@@ -130,6 +142,8 @@ final class SwarmJoin {
         Addressing.socketAddress(addresses.raft(pending.listen(), pending.listen()));
     try (ReachabilityCheck greeter = ReachabilityCheck.open(cluster, raft, new SecureRandom())) {
       return ask(pending, greeter.greeting());
+    } finally {
+      putOff = Optional.empty();
     }
   }
 
@@ -137,9 +151,11 @@ final class SwarmJoin {
     Duration limit = ATTEMPT;
     NodeKey key = new NodeKey(pending.key(), pending.certificateRequest());
     String said = "";
+    long began = System.nanoTime();
     while (true) {
       JoinClient client = new JoinClient(runtime.clock(), limit);
-      JoinOutcome<JoinGrant> outcome = attempt(client, request(pending, greeting), pending, key);
+      JoinOutcome<JoinGrant> outcome =
+          attempt(client, request(pending, greeting, limit), pending, key);
       if (outcome instanceof JoinOutcome.Granted<JoinGrant> granted) {
         return granted;
       }
@@ -148,6 +164,8 @@ final class SwarmJoin {
       }
       if (outcome instanceof JoinOutcome.Unanswered<JoinGrant> unanswered) {
         said = sayOnce(unanswered.why(), said);
+        putOff = Optional.of(said).filter(any -> unanswered.reached());
+        runtime.status().stuck(STUCK.formatted(said), began + SUSPICIOUS.toNanos());
       }
       pause();
       limit = limit.compareTo(LONGEST_ATTEMPT) < 0 ? limit.multipliedBy(2) : limit;
@@ -164,7 +182,7 @@ final class SwarmJoin {
     }
   }
 
-  private JoinRequest request(PendingJoin pending, String greeting) {
+  private JoinRequest request(PendingJoin pending, String greeting, Duration limit) {
     return new JoinRequest(
         pending.token(),
         pending.certificateRequest(),
@@ -177,7 +195,8 @@ final class SwarmJoin {
                 .orElse(":" + Addressing.port(addresses.raft(pending.listen(), pending.listen())))),
         pending.dataPath(),
         Optional.of(greeting),
-        OptionalLong.of(Cluster.FORMAT));
+        OptionalLong.of(Cluster.FORMAT),
+        OptionalLong.of(limit.toMillis()));
   }
 
   private NodeIdentity identity(PendingJoin pending, JoinGrant grant) {
@@ -214,6 +233,14 @@ final class SwarmJoin {
       Thread.currentThread().interrupt();
       throw new CancellationException("the node stopped during the join");
     }
+  }
+
+  /** For a client that waits no longer: Docker's words, and the manager's if there are any. */
+  Rejection timeout() {
+    Rejection plain = SwarmMembership.JOIN_TIMEOUT;
+    return putOff
+        .map(why -> Rejection.unavailable(plain.message() + " The last answer was: " + why))
+        .orElse(plain);
   }
 
   /** Ends a join that is under way at its next pause. */

@@ -13,8 +13,10 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * {@code swarm leave}: a manager leaves the Raft voters if the others keep quorum, then the node
@@ -22,6 +24,10 @@ import java.util.Optional;
  */
 final class SwarmLeave {
   private static final Logger LOG = System.getLogger(SwarmLeave.class.getName());
+  private static final int SEAT_TRIES = 5;
+  private static final Duration SEAT_PAUSE = Duration.ofMillis(300);
+  private static final Duration SEAT_PATIENCE = Duration.ofSeconds(20);
+
   private final NodeRuntime runtime;
   private final SeatClient seats;
   private final LeaderAdmission admission;
@@ -91,21 +97,39 @@ final class SwarmLeave {
     finish();
   }
 
+  /** A voter that is gone counts against the others' quorum, so one failure is not the end. */
   private void giveUpSeat(NodeIdentity self) {
-    if (isAlone()) {
-      return;
+    long deadline = System.nanoTime() + SEAT_PATIENCE.toNanos();
+    boolean led = false;
+    for (int tries = 1; !isAlone(); tries++) {
+      led |= runtime.current().leaderNode().isPresent();
+      Optional<String> failure = whyStillSeated(self);
+      if (failure.isEmpty()) {
+        return;
+      }
+      if (!led
+          || tries == SEAT_TRIES
+          || System.nanoTime() - deadline > 0
+          || Thread.currentThread().isInterrupted()) {
+        LOG.log(
+            Level.INFO,
+            "left the swarm, but could not remove this manager from the Raft members: "
+                + failure.get());
+        return;
+      }
+      LockSupport.parkNanos(SEAT_PAUSE.toNanos() * tries);
     }
+  }
+
+  private Optional<String> whyStillSeated(NodeIdentity self) {
     try {
       if (runtime.current().thisNodeLeads()) {
         admission.leaveSeat(self.nodeId());
-      } else {
-        seats.leave(self);
+        return Optional.empty();
       }
+      return seats.leave(self) ? Optional.empty() : Optional.of("no leader has agreed");
     } catch (RuntimeException e) {
-      LOG.log(
-          Level.INFO,
-          "left the swarm, but could not remove this manager from the Raft members: "
-              + e.getMessage());
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

@@ -230,16 +230,39 @@ class JoinClientTest {
         .isInstanceOf(Unanswered.class);
   }
 
-  @Test
-  void a_swarm_without_leader_answers_in_its_own_words() throws Exception {
+  private JoinOutcome<JoinGrant> answeredWith(int code, String message) throws Exception {
+    status = 200;
     server.removeContext("/waggle/v1/join");
     answer(
         "/waggle/v1/join",
         exchange -> {
-          status = 500;
-          return "{\"message\":\"no leader\"}".getBytes(UTF_8);
+          status = code;
+          return ("{\"message\":\"" + message + "\"}").getBytes(UTF_8);
         });
-    refused(client.join(address(), request(tokens.worker()), key), EngineKind.SYSTEM, "no leader");
+    return client.join(address(), request(tokens.worker()), key);
+  }
+
+  /** No leader, a deadline, a broken connection to the leader, a slow body. */
+  @Test
+  void an_error_that_decides_nothing_is_no_refusal() throws Exception {
+    for (int code : new int[] {500, 502, 408}) {
+      assertThat(answeredWith(code, "its words"))
+          .isInstanceOfSatisfying(
+              Unanswered.class, outcome -> assertThat(outcome.why()).isEqualTo("its words"));
+    }
+  }
+
+  @Test
+  void nor_is_the_timeout_that_a_released_leader_words_as_one() throws Exception {
+    String words =
+        "the managers cannot reach this node at 192.0.2.9:2378 (%s): set --advertise-addr";
+    for (String why : List.of("Connect timed out", "Read timed out", "No route to host")) {
+      assertThat(answeredWith(400, words.formatted(why))).isInstanceOf(Unanswered.class);
+    }
+    for (String why :
+        List.of("Connection refused", "a different process answers at that address")) {
+      assertThat(answeredWith(400, words.formatted(why))).isInstanceOf(Refused.class);
+    }
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.decision.RejectedException;
@@ -8,6 +7,7 @@ import dev.waggle.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -25,19 +25,22 @@ class ReachabilityCheckTest {
   @Test
   void both_doors_are_known_by_their_greeting() {
     try (ReachabilityCheck greeter = greeter()) {
-      assertThat(ReachabilityCheck.miss("127.0.0.1:" + port, greeter.greeting())).isEmpty();
-      assertThat(ReachabilityCheck.miss("127.0.0.1:" + (port + 1), greeter.greeting())).isEmpty();
+      require(port, greeter.greeting());
+      require(port + 1, greeter.greeting());
     }
   }
 
   @Test
   void another_machine_and_a_closed_door_are_a_miss() {
     try (ReachabilityCheck greeter = greeter()) {
-      assertThat(
-              ReachabilityCheck.miss("127.0.0.1:" + port, "0".repeat(greeter.greeting().length())))
-          .contains("a different process answers at that address");
+      assertThatThrownBy(() -> require(port, "0".repeat(greeter.greeting().length())))
+          .hasMessageContaining("a different process answers at that address");
     }
-    assertThat(ReachabilityCheck.miss("127.0.0.1:" + port, "0")).isPresent();
+    assertThatThrownBy(() -> require(port, "0")).hasMessageContaining("cannot reach this node");
+  }
+
+  private static void require(int port, String greeting) {
+    ReachabilityCheck.require("127.0.0.1:" + port, greeting, OptionalLong.of(Long.MAX_VALUE));
   }
 
   @Test

@@ -1,0 +1,143 @@
+package dev.waggle.manager.app;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.security.JoinClient;
+import dev.waggle.manager.adapter.security.JoinOutcome;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.spec.Role;
+import dev.waggle.testing.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A timeout, a reset or an election is no verdict on a join or a leave. */
+class TimeoutsIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final String GREETING = "0123456789abcdef";
+
+  private final NodeKey key = NodeKey.generate();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  @TempDir Path dir;
+  private LoopbackNode leader;
+
+  /** Both ports of a machine that the test plays. */
+  private ServerSocket port;
+
+  @BeforeEach
+  void a_leader() throws IOException {
+    leader = new LoopbackNode(dir, "m1").start();
+    leader.init(false);
+    port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+    port.setSoTimeout((int) PATIENCE.toMillis());
+  }
+
+  @AfterEach
+  void end() throws IOException {
+    threads.shutdownNow();
+    port.close();
+    leader.close();
+  }
+
+  private Future<JoinOutcome<JoinGrant>> asks(int at, OptionalLong patienceMillis) {
+    Optional<String> address = Optional.of("127.0.0.1:" + at);
+    JoinRequest request =
+        new JoinRequest(
+            leader.state().cluster().orElseThrow().bookkeeping().managerToken(),
+            key.request(),
+            Optional.empty(),
+            address,
+            address,
+            Optional.empty(),
+            Optional.of(GREETING),
+            OptionalLong.of(Cluster.FORMAT),
+            patienceMillis);
+    JoinClient client = new JoinClient(InstantSource.system(), PATIENCE);
+    return threads.submit(() -> client.join(leader.clusterAddress(), request, key));
+  }
+
+  private Future<JoinOutcome<JoinGrant>> asksPatiently() {
+    return asks(port.getLocalPort(), OptionalLong.of(PATIENCE.toMillis()));
+  }
+
+  private static void say(Socket caller, String words) throws IOException {
+    try (caller) {
+      caller.getOutputStream().write(words.getBytes(US_ASCII));
+    }
+  }
+
+  /** A released version states no patience, and retries after a 503. */
+  @Test
+  void only_a_wrong_greeting_or_a_closed_port_refuses_a_manager() throws Exception {
+    assertThat(asks(port.getLocalPort(), OptionalLong.empty()).get())
+        .isInstanceOfSatisfying(
+            JoinOutcome.Unanswered.class,
+            silent -> assertThat(silent.why()).contains(":" + port.getLocalPort(), "firewall"));
+    port.accept().close();
+
+    Future<JoinOutcome<JoinGrant>> cutShort = asksPatiently();
+    say(port.accept(), GREETING.substring(0, 3));
+    assertThat(cutShort.get()).isInstanceOf(JoinOutcome.Unanswered.class);
+
+    Future<JoinOutcome<JoinGrant>> wrong = asksPatiently();
+    try (Socket open = port.accept()) {
+      open.getOutputStream().write("SSH-2.0".getBytes(US_ASCII));
+      assertThat(wrong.get()).isInstanceOf(JoinOutcome.Refused.class);
+    }
+    assertThat(asks(FreePorts.inARow(1), OptionalLong.empty()).get())
+        .isInstanceOf(JoinOutcome.Refused.class);
+    assertThat(leader.current().read().nodes().size()).isOne();
+  }
+
+  @Test
+  void a_slow_machine_that_asks_again_meanwhile_becomes_one_node() throws Exception {
+    Future<JoinOutcome<JoinGrant>> first = asksPatiently();
+    Socket waiting = port.accept();
+    Future<JoinOutcome<JoinGrant>> second = asksPatiently();
+    say(port.accept(), GREETING);
+    say(port.accept(), GREETING);
+    assertThat(second.get()).isInstanceOf(JoinOutcome.Granted.class);
+
+    say(waiting, GREETING);
+    say(port.accept(), GREETING);
+    first.get();
+    assertThat(leader.current().read().nodes().size()).isEqualTo(2);
+  }
+
+  @Test
+  void a_join_and_a_leave_outlast_errors_that_decide_nothing() {
+    try (LoopbackNode other = new LoopbackNode(dir, "m2").start()) {
+      leader.failOnce(Paths.ROOT, 502, "this node's server broke off before it answered");
+      leader.failOnce(Paths.JOIN, 500, Undecided.NO_LEADER.message());
+      leader.failOnce(Paths.JOIN, 500, Undecided.DEADLINE.message());
+      leader.failOnce(Paths.TAKE_SEAT, 500, Undecided.DEADLINE.message());
+      other.join(leader, Role.MANAGER);
+      assertThat(leader.current().log().voters()).hasSize(2);
+
+      // A voter that is gone would leave the other one without a quorum.
+      leader.failOnce(Paths.LEAVE_SEAT, 503, "another change of the voters is in progress");
+      other.lifecycle().leave(true);
+      await().atMost(PATIENCE).until(() -> leader.current().log().voters().size() == 1);
+    }
+  }
+}
