@@ -42,18 +42,23 @@ final class AdaptiveTimeout {
   }
 
   /**
-   * A message of another member came so long after the one before. Beyond the limit the member was
-   * away.
+   * A message of another member came so long after the one before. Beyond the highest limit the
+   * member was away.
    */
   void waited(long now, long pause) {
     pass(now);
-    if (pause <= limit) {
-      note(pause);
+    if (pause <= MOST * least) {
+      note(Math.min(pause, limit));
     }
   }
 
   long limit() {
     return limit;
+  }
+
+  /** The pause that the limit allows for. */
+  long usualPause() {
+    return limit / TIMES;
   }
 
   /** A time that suits a quiet machine, scaled as the limit is. */

@@ -1,6 +1,9 @@
 package dev.waggle.manager.core.raft;
 
-/** When a member stands for election, in the node's milliseconds. */
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+
+/** When a member stands for election, in the milliseconds of its {@link AwakeClock}. */
 final class ElectionTimer {
   private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -12,28 +15,41 @@ final class ElectionTimer {
   /** A round that nobody won is followed by one twice as long, up to four times the first. */
   private static final int MOST_DOUBLED = 2;
 
+  /** Between two ticks of a thread that does not pause. */
+  private static final long TICK = 50;
+
   private final String me;
   private final AdaptiveTimeout timeout;
   private final RaftRules rules;
+  private final LongSupplier time;
   private long heardAt = NEVER;
+  private long heardAtTime = NEVER;
   private long standAt;
   private long votesUntil = NEVER;
+  private OptionalLong votedAt = OptionalLong.empty();
   private int inVain;
 
-  ElectionTimer(String me, AdaptiveTimeout timeout, RaftRules rules) {
+  /**
+   * @param time the node's, in which no pause is forgiven
+   */
+  ElectionTimer(String me, AdaptiveTimeout timeout, RaftRules rules, LongSupplier time) {
+    this.time = time;
     this.me = me;
     this.timeout = timeout;
     this.rules = rules;
   }
 
   void heard(long now) {
-    timeout.waited(now, now - heardAt);
     heardAt = now;
+    heardAtTime = time.getAsLong();
+    votedAt = OptionalLong.empty();
     inVain = 0;
   }
 
   void leaderGone(long now, int place) {
     heardAt = NEVER;
+    heardAtTime = NEVER;
+    votedAt = OptionalLong.empty();
     inVain = 0;
     standAt = now + place * STAGGER;
   }
@@ -73,6 +89,23 @@ final class ElectionTimer {
   void votesAsked(long now, int place) {
     votesUntil = now + timeout.scaled(ROUND + place * STAGGER);
     standAt = Math.max(standAt, votesUntil);
+    votedAt = OptionalLong.of(now);
+  }
+
+  void voteGiven(long now, int place) {
+    waitForRound(now, place);
+    votedAt = OptionalLong.of(now);
+  }
+
+  /**
+   * A round begins when this member's vote is fsynced, which only the next tick can tell. It also
+   * allows for the fsync of the other side, whose disk is likely as slow.
+   */
+  void tick(long now) {
+    long fsync = Math.max(0, now - votedAt.orElse(now) - TICK);
+    votedAt = OptionalLong.empty();
+    standAt += 2 * fsync;
+    votesUntil += 2 * fsync;
   }
 
   /** The same in each run of a simulation, and another one for each member. */
@@ -84,9 +117,12 @@ final class ElectionTimer {
     return now >= standAt;
   }
 
-  /** Whether its leader was heard so lately that a voter grants no vote (R12). */
-  boolean heardRecently(long now) {
-    return now - heardAt < timeout.limit() * 2 / 3;
+  /**
+   * Whether its leader was heard so lately that a voter grants no vote (R12). Its own pause does
+   * not prolong that: an election would wait for it.
+   */
+  boolean heardRecently() {
+    return time.getAsLong() - heardAtTime < timeout.limit() * 2 / 3;
   }
 
   boolean leaderSilent(long now, int place) {

@@ -11,20 +11,20 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
+import java.util.function.BiConsumer;
 
 /**
  * The elections of one member: its leader, the members in sight and its votes (R3, R4, R12, R14,
- * R15, R17 to R22). Confined to the node's thread; "now" is the node's time.
+ * R15, R17 to R22). Confined to the node's thread; "now" is the time of its {@link AwakeClock}.
  */
 final class Elections {
   /**
    * What elections do to the node.
    *
    * @param elected this member has won the present term
-   * @param higherTerm a higher term was seen: everything of the old one ends
+   * @param higherTerm a higher term was seen, and perhaps voted in: everything of the old one ends
    */
-  record Consequences(Runnable elected, LongConsumer higherTerm) {}
+  record Consequences(Runnable elected, BiConsumer<Long, Optional<String>> higherTerm) {}
 
   private final String me;
   private final Replica replica;
@@ -39,18 +39,29 @@ final class Elections {
   private final Consequences consequences;
   private Optional<String> leader = Optional.empty();
   private Optional<Ballot> ballot = Optional.empty();
+
+  /**
+   * Its candidacy in the present term. A slow voter's vote counts during the next pre-vote, too.
+   */
+  private Optional<Ballot> candidacy = Optional.empty();
+
   private SortedSet<String> others = Collections.emptySortedSet();
   private Set<String> inView = Set.of();
   private final Map<String, Long> heardAt = new HashMap<>();
   private boolean hasView;
 
-  /** The term in which this member last stood down for want of a quorum. */
-  private long stoodDownIn = -1;
+  /** Whether this member stood down for want of a quorum, and has known no leader since. */
+  private boolean stoodDown;
 
   private OptionalLong challengedAt = OptionalLong.empty();
   private boolean duplicateInView;
 
-  Elections(Replica replica, Outbox outbox, AdaptiveTimeout timeout, Consequences consequences) {
+  Elections(
+      Replica replica,
+      Outbox outbox,
+      AdaptiveTimeout timeout,
+      ElectionTimer timer,
+      Consequences consequences) {
     this.me = replica.member().raftId();
     this.replica = replica;
     this.log = replica.log();
@@ -58,7 +69,7 @@ final class Elections {
     this.outbox = outbox;
     this.rules = replica.rules();
     this.timeout = timeout;
-    this.timer = new ElectionTimer(me, timeout, rules);
+    this.timer = timer;
     this.cutOffVoters = new CutOffVoters(timeout);
     this.loss = new LossRecovery(me, log, rules);
     this.consequences = consequences;
@@ -137,9 +148,14 @@ final class Elections {
   }
 
   void won() {
-    leader = Optional.of(me);
+    leaderIs(me);
+  }
+
+  private void leaderIs(String raftId) {
+    forget();
+    leader = Optional.of(raftId);
     loss.leaderFound();
-    ballot = Optional.empty();
+    stoodDown = false;
   }
 
   void follow(long now, String from) {
@@ -147,9 +163,7 @@ final class Elections {
       throw new AssertionError(
           "two leaders in term " + log.currentTerm() + ": " + me + " and " + from);
     }
-    leader = Optional.of(from);
-    loss.leaderFound();
-    ballot = Optional.empty();
+    leaderIs(from);
     timer.heard(now);
   }
 
@@ -162,6 +176,7 @@ final class Elections {
   void forget() {
     leader = Optional.empty();
     ballot = Optional.empty();
+    candidacy = Optional.empty();
   }
 
   /** As {@link #forget}; this member may stand when its turn has come. */
@@ -172,7 +187,7 @@ final class Elections {
 
   /** This member has stopped leading, though it would go on. */
   void quorumLost() {
-    stoodDownIn = log.currentTerm();
+    stoodDown = true;
     challengedAt = OptionalLong.empty();
   }
 
@@ -180,7 +195,7 @@ final class Elections {
   private boolean keepsOffice(long now, RaftMessage.VoteRequest m) {
     boolean sameLog =
         m.lastIndex() == log.lastAppended() && m.lastTerm() == log.termAt(log.lastAppended());
-    if (!m.preVote() || !sameLog || stoodDownIn != log.currentTerm() || !mayStand()) {
+    if (!m.preVote() || !sameLog || !stoodDown || !mayStand()) {
       return false;
     }
     challengedAt = OptionalLong.of(challengedAt.orElse(now));
@@ -210,6 +225,7 @@ final class Elections {
   }
 
   void tick(long now) {
+    timer.tick(now);
     if (leader.isPresent() && timer.leaderSilent(now, place(others))) {
       loseLeader(now);
     }
@@ -222,7 +238,7 @@ final class Elections {
     }
     timer.roundStarted(now, place(others));
     if (loss.forbidsToStand()) {
-      loss.question(asVoter(now)).ifPresent(question -> send(question, votersOfLate()));
+      loss.question(asVoter()).ifPresent(question -> send(question, votersOfLate()));
     } else {
       ask(now, new Ballot(log.currentTerm() + 1, true, me, rules));
     }
@@ -256,6 +272,7 @@ final class Elections {
 
   private void ask(long now, Ballot next) {
     ballot = Optional.of(next);
+    candidacy = next.preVote() ? candidacy : ballot;
     RaftMessage.VoteRequest request =
         new RaftMessage.VoteRequest(
             next.term(), log.termAt(log.lastAppended()), log.lastAppended(), next.preVote());
@@ -290,7 +307,7 @@ final class Elections {
       forget();
       timer.waitForRound(now, place(others));
     }
-    RaftRules.Voter mine = asVoter(now);
+    RaftRules.Voter mine = asVoter();
     RaftRules.VoteReply reply =
         rules.vote(
             mine,
@@ -298,13 +315,14 @@ final class Elections {
     if (reply == RaftRules.VoteReply.GRANT && keepsOffice(now, m)) {
       reply = RaftRules.VoteReply.REFUSE_AND_STAND;
     }
-    if (!m.preVote() && m.term() > mine.term() && !mine.heardLeader()) {
-      consequences.higherTerm().accept(m.term());
-    }
     boolean granted = reply == RaftRules.VoteReply.GRANT;
+    if (!m.preVote() && m.term() > mine.term() && !mine.heardLeader()) {
+      // Term and vote in one write.
+      consequences.higherTerm().accept(m.term(), granted ? Optional.of(from) : Optional.empty());
+    }
     if (granted && !m.preVote()) {
       log.vote(m.term(), Optional.of(from));
-      timer.waitForRound(now, place(others));
+      timer.voteGiven(now, place(others));
     }
     boolean tellsEnd = m.preVote() && hasView && !mine.barred() && !mine.heardLeader();
     outbox.send(
@@ -331,8 +349,8 @@ final class Elections {
     }
   }
 
-  private RaftRules.Voter asVoter(long now) {
-    boolean heard = leads() || (leader.isPresent() && timer.heardRecently(now));
+  private RaftRules.Voter asVoter() {
+    boolean heard = leads() || (leader.isPresent() && timer.heardRecently());
     return loss.complete(
         new RaftRules.Voter(
             log.currentTerm(),
@@ -350,10 +368,11 @@ final class Elections {
   void answered(long now, String from, RaftMessage.VoteAnswer m) {
     loss.answered(from, m, votersOfLate());
     if (m.term() > log.currentTerm()) {
-      consequences.higherTerm().accept(m.term());
+      consequences.higherTerm().accept(m.term(), Optional.empty());
       return;
     }
-    ballot.ifPresent(
+    Optional<Ballot> asked = m.preVote() ? ballot : candidacy.or(() -> ballot);
+    asked.ifPresent(
         round -> {
           round.answered(from, log.currentTerm(), m);
           count(now, round);

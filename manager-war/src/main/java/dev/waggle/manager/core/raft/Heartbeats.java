@@ -12,7 +12,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * A leader's empty appends, and who answers them (R12, R13, R17, R18). An idle leader of the
- * library sends nothing. Lasts as long as this member leads. Confined to the node's thread.
+ * library sends nothing. Lasts as long as this member leads. Confined to the node's thread; "now"
+ * is the time of its {@link AwakeClock}.
  */
 final class Heartbeats {
   /** In heartbeats. */
@@ -120,13 +121,31 @@ final class Heartbeats {
 
   /** The time after which no majority, the leader included, has answered. */
   long majorityAnsweredAt() {
+    return majorityAnsweredAt(replica, answeredAt);
+  }
+
+  static long majorityAnsweredAt(Replica replica, Map<String, Long> answeredAt) {
+    String me = replica.member().raftId();
     Collection<String> voters = replica.voters();
     return voters.stream()
-        .map(v -> isMe(v) ? Long.MAX_VALUE : answeredAt.getOrDefault(v, 0L))
+        .map(v -> v.equals(me) ? Long.MAX_VALUE : answeredAt.getOrDefault(v, 0L))
         .sorted(Comparator.reverseOrder())
         .skip(RaftRules.majority(voters) - 1L)
         .findFirst()
         .orElse(Long.MAX_VALUE);
+  }
+
+  /** For how long no majority has answered. */
+  long silence(long now) {
+    return now - Math.min(now, majorityAnsweredAt());
+  }
+
+  /** The voters that have not answered since a majority last did. */
+  List<String> missing() {
+    long since = majorityAnsweredAt();
+    return replica.voters().stream()
+        .filter(v -> !isMe(v) && answeredAt.getOrDefault(v, 0L) <= since)
+        .toList();
   }
 
   /** Asks all members at once whether this member still leads (R13). */

@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.raft;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -10,6 +12,7 @@ final class Informed {
   private static final long STALL = 5_000;
   private static final long DRAINED_AFTER = 1_000;
 
+  private final Map<String, Long> answeredAt = new HashMap<>();
   private long believedFrom = Long.MIN_VALUE;
   private OptionalLong at = OptionalLong.empty();
 
@@ -23,6 +26,16 @@ final class Informed {
     if (sinceTick <= STALL && time >= believedFrom) {
       at = OptionalLong.of(time);
     }
+  }
+
+  /** A follower answered this member. No pause is forgiven here, unlike in {@link Heartbeats}. */
+  void answered(long time, String from) {
+    answeredAt.put(from, time);
+  }
+
+  /** A leader is informed as of the last answer of a majority. */
+  void leads(long time, Replica replica) {
+    note(Math.min(time, Heartbeats.majorityAnsweredAt(replica, answeredAt)), 0);
   }
 
   OptionalLong at() {

@@ -23,6 +23,8 @@ final class Mandate {
   private final Replicator replicator;
   private final Outbox outbox;
   private final AdaptiveTimeout timeout;
+  private final AwakeClock clock;
+  private final Awaited awaited;
   private final Elections elections;
   private final ReadRounds reads = new ReadRounds();
   private final Informed informed = new Informed();
@@ -31,8 +33,12 @@ final class Mandate {
   private Optional<Heartbeats> heartbeats = Optional.empty();
 
   private long firstOfTerm;
+
+  /** The node's time. */
+  private long time;
+
+  /** The {@link AwakeClock}'s time, for elections and heartbeats. */
   private long now;
-  private long tickedAt;
 
   Mandate(Replica replica, Replicator replicator, Outbox outbox) {
     this.me = replica.member().raftId();
@@ -42,19 +48,31 @@ final class Mandate {
     this.replicator = replicator;
     this.outbox = outbox;
     this.timeout = new AdaptiveTimeout(replica.member().tuning().silence().toMillis());
+    this.clock = new AwakeClock(timeout);
+    this.awaited = new Awaited(timeout);
+    ElectionTimer timer = new ElectionTimer(me, timeout, rules, () -> time);
     this.elections =
         new Elections(
-            replica, outbox, timeout, new Elections.Consequences(this::lead, this::enterTerm));
+            replica,
+            outbox,
+            timeout,
+            timer,
+            new Elections.Consequences(this::lead, this::enterTerm));
   }
 
   void start(long time) {
-    now = time;
-    tickedAt = time;
+    clock.start(time);
+    at(time);
     elections.vacant(now);
   }
 
+  private void at(long time) {
+    this.time = time;
+    now = clock.at(time);
+  }
+
   void view(long time, Set<String> reachable, boolean duplicate) {
-    now = time;
+    at(time);
     elections.view(now, reachable, duplicate);
     sightChanged();
   }
@@ -69,11 +87,12 @@ final class Mandate {
 
   private void tellSight(Heartbeats mine) {
     mine.sight(now, elections.others());
-    replicator.sight(now, elections.others());
+    replicator.sight(time, elections.others());
   }
 
   void receive(long time, String from, RaftMessage message) {
-    now = time;
+    at(time);
+    awaited.heard(time, from);
     if (elections.heard(now, from)) {
       sightChanged();
     }
@@ -82,7 +101,7 @@ final class Mandate {
     } else if (message instanceof RaftMessage.VoteAnswer m) {
       elections.answered(now, from, m);
     } else if (message.term() >= log.currentTerm()) {
-      enterTerm(message.term());
+      enterTerm(message.term(), Optional.empty());
       receiveInTerm(from, message);
     } else if (message instanceof RaftMessage.Append
         || message instanceof RaftMessage.InstallSnapshot) {
@@ -96,7 +115,7 @@ final class Mandate {
     if (message instanceof RaftMessage.Append m) {
       follow(from, m);
     } else if (message instanceof RaftMessage.InstallSnapshot m) {
-      elections.follow(now, from);
+      heardLeader(from);
       replicator.install(from, m.snapshot());
     } else if (message instanceof RaftMessage.AppendAnswer m) {
       heartbeats.filter(mine -> mine.isInSight(from)).ifPresent(mine -> answered(mine, from, m));
@@ -108,13 +127,18 @@ final class Mandate {
     }
   }
 
-  private void follow(String leader, RaftMessage.Append m) {
+  private void heardLeader(String leader) {
     elections.follow(now, leader);
+    awaited.anyOf(List.of(leader), time);
+  }
+
+  private void follow(String leader, RaftMessage.Append m) {
+    heardLeader(leader);
     if (replicator.follow(leader, m)) {
       elections.matched(m.prevIndex() + m.entries().size());
     }
     if (replica.applied() >= m.commit()) {
-      informed.note(now, now - tickedAt);
+      informed.note(time, clock.sinceTick(time));
     }
   }
 
@@ -123,17 +147,18 @@ final class Mandate {
     // A released manager that refuses a heartbeat of an older term repeats the round of that term.
     mine.answered(now, from, m.accepted() ? m.round() : 0);
     if (mine.majorityAnsweredAt() > before) {
-      timeout.waited(now, now - before); // what one slow member does is no measure of the others
+      timeout.waited(time, now - before); // what one slow member does is no measure of the others
     }
-    replicator.answered(now, from, m);
+    informed.answered(time, from);
+    replicator.answered(time, from, m);
   }
 
   void tick(long time) {
-    now = time;
+    at(time);
     timeout.expect(replica.pauseMillis());
-    timeout.stood(now, now - tickedAt);
-    informed.stood(now, now - tickedAt);
-    tickedAt = now;
+    timeout.stood(time, clock.sinceTick(time));
+    informed.stood(time, clock.sinceTick(time));
+    clock.tick(time);
     if (elections.look(now)) {
       sightChanged();
     }
@@ -141,15 +166,15 @@ final class Mandate {
   }
 
   private void tickAsLeader(Heartbeats mine) {
-    replicator.resend(now);
+    replicator.resend(time);
     mine.tick(now);
     if (answers()) {
-      informed.note(Math.min(now, mine.majorityAnsweredAt()), 0);
+      informed.leads(time, replica);
     }
     if (rules.lostMajority(me, replica.voters(), mine.answeredAt(), now, timeout.limit())) {
       loseQuorum();
     } else if (mine.takeCutOff(now).filter(voter -> cedes(mine, voter)).isPresent()) {
-      resign(now);
+      resign(time);
     }
   }
 
@@ -168,7 +193,7 @@ final class Mandate {
 
   /** Answers the reads that a quorum has confirmed, and starts one round for all that wait. */
   void confirmReads(long time) {
-    now = time;
+    at(time);
     heartbeats.ifPresent(
         mine -> {
           endRoundIfConfirmed(mine);
@@ -184,7 +209,7 @@ final class Mandate {
   }
 
   void resign(long time) {
-    now = time;
+    at(time);
     if (leads()) {
       RaftMessage resigned = new RaftMessage.Resigned(log.currentTerm());
       elections.others().forEach(id -> outbox.send(id, resigned));
@@ -200,7 +225,7 @@ final class Mandate {
     heartbeats = Optional.of(mine);
     firstOfTerm = log.lastAppended() + 1;
     replicator.lead();
-    append(now, List.of(VoterHistory.entry(log.currentTerm(), replica.voters())));
+    append(time, List.of(VoterHistory.entry(log.currentTerm(), replica.voters())));
     tellSight(mine);
   }
 
@@ -211,6 +236,7 @@ final class Mandate {
   }
 
   private void loseQuorum() {
+    heartbeats.ifPresent(mine -> awaited.anyOf(mine.missing(), time - mine.silence(now)));
     standDown();
     elections.quorumLost();
   }
@@ -227,13 +253,13 @@ final class Mandate {
     reads.fail(this::notLeading);
   }
 
-  private void enterTerm(long term) {
+  private void enterTerm(long term, Optional<String> vote) {
     if (term <= log.currentTerm()) {
       return;
     }
     boolean led = leads();
     stopLeading();
-    log.vote(term, Optional.empty());
+    log.vote(term, vote);
     if (led) {
       elections.standNoEarlierThan(now); // the member that raised the term may be unable to win
     }

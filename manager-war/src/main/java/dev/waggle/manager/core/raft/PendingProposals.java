@@ -10,13 +10,14 @@ import java.util.function.Supplier;
 
 /**
  * Proposals that wait for their entry. A draft is not in the log yet and fails as such; a pending
- * one is answered by the log's term at its index once that is applied, or becomes unknown with
- * time. Confined to the node's thread.
+ * one is answered by the log's term at its index once that is applied, or becomes unknown with time
+ * once its leadership is over. Confined to the node's thread.
  */
 final class PendingProposals {
   private record Draft(LogEntry entry, long deadline, Callback<CommittedEntry> done) {}
 
-  private record Pending(long term, long deadline, Callback<CommittedEntry> done) {}
+  private record Pending(
+      long term, boolean isChange, long deadline, Callback<CommittedEntry> done) {}
 
   private final List<Draft> drafts = new ArrayList<>();
   private final TreeMap<Long, Pending> pending = new TreeMap<>();
@@ -36,7 +37,10 @@ final class PendingProposals {
     for (Draft draft : drafts) {
       entries.add(draft.entry());
       Pending earlier =
-          pending.put(index, new Pending(draft.entry().term(), draft.deadline(), draft.done()));
+          pending.put(
+              index,
+              new Pending(
+                  draft.entry().term(), draft.entry().internal(), draft.deadline(), draft.done()));
       if (earlier != null) {
         unknown(index, earlier); // of an earlier term of this leader, and cut since
       }
@@ -80,13 +84,20 @@ final class PendingProposals {
     }
   }
 
-  void tick(long now) {
+  /**
+   * A slow commit is no unknown one: the control plane would have to end the term for it. It has
+   * its own limits for clients and for the quorum. A change of the voters has only this one.
+   *
+   * @param leadsIn whether this member still leads in a term
+   */
+  void tick(long now, LongPredicate leadsIn) {
     if (pending.isEmpty()) {
       return;
     }
     List<Long> late =
         pending.entrySet().stream()
             .filter(e -> now >= e.getValue().deadline())
+            .filter(e -> e.getValue().isChange() || !leadsIn.test(e.getValue().term()))
             .map(Map.Entry::getKey)
             .toList();
     late.forEach(index -> unknown(index, pending.remove(index)));

@@ -64,7 +64,7 @@ public final class RaftNode {
 
   /** Time passes; call it at least every 50 ms. */
   public void tick(long now) {
-    proposals.tick(now);
+    proposals.tick(now, this::answersIn);
     mandate.tick(now);
     settle(now);
   }

@@ -313,8 +313,8 @@ public class RaftRules {
 
   /**
    * R22: a leader that lost its quorum for a while is elected again. It refuses the pre-votes of
-   * others for one silence from the first of them, and stands itself. With two voters each pause of
-   * one ends the term, and a manager that has just joined pauses often.
+   * others for one silence from the first of them, in whatever term, and stands itself. With two
+   * voters each pause of one ends the term, and a manager that has just joined pauses often.
    *
    * @param firstAskedAt when the first pre-vote came since it stood down
    */

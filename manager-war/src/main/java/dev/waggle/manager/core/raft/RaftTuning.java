@@ -11,7 +11,8 @@ import java.time.Duration;
  * @param resendInterval between two heartbeats of a leader; also the unit of repeating
  * @param silence a leader unheard, or a majority unanswered, for so long is lost
  * @param joinTimeout how long a first connection waits for others to answer
- * @param proposalTimeout when the outcome of a proposal becomes unknown
+ * @param proposalTimeout when the outcome of a change of the voters becomes unknown, and that of a
+ *     proposal if its leader has stepped down
  */
 @RecordBuilder
 public record RaftTuning(

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ElectionTimerTest {
   private final AdaptiveTimeout patience = new AdaptiveTimeout(1_500);
-  private final ElectionTimer clock = new ElectionTimer("a.1", patience, RaftRules.ALL);
+  private final ElectionTimer clock = new ElectionTimer("a.1", patience, RaftRules.ALL, () -> 0);
 
   @Test
   void the_first_in_order_stands_at_once_and_then_later_and_later() {

@@ -29,6 +29,10 @@ final class RaftProperties {
   private final Map<Long, String> leaders = new HashMap<>();
   private final Map<Position, Content> entries = new HashMap<>();
   private final TreeMap<Long, Long> committed = new TreeMap<>();
+
+  /** By index, the term of the member that committed it first. */
+  private final Map<Long, Long> committedIn = new HashMap<>();
+
   private final Map<String, Seen> members = new HashMap<>();
 
   /** How many terms had a leader. */
@@ -116,6 +120,7 @@ final class RaftProperties {
     for (long index = Math.max(seen.commit, log.base()) + 1; index <= log.commitIndex(); index++) {
       long term = log.termAt(index);
       Long known = committed.putIfAbsent(index, term);
+      committedIn.putIfAbsent(index, log.currentTerm());
       if (known != null && known != term) {
         throw broken(
             "%s commits entry %d of term %d, committed was one of %d", id, index, term, known);
@@ -129,7 +134,8 @@ final class RaftProperties {
         .tailMap(log.base(), false)
         .forEach(
             (index, of) -> {
-              if (log.termAt(index) != of) {
+              // Votes that waited through a pause elect a leader of a term that is long over.
+              if (committedIn.get(index) <= term && log.termAt(index) != of) {
                 throw broken(
                     "%s leads in term %d without committed entry %d of term %d",
                     id, term, index, of);

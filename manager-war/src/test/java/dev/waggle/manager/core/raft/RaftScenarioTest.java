@@ -745,6 +745,13 @@ class RaftScenarioTest {
           group.change(group.members.get(founder), two.get(1 - seed % 2), true);
           run(group, 500);
           assertThat(group.leader().orElseThrow().node.voters()).hasSize(2);
+          group.onTheWire( // an election needs a second term
+              (from, to, message) ->
+                  message instanceof RaftMessage.VoteAnswer vote
+                          && !vote.preVote()
+                          && vote.roundTerm() % 2 == 1
+                      ? Optional.empty()
+                      : Optional.of(message));
           for (int pause = 0; pause < 4; pause++) {
             group.any().standsUntil = group.now + 1_600 + group.random.nextLong(2_000);
             run(group, 8_000);

@@ -64,6 +64,8 @@ class RaftSimTest {
             "one way",
             "bridge",
             "hidden",
+            "paused",
+            "slow fsync",
             "full disk",
             "failed force",
             "read",
@@ -158,7 +160,7 @@ class RaftSimTest {
 
   private static void fault(SimulatedGroup group) {
     SimulatedGroup.Member victim = group.any();
-    switch (group.random.nextInt(19)) {
+    switch (group.random.nextInt(22)) {
       case 0 -> group.crash(victim);
       case 1 -> {
         victim.disk.tears(Tears.any(group.random));
@@ -169,6 +171,16 @@ class RaftSimTest {
         victim.disk.killsAfter(1 + group.random.nextInt(4));
       }
       case 17 -> changeByte(group, victim);
+      case 19, 20 -> {
+        group.count("paused");
+        boolean leader = group.random.nextBoolean();
+        group.pause(leader ? group.leader().orElse(victim) : victim, group.random.nextLong(4_000));
+      }
+      case 21 -> {
+        group.count("slow fsync");
+        victim.fsyncMillis = group.random.nextLong(800);
+        group.at(group.random.nextLong(4_000), () -> victim.fsyncMillis = 0);
+      }
       case 2 -> group.partition();
       case 3 -> group.leader().ifPresent(group::isolate);
       case 4 -> group.loss = group.random.nextDouble() * 0.3;
@@ -243,6 +255,7 @@ class RaftSimTest {
     group.all().forEach(member -> group.stopCopiesOf(member.raftId));
     group.heal();
     group.slowest = 20;
+    group.all().forEach(member -> member.fsyncMillis = 0);
     group.cutPower();
     group.run(Duration.ofSeconds(20));
     SimulatedGroup.Member leader =

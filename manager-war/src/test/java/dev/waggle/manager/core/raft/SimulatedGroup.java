@@ -42,6 +42,11 @@ final class SimulatedGroup {
     long index;
     int starts;
     long standsUntil;
+
+    /** So long its thread waits for each write to its disk. */
+    long fsyncMillis;
+
+    private long forcesBeforeStep;
     int installs;
     final TreeMap<Long, String> state = new TreeMap<>();
     Leadership leadership = new Leadership.NoLeader();
@@ -52,6 +57,10 @@ final class SimulatedGroup {
     Member(String id, String raftId) {
       this.id = id;
       this.raftId = raftId;
+    }
+
+    private long waitedInStep() {
+      return (disk.forces() - forcesBeforeStep) * fsyncMillis;
     }
 
     boolean isCopy() {
@@ -246,6 +255,7 @@ final class SimulatedGroup {
   void start(Member member) {
     member.disk.powerBack();
     member.starts++;
+    member.standsUntil = 0;
     member.index = 0;
     member.state.clear();
     member.leadership = new Leadership.NoLeader();
@@ -282,13 +292,26 @@ final class SimulatedGroup {
         25,
         () -> {
           if (member.up && member.starts == start) {
-            event(member, start, () -> member.node.tick(now));
+            tick(member, start);
             tickLater(member, start);
             if (starving > 0 && now >= member.standsUntil && random.nextInt(20) == 0) {
               member.standsUntil = now + random.nextLong(starving);
             }
           }
         });
+  }
+
+  private void tick(Member member, int start) {
+    if (member.standsUntil <= now) {
+      event(member, start, () -> member.node.tick(now));
+    }
+  }
+
+  /** A step of its thread takes so long. As the real one, it then ticks before it reads. */
+  void pause(Member member, long millis) {
+    int start = member.starts;
+    member.standsUntil = Math.max(member.standsUntil, now + millis);
+    at(millis, () -> tick(member, start));
   }
 
   /** One run of events with its flush; a lost disk is a crash, anything else fails the test. */
@@ -305,8 +328,12 @@ final class SimulatedGroup {
       return;
     }
     try {
+      member.forcesBeforeStep = member.disk.forces();
       what.run();
       member.node.flush(now);
+      if (member.waitedInStep() > 0) {
+        pause(member, member.waitedInStep());
+      }
       properties.stepped(member.id, member.node, member.log);
       violation.ifPresent(
           broken -> {
@@ -448,7 +475,7 @@ final class SimulatedGroup {
     }
     int start = receiver.starts;
     at(
-        1 + delay,
+        1 + delay + from.waitedInStep(),
         () -> {
           if (carries(from.id, to)) {
             RaftMessage decoded = decode(bytes);

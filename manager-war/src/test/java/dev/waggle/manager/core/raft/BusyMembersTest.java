@@ -1,0 +1,266 @@
+package dev.waggle.manager.core.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.core.raft.SimulatedGroup.Member;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Raft threads that pause, and slow disks: a busy leader stays, and a half alive one is replaced.
+ * All times are virtual.
+ */
+class BusyMembersTest {
+  private static final List<String> TWO = List.of("a.1", "b.1");
+  private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
+  private static final int SEEDS = 6;
+
+  private SimulatedGroup group;
+  private Member leader;
+  private long term;
+
+  private void forSeeds(List<String> ids, Runnable scenario) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      String founder = ids.get(seed % ids.size());
+      group = new SimulatedGroup(seed, RaftTuning.DEFAULT, ids, List.of(founder));
+      leader = group.members.get(founder);
+      run(1_000);
+      for (String id : ids) {
+        group.change(leader, id, true);
+        run(500 + group.random.nextInt(150));
+      }
+      assertThat(leader.node.voters()).hasSameSizeAs(ids);
+      term = leader.node.term();
+      try {
+        scenario.run();
+      } catch (AssertionError e) {
+        throw new AssertionError("seed " + seed + ": " + e.getMessage() + group, e);
+      }
+    }
+  }
+
+  private void run(long millis) {
+    group.run(Duration.ofMillis(millis));
+  }
+
+  private List<Member> followers() {
+    return group.all().stream().filter(member -> member != leader).toList();
+  }
+
+  private void assertSameTerm() {
+    assertThat(leader.leadership).isEqualTo(new Leadership.Leading(term));
+  }
+
+  @Test
+  void a_leader_does_not_blame_its_follower_for_its_own_pause() {
+    forSeeds(
+        TWO,
+        () -> {
+          group.pause(leader, 1_600 + group.random.nextLong(5_000));
+          run(10_000);
+          assertSameTerm();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_stall_of_all_disks_at_once_ends_no_term(boolean outOfViews) {
+    forSeeds(
+        THREE,
+        () -> {
+          if (outOfViews) {
+            group.hide("a.1", "b.1", "c.1");
+            run(10_000);
+            leader = group.leader().orElseThrow();
+            term = leader.node.term();
+          }
+          group.all().forEach(member -> member.fsyncMillis = 3_000 + group.random.nextLong(300));
+          group.write(leader);
+          run(10_000);
+          assertSameTerm();
+          assertThat(group.acknowledged).hasSize(1);
+        });
+  }
+
+  @Test
+  void a_follower_does_not_blame_its_leader_for_its_own_pause() {
+    forSeeds(
+        THREE,
+        () -> {
+          Member follower = followers().get(0);
+          group.onTheWire(
+              (from, to, message) -> {
+                assertThat(message).isNotInstanceOf(RaftMessage.VoteRequest.class);
+                return Optional.of(message);
+              });
+          group.pause(follower, 3_000);
+          run(5_000);
+        });
+  }
+
+  /** Whoever leads has the work. */
+  @Test
+  void followers_learn_from_pauses_that_cost_a_term() {
+    forSeeds(THREE, () -> assertLearned(() -> group.leader().orElseThrow()));
+  }
+
+  @Test
+  void a_leader_learns_from_pauses_that_cost_it_the_quorum() {
+    forSeeds(TWO, () -> assertLearned(() -> followers().get(0)));
+  }
+
+  private void assertLearned(Supplier<Member> busy) {
+    for (int pause = 1; pause <= 10; pause++) {
+      group.pause(busy.get(), 2_500);
+      run(7_000);
+      if (pause == 3) {
+        leader = group.leader().orElseThrow();
+        term = leader.node.term();
+      }
+    }
+    assertSameTerm();
+  }
+
+  @Test
+  void a_slow_commit_has_an_outcome_while_the_term_lasts() {
+    forSeeds(
+        THREE,
+        () -> {
+          group.pauseMillis = 3_000;
+          followers().forEach(member -> member.fsyncMillis = 7_000);
+          run(100);
+          group.write(leader);
+          run(10_000);
+          assertSameTerm();
+          assertThat(group.unknown).isEmpty();
+          assertThat(group.acknowledged).hasSize(1);
+        });
+  }
+
+  @Test
+  void a_write_that_never_commits_is_answered_when_the_term_ends() {
+    forSeeds(
+        THREE,
+        () -> {
+          group.onTheWire(
+              (from, to, message) ->
+                  Optional.of(message)
+                      .filter(m -> !(m instanceof RaftMessage.Append a) || a.entries().isEmpty()));
+          group.write(leader);
+          run(15_000);
+          group.resign(leader);
+          run(100);
+          assertThat(group.unknown).hasSize(1);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {200, 500, 800})
+  void r22_a_new_second_voter_with_a_slow_disk_does_not_take_the_office(long fsyncMillis) {
+    forSeeds(
+        TWO,
+        () -> {
+          Member second = followers().get(0);
+          group.slowest = 1; // in order, as on a connection
+          second.fsyncMillis = fsyncMillis;
+          leader.fsyncMillis = group.random.nextLong(fsyncMillis);
+          group.pause(second, 1_700 + group.random.nextLong(2_000));
+          run(20_000);
+          assertThat(leader.leads()).as("the founder leads").isTrue();
+          assertThat(leader.node.term()).as("after one election").isEqualTo(term + 1);
+        });
+  }
+
+  @Test
+  void term_and_vote_are_one_write() {
+    forSeeds(
+        TWO,
+        () -> {
+          Member second = followers().get(0);
+          group.isolate(leader);
+          run(3_000);
+          long before = second.disk.forces();
+          RaftMessage request =
+              new RaftMessage.VoteRequest(term + 1, term, second.log.lastAppended(), false);
+          group.inOneRun(second, () -> second.node.receive(group.now, leader.id, request));
+          assertThat(second.log.vote()).contains(leader.id);
+          assertThat(second.disk.forces() - before).isOne();
+        });
+  }
+
+  enum Fault {
+    KILLED(800, test -> test.group.crash(test.leader)),
+    FROZEN(2_000, test -> test.group.pause(test.leader, 60_000)),
+    DISK_HANGS(2_000, test -> test.leader.fsyncMillis = 60_000),
+    DISK_CRAWLS(2_000, test -> test.leader.fsyncMillis = 3_000),
+    CUT_OFF(2_000, test -> test.followers().forEach(f -> test.group.cut(f.id, test.leader.id))),
+    DEAF(3_500, BusyMembersTest::deafen),
+    DEAF_AND_SLOW(
+        8_000,
+        test -> {
+          test.deafen();
+          test.leader.fsyncMillis = 1_000;
+        });
+
+    final long replacedWithin;
+    final Consumer<BusyMembersTest> strike;
+
+    Fault(long replacedWithin, Consumer<BusyMembersTest> strike) {
+      this.replacedWithin = replacedWithin;
+      this.strike = strike;
+    }
+  }
+
+  private void deafen() {
+    followers().forEach(follower -> group.cutOneWay(follower.id, leader.id));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_half_alive_leader_is_replaced(Fault fault) {
+    forSeeds(THREE, () -> assertThat(failover(fault)).isLessThan(fault.replacedWithin));
+  }
+
+  /** The time until another member has acknowledged a write. */
+  private long failover(Fault fault) {
+    long began = group.now;
+    fault.strike.accept(this);
+    while (group.now - began < 60_000
+        && (group.acknowledged.isEmpty() || followers().stream().noneMatch(Member::leads))) {
+      group.all().stream().filter(m -> m.standsUntil <= group.now).forEach(group::write);
+      if (followers().stream().noneMatch(Member::leads)) {
+        group.acknowledged.clear();
+      }
+      run(20);
+    }
+    return group.now - began;
+  }
+
+  @Test
+  void a_leader_that_was_replaced_in_its_pause_answers_nothing_and_is_not_informed() {
+    forSeeds(
+        THREE,
+        () -> {
+          long pausedAt = group.now;
+          failover(Fault.FROZEN);
+          followers().forEach(follower -> group.cut(follower.id, leader.id));
+          run(leader.standsUntil - group.now + 1);
+          int acknowledged = group.acknowledged.size();
+          group.read(leader);
+          group.write(leader);
+          run(2_000);
+          assertThat(leader.leads()).isFalse();
+          assertThat(group.counts).doesNotContainKey("read");
+          assertThat(group.acknowledged).hasSize(acknowledged);
+          assertThat(leader.node.status(Duration.ZERO, Optional.empty()).informedAt().orElse(0))
+              .isLessThanOrEqualTo(pausedAt);
+        });
+  }
+}
