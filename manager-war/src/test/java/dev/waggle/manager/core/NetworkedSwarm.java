@@ -116,11 +116,13 @@ public final class NetworkedSwarm {
 
     @Override
     public boolean offer(ManagerMessage message) {
+      if (message instanceof ManagerMessage.Networks news) {
+        received = news.fence().index();
+      }
       if (keepsTable && message instanceof ManagerMessage.Networks news) {
         told.add(news);
         NetworkTable put = news.kept().isEmpty() ? news.put() : news.completedFrom(table).put();
         table = (news.whole() ? NetworkTable.EMPTY : table).changed(put, news.removed());
-        received = news.fence().index();
       }
       return true;
     }
@@ -205,6 +207,22 @@ public final class NetworkedSwarm {
     Stream.of(names)
         .forEach(name -> join(name, Role.WORKER, Optional.of(NetworkFixtures.report(name))));
     return this;
+  }
+
+  /** As {@link #with}, for hundreds of nodes, whose agents keep no table. */
+  public void joinAtOnce(List<String> names) {
+    write(
+        draft ->
+            names.forEach(
+                name ->
+                    ClusterCommands.admit(newNode(name, Role.WORKER))
+                        .decide(draft, context)
+                        .orThrow()));
+    for (String name : names) {
+      agent(name).report = Optional.of(NetworkFixtures.report(name));
+      agent(name).keepsTable = false;
+    }
+    beat();
   }
 
   public void join(String name, Role role, Optional<NetworkReport> report) {

@@ -84,6 +84,11 @@ public final class Lapses {
     private long knownIndex;
     private long progressMillis;
 
+    /** When it was sent its first table of this term; until then, when it opened a session. */
+    private OptionalLong owesSinceMillis = OptionalLong.empty();
+
+    private boolean wasSentTable;
+
     /** Whether it has confirmed nothing in its session yet. */
     private boolean isNew = true;
 
@@ -93,6 +98,11 @@ public final class Lapses {
     Standing(long knownIndex, long nowMillis) {
       this.knownIndex = knownIndex;
       this.progressMillis = nowMillis;
+    }
+
+    /** One that still looks for the leader does not lag: {@link Presence} limits that wait. */
+    boolean lags(long nowMillis) {
+      return nowMillis - Math.max(progressMillis, owesSinceMillis.orElse(nowMillis)) >= LAG_MILLIS;
     }
   }
 
@@ -132,11 +142,21 @@ public final class Lapses {
     Standing standing = standing(state, node.id(), nowMillis);
     standing.isNew = true;
     standing.follows = false;
+    standing.owesSinceMillis = OptionalLong.of(standing.owesSinceMillis.orElse(nowMillis));
     if (!isCounted(state, node, nowMillis)) {
       standing.knownIndex = state.appliedIndex();
       standing.progressMillis = nowMillis;
     }
     due.add(node.id());
+  }
+
+  /** Only the term's first table restarts the lag, or a node could evade it by new sessions. */
+  void sentWhole(NodeId node, long nowMillis) {
+    Standing standing = standings.get(node);
+    if (standing != null && !standing.wasSentTable) {
+      standing.wasSentTable = true;
+      standing.owesSinceMillis = OptionalLong.of(nowMillis);
+    }
   }
 
   /** What the node says of itself has changed. */
@@ -200,7 +220,7 @@ public final class Lapses {
   /** Empty while it follows the table, or may be about to. */
   private OptionalLong behindSince(Node node, Standing standing, long nowMillis) {
     OptionalLong away = presence.awaySince(node.id());
-    return away.isEmpty() && nowMillis - standing.progressMillis >= LAG_MILLIS
+    return away.isEmpty() && standing.lags(nowMillis)
         ? OptionalLong.of(standing.progressMillis)
         : away;
   }

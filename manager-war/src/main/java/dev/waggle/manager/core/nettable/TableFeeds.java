@@ -151,6 +151,7 @@ public final class TableFeeds {
     fresh.forEach(
         node -> feeds.put(node, new TableFeed(unfed.getOrDefault(node, Optional.empty()))));
     fresh.forEach(unfed::remove);
+    fresh.forEach(node -> lapses.sentWhole(node, nowMillis));
     List<Delivery> news = new ArrayList<>();
     if (feeds.isEmpty()) {
       return news;

@@ -145,6 +145,22 @@ class LapsesTest {
   }
 
   @Test
+  void after_an_election_the_lag_counts_from_the_first_table_and_no_later_session_restarts_it() {
+    n3.runs = false;
+    n3.applies = false;
+    swarm.newLeader();
+    swarm.pass(3);
+    n3.runs = true;
+    swarm.pass(10);
+    n3.close();
+    swarm.pass(4);
+    assertThat(row().doubted()).isFalse();
+
+    swarm.pass(3);
+    assertThat(row().doubted()).isTrue();
+  }
+
+  @Test
   void a_locked_manager_keeps_its_tasks_until_they_have_missed_a_change_for_five_minutes() {
     lock();
     swarm.pass(400);
