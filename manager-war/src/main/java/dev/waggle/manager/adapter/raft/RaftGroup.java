@@ -204,7 +204,7 @@ public final class RaftGroup implements AutoCloseable {
    *
    * <p>Answered once the entry is committed and applied here. Fails with {@link NotLeaderException}
    * if it certainly is not in the log, with {@link OutcomeUnknownException} if that cannot be told
-   * within the proposal time-out.
+   * within the proposal time-out, and this member leads no more.
    *
    * @throws IllegalArgumentException if the payload is empty or larger than {@link #MOST_PAYLOAD}
    */
