@@ -20,7 +20,6 @@ import java.security.Principal;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +44,6 @@ public final class GateFilter implements Filter {
    * somebody unknown.
    */
   public static final String ACTOR = "dev.waggle.gate.actor";
-
-  /** What another manager's gate says of a process on its host. */
-  private static final Pattern ON_ANOTHER_NODE = Pattern.compile("uid \\d{1,10} @ [\\w.-]{1,64}");
 
   private static final byte[] NOT_FOUND =
       "{\"message\":\"page not found\"}\n".getBytes(StandardCharsets.UTF_8);
@@ -107,7 +103,7 @@ public final class GateFilter implements Filter {
     if (origin == null || direct.filter(Caller::isManager).isEmpty()) {
       return direct.flatMap(Caller::actor);
     }
-    return ON_ANOTHER_NODE.matcher(origin).matches()
+    return Caller.namesSocketOfManager(origin)
         ? Optional.of(origin)
         : named(origin).flatMap(Caller::actor);
   }

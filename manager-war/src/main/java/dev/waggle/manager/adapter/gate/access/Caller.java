@@ -24,6 +24,7 @@ public sealed interface Caller {
   /** A process on this host, known by the kernel through the unix socket. */
   record Local(int uid, int pid) implements Caller {
     private static final Pattern FORM = Pattern.compile("local uid=(\\d{1,10}) pid=(\\d{1,9})");
+    private static final Pattern FORWARDED = Pattern.compile("uid \\d{1,10} @ [\\w.-]{1,64}");
 
     @Override
     public String text() {
@@ -280,6 +281,11 @@ public sealed interface Caller {
     return isManager() && forwardedFor != null
         ? parse(forwardedFor).filter(origin -> !(origin instanceof Local)).orElse(this)
         : this;
+  }
+
+  /** Whether a forwarding manager names a process on its own host by this line. */
+  static boolean namesSocketOfManager(String forwardedFor) {
+    return Local.FORWARDED.matcher(forwardedFor).matches();
   }
 
   /** The caller that {@link #text} wrote; empty for any other line. */

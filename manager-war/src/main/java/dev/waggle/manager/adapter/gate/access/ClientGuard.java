@@ -1,9 +1,7 @@
 package dev.waggle.manager.adapter.gate.access;
 
-import dev.waggle.dispatch.Headers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.concurrent.Future;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,15 +28,7 @@ public final class ClientGuard {
     return barred(caller, clients).orElse(caller);
   }
 
-  /** The same for a request. The leader may know more than a manager that forwards one. */
-  public static Caller checked(Caller caller, HttpRequest request, Clients clients) {
-    return caller.isManager()
-        ? barred(caller.onBehalfOf(request.headers().get(Headers.FORWARDED_FOR)), clients)
-            .orElse(caller)
-        : checked(caller, clients);
-  }
-
-  private static Optional<Caller> barred(Caller caller, Clients clients) {
+  static Optional<Caller> barred(Caller caller, Clients clients) {
     return caller instanceof Caller.Client client
         ? clients.refusal(client.name(), client.key()).map(why -> new Caller.Barred(403, why))
         : Optional.empty();

@@ -92,34 +92,19 @@ public final class PersonGuard {
   /** A request that only the lost role allows gets the reason, not the table's refusal. */
   private static Caller asViewer(Caller.Person person, HttpRequest request, Caller why) {
     Caller.Person viewer = person.asViewer();
-    return refusal(viewer, request).isPresent() && refusal(person, request).isEmpty()
+    return OriginGuard.refusal(viewer, request).isPresent()
+            && OriginGuard.refusal(person, request).isEmpty()
         ? why
         : viewer;
   }
 
-  /**
-   * The caller, unless it is a manager that forwards a request which the person may not send. The
-   * leader may know more than that manager, and its table may be another version's.
-   */
-  public static Caller checked(Caller caller, HttpRequest request, Trust trust) {
-    if (!caller.isManager()
-        || !(caller.onBehalfOf(request.headers().get(Headers.FORWARDED_FOR))
-            instanceof Caller.Person person)) {
-      return caller;
+  /** The person for whom a manager forwards a request, unless the session is over. */
+  static Caller forwarded(Caller.Person person, Trust trust) {
+    if (person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().holds(person)) {
+      return person;
     }
-    boolean valid =
-        person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().holds(person);
     // A former leader that has just restarted must not tell the page that its session is over.
     Route.Refused unknown = trust.clients().isInformed() ? NO_SESSION : STARTING;
-    return (valid ? refusal(person, request) : Optional.of(unknown))
-        .<Caller>map(refused -> new Caller.Barred(refused.status(), refused.message()))
-        .orElse(caller);
-  }
-
-  private static Optional<Route.Refused> refusal(Caller.Person person, HttpRequest request) {
-    return Routes.of(person, request.method().name(), request.uri(), Routes.Wish.NOTHING)
-            instanceof Route.Refused refused
-        ? Optional.of(refused)
-        : Optional.empty();
+    return new Caller.Barred(unknown.status(), unknown.message());
   }
 }

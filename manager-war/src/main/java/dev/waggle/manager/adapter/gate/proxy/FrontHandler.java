@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.gate.proxy;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
 import dev.waggle.manager.adapter.gate.access.KeyGuard;
-import dev.waggle.manager.adapter.gate.access.PersonGuard;
+import dev.waggle.manager.adapter.gate.access.OriginGuard;
 import dev.waggle.manager.adapter.gate.access.RootGuard;
 import dev.waggle.manager.adapter.gate.access.Trust;
 import dev.waggle.manager.adapter.gate.http.Deadline;
@@ -31,6 +31,8 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,18 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   public static void install(Channel channel, GateContext gate, Caller caller, String peer) {
     FrontHandler front = new FrontHandler(gate, caller, peer, request -> caller);
     channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, front);
+    if (caller.isManager()) {
+      Future<?> polls =
+          channel.eventLoop().scheduleWithFixedDelay(front::cutIfLapsed, 1, 1, TimeUnit.SECONDS);
+      channel.closeFuture().addListener(closed -> polls.cancel(false));
+    }
+  }
+
+  /** A stream must not outlast the rights of its manager, or of the origin that it is for. */
+  private void cutIfLapsed() {
+    if (current != null && channel().isOpen() && current.routing().isLapsedRead()) {
+      ClientGuard.cut(channel());
+    }
   }
 
   /**
@@ -216,8 +230,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     Caller known =
         KeyGuard.stamped(
             channel(), listed.amongst(trust.managers()), request, trust.certificates());
-    return PersonGuard.checked(
-        ClientGuard.checked(known, request, trust.clients()), request, trust);
+    return OriginGuard.checked(ClientGuard.checked(known, trust.clients()), request, trust);
   }
 
   private static DockerAnswer malformed(Throwable cause) {

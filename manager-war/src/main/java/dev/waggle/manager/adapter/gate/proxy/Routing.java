@@ -2,8 +2,10 @@ package dev.waggle.manager.adapter.gate.proxy;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
+import dev.waggle.manager.adapter.gate.access.OriginGuard;
 import dev.waggle.manager.adapter.gate.access.Route;
 import dev.waggle.manager.adapter.gate.access.Routes;
+import dev.waggle.manager.adapter.gate.access.Trust;
 import dev.waggle.manager.adapter.gate.handler.AnswerFilter;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.HandlerChain;
@@ -17,6 +19,7 @@ import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.manager.adapter.gate.upstream.WithoutEngine;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.session.SessionCommands;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import java.lang.System.Logger;
@@ -34,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Routing implements HandlerChain.Client {
   private static final Logger LOG = System.getLogger(Routing.class.getName());
-  private static final String NO_MANAGER =
-      "the request was forwarded by a node that is no longer a manager: use another manager";
 
   private final Exchange exchange;
   private final Exchange.Asked asked;
@@ -65,7 +66,7 @@ final class Routing implements HandlerChain.Client {
       return;
     }
     if (GateHeaders.isForwardedByNonManager(request, caller)) {
-      exchange.finishWith(DockerAnswer.undecided(503, NO_MANAGER));
+      exchange.finishWith(DockerAnswer.undecided(503, OriginGuard.NO_MANAGER));
       return;
     }
     delivery.repeatIfRead();
@@ -96,6 +97,12 @@ final class Routing implements HandlerChain.Client {
             .handlers()
             .match(ApiRequest.of(request, asked.caller(), route, asked.dialect(), upstreams));
     follow(handlers.run(this), route);
+  }
+
+  /** Whether a manager reads what it may read no longer. A write keeps its answer. */
+  boolean isLapsedRead() {
+    return request.method().equals(HttpMethod.GET)
+        && OriginGuard.lapsed(asked.caller(), request, asked.context().trust()).isPresent();
   }
 
   RequestCounts.Api api() {
@@ -185,10 +192,17 @@ final class Routing implements HandlerChain.Client {
 
   private void sendToManager(Route route) {
     body.dropIfMeaningless();
-    // Again, because the body may have taken longer than the session.
-    if (asked.caller() instanceof Caller.Person person
-        && !asked.context().trust().people().holds(person)) {
+    // Again, because the body may have taken longer than the caller's rights.
+    Trust trust = asked.context().trust();
+    Optional<Route.Refused> lapsed = OriginGuard.lapsed(asked.caller(), request, trust);
+    if (asked.caller() instanceof Caller.Person person && !trust.people().holds(person)) {
       exchange.refuse(401, SessionCommands.NO_SESSION.message());
+    } else if (lapsed.isPresent()) {
+      Route.Refused why = lapsed.get();
+      exchange.finishWith(
+          why.status() == 503
+              ? DockerAnswer.undecided(503, why.message())
+              : DockerAnswer.error(why.status(), why.message()));
     } else if (route instanceof Route.AtLeader at && backends.isFollower()) {
       delivery.searchLeader(at.repeatable());
     } else {

@@ -1,0 +1,57 @@
+package dev.waggle.manager.adapter.gate.access;
+
+import dev.waggle.dispatch.Headers;
+import io.netty.handler.codec.http.HttpRequest;
+import java.util.Optional;
+
+/**
+ * The check of a forwarded request's origin against this manager's state and route table. The
+ * forwarding manager may know less, and its table may be another version's. Runs on the event
+ * loops.
+ */
+public final class OriginGuard {
+  /** The refusal of what a former manager forwards. */
+  public static final String NO_MANAGER =
+      "the request was forwarded by a node that is no longer a manager: use another manager";
+
+  private OriginGuard() {}
+
+  /** The caller, unless it is a manager that forwards a request which its origin may not send. */
+  public static Caller checked(Caller caller, HttpRequest request, Trust trust) {
+    String said = caller.isManager() ? request.headers().get(Headers.FORWARDED_FOR) : null;
+    if (said == null || Caller.namesSocketOfManager(said)) {
+      return caller;
+    }
+    // An origin that this version cannot read has no rights.
+    Caller origin =
+        Caller.parse(said).orElseGet(() -> new Caller.Anonymous("")).amongst(trust.managers());
+    Caller known =
+        origin instanceof Caller.Person person
+            ? PersonGuard.forwarded(person, trust)
+            : ClientGuard.barred(origin, trust.clients()).orElse(origin);
+    return refusal(known, request)
+        .<Caller>map(refused -> new Caller.Barred(refused.status(), refused.message()))
+        .orElse(caller);
+  }
+
+  /** Why a manager's request that was let in would be refused now; empty for other callers. */
+  public static Optional<Route.Refused> lapsed(Caller caller, HttpRequest request, Trust trust) {
+    if (!caller.isManager()) {
+      return Optional.empty();
+    }
+    Caller now = checked(caller.amongst(trust.managers()), request, trust);
+    if (now instanceof Caller.Node
+        && !now.isManager()
+        && request.headers().contains(Headers.FORWARDED_FOR)) {
+      return Optional.of(new Route.Refused(503, NO_MANAGER));
+    }
+    return now.isManager() ? Optional.empty() : refusal(now, request);
+  }
+
+  static Optional<Route.Refused> refusal(Caller caller, HttpRequest request) {
+    return Routes.of(caller, request.method().name(), request.uri(), Routes.Wish.NOTHING)
+            instanceof Route.Refused refused
+        ? Optional.of(refused)
+        : Optional.empty();
+  }
+}
