@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,12 +99,37 @@ class ImportIT {
     assertThat(script(data, "--start", "--apply", "migrate", "sweep", "once", "shop").status())
         .isZero();
     assertThat(run(node.socket(), "from=" + file).said())
-        .contains("Applied 0 changes")
-        .doesNotContain(" service ", "stopped");
+        .contains("Applied 0 changes", "waits for the new id of host2")
+        .containsOnlyOnce(" service ")
+        .doesNotContain("stopped");
     assertThat(services().values()).noneMatch(it -> it.get("Spec").toString().contains("waggle"));
     assertThat(get("/nodes/host1").at("/Spec/Labels/zone").asText()).isEqualTo("a");
     assertThat(get("/swarm").at("/Spec/Orchestration/TaskHistoryRetentionLimit").asInt())
         .isEqualTo(2);
+  }
+
+  @Test
+  void a_pin_by_id_waits_for_its_machine_and_then_gets_the_new_id() throws Exception {
+    Path file = directory.resolve("swarm.json");
+    try (FakeNode docker = docker(28)) {
+      run(node.socket(), "from=unix://" + docker.socket(), "save=" + file);
+    }
+    run(node.socket(), "from=" + file, "stopped=true");
+    String constraint = "/Spec/TaskTemplate/Placement/Constraints/0";
+    String id = get("/nodes/host1").get("ID").asText();
+    assertThat(get("/services/pinned").at(constraint).asText())
+        .startsWith("node.id==")
+        .doesNotContain(id);
+
+    // Now this node has the name of the pinned machine.
+    Files.writeString(
+        file, Files.readString(file).replace("host1", "host3").replace("host2", "host1"));
+
+    assertThat(run(node.socket(), "from=" + file, "stopped=true").said())
+        .contains("pin by the new id", id + " (host1 at 127.0.0.1)");
+    assertThat(get("/services/pinned").at(constraint).asText()).isEqualTo("node.id==" + id);
+    assertThat(run(node.socket(), "from=" + file, "stopped=true").said())
+        .contains("Applied 0 changes");
   }
 
   /** Every write is carried out, and its answer is lost. */

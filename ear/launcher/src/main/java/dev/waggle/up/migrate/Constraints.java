@@ -38,10 +38,7 @@ final class Constraints {
         .findFirst();
   }
 
-  /**
-   * The expression with the host's name in place of a node's id. A machine gets a new id when it
-   * joins, which may be long after the import.
-   */
+  /** The expression with the host's name in place of a node's id, which differs between swarms. */
   static String byHostname(String expression, Inventory swarm) {
     return onNodeId(expression)
         .flatMap(

@@ -76,10 +76,13 @@ record Inventory(
         .findFirst();
   }
 
+  List<Node> allNamed(String hostname) {
+    return nodes.stream().filter(node -> node.hostname().equalsIgnoreCase(hostname)).toList();
+  }
+
   /** A machine that left and joined again has two nodes. The one that is not Down counts. */
   List<Node> nodesNamed(String hostname) {
-    List<Node> named =
-        nodes.stream().filter(node -> node.hostname().equalsIgnoreCase(hostname)).toList();
+    List<Node> named = allNamed(hostname);
     List<Node> alive = named.stream().filter(node -> !isDown(node)).toList();
     return alive.isEmpty()
         ? named.stream().max(Comparator.comparing(Node::createdAt)).stream().toList()

@@ -10,11 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * The nodes, matched by host name. Missing labels are added. Role and availability are only
- * reported: machines are drained and demoted in order to move them, and a later run must not do
- * that to them here.
+ * The nodes, each matched as a {@link Machine}. Missing labels are added. Role and availability are
+ * only reported: machines are drained and demoted in order to move them, and a later run must not
+ * do that to them here.
  */
 final class NodeSteps {
   private NodeSteps() {}
@@ -23,21 +24,25 @@ final class NodeSteps {
     return docker.nodes().stream()
         .map(Node::hostname)
         .distinct()
-        .map(name -> step(name, docker.nodesNamed(name), here.nodesNamed(name)))
+        .map(name -> step(name, docker, here))
         .toList();
   }
 
-  private static Step step(String name, List<Node> docker, List<Node> here) {
-    if (docker.size() > 1 || here.size() > 1) {
+  private static Step step(String name, Inventory docker, Inventory here) {
+    if (docker.nodesNamed(name).size() > 1) {
       return Step.of(Kind.NODE, name, Action.DIFFERS, "")
           .noting(List.of("Several nodes have this host name: copy their labels yourself."));
     }
-    Node old = docker.get(0);
-    if (here.isEmpty()) {
+    Node old = docker.nodesNamed(name).get(0);
+    Machine machine = Machine.of(old, docker, here);
+    if (machine.named().size() > 1) {
+      return Step.compared(Kind.NODE, name, List.of(machine.doubt()));
+    }
+    if (machine.named().isEmpty()) {
       String was = old.spec().wantedRole().apiName() + ", " + availability(old).apiName();
       return Step.of(Kind.NODE, name, Action.LATER, "has not joined; in Docker: " + was);
     }
-    Node node = here.get(0);
+    Node node = machine.named().get(0);
     Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
     List<String> added = new ArrayList<>();
     List<String> notes = new ArrayList<>();
@@ -52,29 +57,43 @@ final class NodeSteps {
               }
             });
     notes.addAll(others(old, node));
+    if (machine.known().isEmpty() && !(added.isEmpty() && notes.isEmpty())) {
+      return Step.compared(Kind.NODE, name, List.of(machine.doubt()))
+          .noting(added.isEmpty() ? List.of() : List.of(line(node, added, labels)))
+          .noting(notes);
+    }
     if (added.isEmpty()) {
       return Step.compared(Kind.NODE, name, notes);
     }
     String path = "/nodes/" + node.key() + "/update?version=" + node.version().index();
-    return Step.of(Kind.NODE, name, Action.UPDATE, "add labels " + String.join(", ", added))
+    return Step.of(
+            Kind.NODE,
+            name,
+            Action.UPDATE,
+            "add labels " + String.join(", ", added) + " to " + Machine.shown(node))
         .noting(notes)
         .writing(Write.post(path, node.spec().withLabels(labels)));
   }
 
+  private static String line(Node node, List<String> keys, Map<String, String> labels) {
+    return keys.stream()
+        .map(key -> "--label-add " + Text.quoted(key + "=" + labels.get(key)) + " ")
+        .collect(Collectors.joining("", "  docker node update ", node.key()));
+  }
+
   private static List<String> others(Node old, Node node) {
     List<String> notes = new ArrayList<>();
-    String name = Text.quoted(node.hostname());
     // A node that has left was drained and demoted for that.
     if (!Inventory.isDown(old)) {
       if (availability(old) != availability(node)) {
         String word = availability(old).apiName();
         notes.add("Its availability is " + availability(node).apiName() + " here. As in Docker:");
-        notes.add("  docker node update --availability " + word + " " + name);
+        notes.add("  docker node update --availability " + word + " " + node.id());
       }
       Role role = old.spec().wantedRole();
       if (role != node.spec().wantedRole()) {
         notes.add("It is a " + node.spec().wantedRole().apiName() + " here. As in Docker:");
-        notes.add("  docker node update --role " + role.apiName() + " " + name);
+        notes.add("  docker node update --role " + role.apiName() + " " + node.id());
       }
     }
     Map<String, String> engine = node.description().engine().labelsOrEmpty();

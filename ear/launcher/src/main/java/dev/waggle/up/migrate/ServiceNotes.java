@@ -1,7 +1,6 @@
 package dev.waggle.up.migrate;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.UpdateState;
@@ -25,13 +24,11 @@ final class ServiceNotes {
   static List<String> of(Service old, Inventory docker) {
     List<String> notes = new ArrayList<>();
     for (String expression : Constraints.of(old.spec())) {
-      Optional<Constraint> onId = Constraints.onNodeId(expression);
-      if (onId.isPresent()) {
+      if (Constraints.onNodeId(expression)
+          .filter(onId -> Constraints.node(onId, docker).isEmpty())
+          .isPresent()) {
         notes.add(
-            Constraints.node(onId.get(), docker).isEmpty()
-                ? "Its constraint " + expression + " names no node of Docker's swarm, and is kept."
-                : "Its constraint %s becomes %s. Change its stack file, too."
-                    .formatted(expression, Constraints.byHostname(expression, docker)));
+            "Its constraint " + expression + " names no node of Docker's swarm, and is kept.");
       }
     }
     if (EngineJson.api().toJson(old.spec()).contains(".Node.ID")) {

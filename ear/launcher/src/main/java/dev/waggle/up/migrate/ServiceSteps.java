@@ -51,27 +51,39 @@ final class ServiceSteps {
 
   private Step compared(Service old, Service own) {
     List<String> differences = Differences.between(comparable(old, docker), comparable(own, here));
-    if (!Stopped.is(own.spec())) {
-      return Step.compared(Kind.SERVICE, old.name(), differences);
-    }
-    if (Stopped.isStarting(own.spec()) && !plan.stopped()) {
-      return StartPlan.step(own, true, here).noting(differences);
-    }
-    Action action = differences.isEmpty() ? Action.LATER : Action.DIFFERS;
-    return Step.of(Kind.SERVICE, old.name(), action, "stopped").noting(differences);
+    Pins pins = Pins.of(old.spec(), own.spec(), docker, here);
+    return existing(own, pins, differences.isEmpty()).noting(pins.notes()).noting(differences);
   }
 
-  private static ServiceSpec comparable(Service service, Inventory swarm) {
-    ServiceSpec spec = Stopped.withChosenPorts(portable(service, swarm), service.endpoint());
+  private Step existing(Service own, Pins pins, boolean same) {
+    if (Stopped.isStarting(own.spec()) && !plan.stopped()) {
+      return StartPlan.step(own.withSpec(pins.spec()), true, here);
+    }
+    if (!pins.spec().equals(own.spec())) {
+      return Step.of(Kind.SERVICE, own.name(), Action.UPDATE, "pin by the new id")
+          .writing(Step.Write.update(own, pins.spec()));
+    }
+    boolean stopped = Stopped.is(own.spec());
+    Action unchanged = stopped || pins.open() ? Action.LATER : Action.SAME;
+    return Step.of(
+        Kind.SERVICE, own.name(), same ? unchanged : Action.DIFFERS, stopped ? "stopped" : "");
+  }
+
+  /** A pin here may still have Docker's id. */
+  private ServiceSpec comparable(Service service, Inventory swarm) {
+    ServiceSpec named =
+        Constraints.byHostname(Constraints.byHostname(portable(service, swarm), swarm), docker);
+    ServiceSpec spec = Stopped.withChosenPorts(named, service.endpoint());
     return SpecDefaults.service(SpecNormalizer.service(spec, service::name));
   }
 
   private static ServiceSpec portable(Service service, Inventory swarm) {
-    return Constraints.byHostname(References.byName(Stopped.start(service.spec()), swarm), swarm);
+    return References.byName(Stopped.start(service.spec()), swarm);
   }
 
   private Step missing(Service old) {
-    ServiceSpec spec = portable(old, docker);
+    Pins pins = Pins.created(portable(old, docker), docker, here);
+    ServiceSpec spec = pins.spec();
     Optional<String> refusal =
         SpecValidator.service(spec)
             .map(Violation::text)
@@ -94,6 +106,7 @@ final class ServiceSteps {
       return Step.of(Kind.SERVICE, old.name(), Action.WAITS, "for " + lacking);
     }
     return created(old, spec)
+        .noting(pins.notes())
         .noting(ServiceNotes.of(old, docker))
         .noting(
             needs.stream()

@@ -47,8 +47,7 @@ final class StartPlan {
     if (!risk.isEmpty()) {
       return Step.of(Kind.SERVICE, service.name(), Action.WAITS, size).noting(risk);
     }
-    String path = "/services/" + service.key() + "/update?version=" + service.version().index();
     return Step.of(Kind.SERVICE, service.name(), Action.START, size)
-        .writing(Write.post(path, started));
+        .writing(Write.update(service, started));
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.up.migrate;
 
+import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,11 @@ record Step(
   record Write(String path, Optional<Object> body) {
     static Write post(String path, Object body) {
       return new Write(path, Optional.of(body));
+    }
+
+    static Write update(Service service, ServiceSpec spec) {
+      return post(
+          "/services/" + service.key() + "/update?version=" + service.version().index(), spec);
     }
   }
 

@@ -63,6 +63,18 @@ final class Volumes {
     String update = "  docker service update --detach ";
     String copied = update + "--label-rm " + Stopped.VOLUMES + " " + stopped.nameOrEmpty();
     String data = "Its volumes are on " + String.join(", ", hosts);
+    List<String> twins =
+        hosts.stream()
+            .map(here::allNamed)
+            .filter(nodes -> nodes.size() > 1)
+            .flatMap(List::stream)
+            .map(Machine::shown)
+            .toList();
+    if (!twins.isEmpty()) {
+      return List.of(
+          data + ", and several nodes have one host name: " + String.join(", ", twins) + ".",
+          "Remove or rename those that are not the machine with the data.");
+    }
     List<String> lacking =
         hosts.stream().filter(host -> !allowed.contains(host) || !takesTasks(host, here)).toList();
     if (!lacking.isEmpty()) {
@@ -78,13 +90,20 @@ final class Volumes {
     if (allowed.isEmpty()) {
       return List.of();
     }
+    List<Node> homes = hosts.stream().map(here::allNamed).flatMap(List::stream).toList();
     List<String> pins =
-        hosts.size() == 1
-            ? List.of("node.hostname==" + label)
-            : allowed.stream().map(host -> "node.hostname!=" + host).toList();
+        homes.size() == 1
+            ? List.of("node.id==" + homes.get(0).id())
+            : allowed.stream()
+                .map(here::allNamed)
+                .flatMap(List::stream)
+                .map(node -> "node.id!=" + node.id())
+                .toList();
     return List.of(
         data + ", but it could start with empty ones on " + String.join(", ", allowed) + ".",
-        "Pin it, here and in its stack file:",
+        "Pin it to "
+            + homes.stream().map(Machine::shown).collect(Collectors.joining(", "))
+            + ", here and in its stack file:",
         update
             + pins.stream()
                 .map(pin -> "--constraint-add " + Text.quoted(pin) + " ")

@@ -68,12 +68,19 @@ class ImportPlanTest {
 
   @ParameterizedTest
   @ValueSource(ints = {20, 28})
-  void no_id_of_dockers_swarm_is_left_in_a_service(int engine) throws Exception {
+  void no_id_of_dockers_swarm_is_left_in_a_service_once_its_machine_has_joined(int engine)
+      throws Exception {
     docker = Recorded.docker(engine, UnaryOperator.identity());
-    String all = json(plan().stream().flatMap(step -> step.service().stream()).toList());
+    Node second = joined(docker, "host2", Role.WORKER);
+    String all =
+        json(
+            plan(here(docker, List.of(second))).stream()
+                .flatMap(step -> step.service().stream())
+                .toList());
 
-    assertThat(all).doesNotContainPattern("[a-z0-9]{25}");
-    assertThat(all).contains("node.hostname==host2", "\"CredentialSpec\":{\"Config\":\"account\"");
+    assertThat(all.replace(second.key(), "")).doesNotContainPattern("[a-z0-9]{25}");
+    assertThat(all)
+        .contains("node.id==" + second.id(), "\"CredentialSpec\":{\"Config\":\"account\"");
     assertThat(References.networks(spec("legacy"))).containsExactly("vault");
   }
 
@@ -112,7 +119,8 @@ class ImportPlanTest {
 
     assertThat(said(start(List.of(second), "shop_db"))).contains("waits", "until host1 has joined");
     assertThat(said(start(List.of(first, second), "shop_db")))
-        .contains("waits", "empty ones on host2", "--constraint-add node.hostname==host1 shop_db");
+        .contains(
+            "waits", "empty ones on host2", "--constraint-add node.id==" + first.id() + " shop_db");
     assertThat(start(List.of(first, joined(docker, "host2", Role.WORKER)), "shop_db").action())
         .isEqualTo(Action.START);
   }
@@ -228,7 +236,8 @@ class ImportPlanTest {
     Step step = step(plan(here(docker, List.of(joined(docker, "host2", Role.MANAGER)))), "host2");
 
     assertThat(sent(step)).contains("\"disk\":\"ssd\"", "\"active\"", "\"manager\"");
-    assertThat(step.notes()).contains("  docker node update --availability drain host2");
+    assertThat(step.notes())
+        .contains("  docker node update --availability drain " + "0".repeat(20) + "host2");
   }
 
   /** Nothing is lost without a word: each row changes the recording, and finds the word. */
