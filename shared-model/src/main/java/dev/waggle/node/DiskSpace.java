@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * numbers, only the C library's message in the language of the process.
  */
 public final class DiskSpace {
+  private static final long LOW = 1_000_000_000;
   private static final String NO_SPACE = "no space left on device";
 
   /** No device fails with EDQUOT on request, so these are parts of its translations. */
   private static final List<String> QUOTA =
       List.of(
-          "quota",
+          "quot",
+          "όριο χρήσης δίσκου",
           "cuota",
           "cota d",
           "kvot",
@@ -41,7 +43,7 @@ public final class DiskSpace {
           "limit dyskowy",
           "hạn ngạch");
 
-  private static volatile Optional<String> translated = Optional.empty();
+  private static final Optional<String> NO_SPACE_HERE = noSpaceHere();
 
   private DiskSpace() {}
 
@@ -64,6 +66,12 @@ public final class DiskSpace {
         : OptionalLong.of(path.toFile().getUsableSpace());
   }
 
+  /** Whether it is time to warn: less than 1 GB is free, and less than a tenth of the disk. */
+  public static boolean isLow(Path path) {
+    long least = Math.min(LOW, path.toFile().getTotalSpace() / 10);
+    return free(path).orElse(least) < least;
+  }
+
   /** Without the file's name, which may contain any word. */
   private static @Nullable String reason(IOException e) {
     if (e instanceof FileSystemException named) {
@@ -82,20 +90,17 @@ public final class DiskSpace {
     String said = reason.toLowerCase(Locale.ROOT);
     return said.contains(NO_SPACE)
         || QUOTA.stream().anyMatch(said::contains)
-        || noSpaceHere().filter(said::contains).isPresent();
+        || NO_SPACE_HERE.filter(said::contains).isPresent();
   }
 
   /** Each write to /dev/full fails with ENOSPC, which shows that message in this language. */
   private static Optional<String> noSpaceHere() {
-    if (translated.isEmpty()) {
-      try (OutputStream full =
-          Files.newOutputStream(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
-        translated = failureOf(full);
-      } catch (IOException e) {
-        return Optional.empty(); // no such device
-      }
+    try (OutputStream full =
+        Files.newOutputStream(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
+      return failureOf(full);
+    } catch (IOException e) {
+      return Optional.empty(); // no such device
     }
-    return translated;
   }
 
   private static Optional<String> failureOf(OutputStream full) {
