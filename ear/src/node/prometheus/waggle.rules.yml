@@ -50,8 +50,15 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} warns about its address, its key or a second swarm"
+          summary: "{{ $labels.instance }} warns about its disk, its address, its key or a second swarm"
           description: "See docker info on that machine."
+      - alert: WaggleManagerDiskFull
+        expr: waggle_raft_disk_full == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of manager {{ $labels.instance }} is full"
+          description: "Free some space there. The manager stops when its reserve is used up."
       - alert: WaggleNodesDown
         expr: |
           max by (job) (

@@ -220,6 +220,20 @@ tests:
           - {labels: '{alertname="WaggleNetworkProblem"}', value: 1}
           - {labels: '{alertname="WaggleNodeWarns"}', value: 1}
 
+  - name: a manager's disk is full for a while
+    interval: 1m
+    input_series:
+      - series: 'waggle_raft_disk_full{job="waggle",instance="a"}'
+        values: 1x5 0x10
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing",alertname="WaggleManagerDiskFull"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{}', value: 1}
+      - expr: count(ALERTS{alertstate="firing",alertname="WaggleManagerDiskFull"})
+        eval_time: 10m
+        exp_samples: []
+
   - name: a paused and a rolled-back update are one alert each, until the next update
     interval: 1m
     input_series:

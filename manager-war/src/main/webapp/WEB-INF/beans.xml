@@ -8,6 +8,9 @@
     <exclude name="dev.waggle.manager.app.ManagerProbes">
       <if-class-available name="dev.waggle.hosted.Hosted"/>
     </exclude>
+    <exclude name="dev.waggle.manager.app.ManagerLiveness">
+      <if-class-available name="dev.waggle.hosted.Hosted"/>
+    </exclude>
     <exclude name="dev.waggle.manager.app.ManagerGauges">
       <if-class-available name="dev.waggle.hosted.Hosted"/>
     </exclude>

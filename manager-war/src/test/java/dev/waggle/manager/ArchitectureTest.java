@@ -79,7 +79,8 @@ class ArchitectureTest {
                     .anyMatch(
                         name -> name.matches(".*(microprofile.(health|metrics).*|RegistryMirror)")))
         .extracting("simpleName")
-        .containsExactlyInAnyOrder("ManagerProbes", "ManagerGauges", "RegistryMirror");
+        .containsExactlyInAnyOrder(
+            "ManagerProbes", "ManagerLiveness", "ManagerGauges", "RegistryMirror");
   }
 
   @Test

@@ -2,16 +2,22 @@ package dev.waggle.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assumptions;
 
 /** A file system of a few hundred kilobytes in memory, which can really be full. */
 public final class SmallDisk implements AutoCloseable {
   private final Path mount;
   private final Path filler;
+  private volatile boolean filling;
+  private Thread taker;
 
   private SmallDisk(Path mount) {
     this.mount = mount;
@@ -59,12 +65,51 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
+  /** No file can be created any more. */
+  public void useUpInodes() {
+    assertThat(run("mount", "-o", "remount,nr_inodes=100", mount)).isTrue();
+    try {
+      for (int i = 0; ; i++) {
+        Files.createFile(mount.resolve("inode-" + i));
+      }
+    } catch (IOException e) {
+      assertThat(e).hasMessageContaining("No space left on device");
+    }
+  }
+
+  /** Fills it, and until {@link #free} takes at once whatever others release. */
+  public void keepFull() throws IOException {
+    fill();
+    filling = true;
+    taker = Threads.daemon("disk-filler", this::takeAll);
+    taker.start();
+  }
+
+  private void takeAll() {
+    while (filling) {
+      try {
+        Files.write(filler, new byte[4096], StandardOpenOption.APPEND);
+      } catch (IOException full) {
+        LockSupport.parkNanos(200_000);
+      }
+    }
+  }
+
+  private void stopFilling() {
+    if (filling) {
+      filling = false;
+      Threads.join(Duration.ofMinutes(1), taker);
+    }
+  }
+
   public void free() throws IOException {
+    stopFilling();
     Files.delete(filler);
   }
 
   @Override
   public void close() {
+    stopFilling();
     assertThat(run("umount", "-l", mount)).isTrue();
   }
 }

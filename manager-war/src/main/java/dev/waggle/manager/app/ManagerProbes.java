@@ -24,7 +24,10 @@ public class ManagerProbes implements HealthCheck {
 
   @Override
   public HealthCheckResponse call() {
-    Monitor.Check check = monitor.manager();
+    return response(monitor.manager());
+  }
+
+  static HealthCheckResponse response(Monitor.Check check) {
     HealthCheckResponseBuilder response =
         HealthCheckResponse.named(check.name()).status(check.failure().isEmpty());
     check.data().forEach((name, value) -> response.withData(name, value.toString()));

@@ -13,9 +13,11 @@ import dev.waggle.manager.core.monitor.Monitor;
 import dev.waggle.manager.core.monitor.Validity;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Condition;
+import dev.waggle.node.DiskSpace;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +43,11 @@ final class NodeMonitor implements Monitor {
   @Override
   public Check manager() {
     return node.get().condition().check();
+  }
+
+  @Override
+  public Check live() {
+    return node.get().condition().live();
   }
 
   @Override
@@ -78,6 +85,7 @@ final class NodeMonitor implements Monitor {
             "waggle_agent_network_problems",
             "Problems of this node's networks, such as a machine that they do not reach.",
             agent.troubles().size()));
+    metrics.addAll(ofDisk(parts.dataDir()));
     parts.certificate().ifPresent(own -> metrics.addAll(ofCertificates(own)));
     metrics.addAll(parts.requests());
     metrics.add(
@@ -104,6 +112,15 @@ final class NodeMonitor implements Monitor {
       why = String.valueOf(e.getMessage());
     }
     return Condition.down("the agent does not answer: " + why);
+  }
+
+  private static List<Metric> ofDisk(Path data) {
+    return List.of(
+        gauge(
+            "waggle_disk_free_bytes",
+            "Free space on the disk of the data directory.",
+            (double) DiskSpace.free(data).orElse(0)),
+        flag("waggle_disk_low", "1 while that disk is nearly full.", DiskSpace.isLow(data)));
   }
 
   private static List<Metric> ofCertificates(NodeCertificate own) {

@@ -64,7 +64,7 @@ final class Disk {
     String free = place + " has " + freeMb + " MB free";
     String[] makeRoom = {"df -h " + quoted(place), "docker image prune"};
     if (freeMb < TOO_LITTLE_MB) {
-      return fail(DISK, free + "; a manager stops when its disk is full", makeRoom);
+      return fail(DISK, free + "; on a full disk the swarm accepts only small changes", makeRoom);
     }
     if (Set.of("tmpfs", "ramfs").contains(type)) {
       return warn(

@@ -8,6 +8,7 @@ import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -132,6 +133,7 @@ public final class LogBackup {
       return entries
           .filter(Files::isRegularFile)
           .filter(file -> !OWN.contains(file.getFileName().toString()))
+          .filter(file -> !file.toString().endsWith(DirectoryFiles.RESERVE))
           .toList();
     }
   }

@@ -34,10 +34,12 @@ final class RaftChannel implements AutoCloseable {
   private static final int MOST_DOUBLED = 3;
 
   private final RaftConfig config;
+  private final ShortMembers shortMembers;
   private volatile List<InetSocketAddress> managers;
   private volatile Optional<RaftStack> stack = Optional.empty();
 
-  RaftChannel(RaftConfig config) {
+  RaftChannel(RaftConfig config, ShortMembers shortMembers) {
+    this.shortMembers = shortMembers;
     this.config = config;
     this.managers = config.managers();
   }
@@ -112,7 +114,7 @@ final class RaftChannel implements AutoCloseable {
   private RaftStack connectOnce(RaftConfig patient, RunningRaft raft) {
     RaftStack attempt;
     try {
-      attempt = RaftStack.create(patient, managers, raft);
+      attempt = RaftStack.create(patient, managers, raft, shortMembers);
     } catch (Exception e) {
       throw new RaftStartException("cannot set up the Raft connection (" + e + ")", e);
     }

@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.adapter.raft.disk.LogFiles;
 import dev.waggle.manager.adapter.raft.library.RunningRaft;
+import dev.waggle.manager.core.monitor.LogSpace;
 import dev.waggle.manager.core.raft.CommittedEntry;
 import dev.waggle.manager.core.raft.DamagedLogException;
 import dev.waggle.manager.core.raft.LostRecord;
@@ -55,25 +56,29 @@ public final class RaftGroup implements AutoCloseable {
   private final ChecksummedLog log;
   private final StateMachine machine;
   private final RunningRaft raft;
-  private final ExecutorService background;
+  private final LogFiles files;
+  private final LogUpkeep upkeep;
+  private final ShortMembers shortMembers;
+  private volatile Optional<LogCipher> nextCipher = Optional.empty();
   private final ExecutorService answering;
   private final RaftChannel connection;
   private boolean closed;
 
-  private RaftGroup(RaftConfig config, ChecksummedLog log, StateMachine machine, boolean forced) {
+  private RaftGroup(
+      RaftConfig config, LogFiles files, ChecksummedLog log, StateMachine machine, boolean forced) {
     this.config = config;
     this.log = log;
     this.machine = machine;
-    this.connection = new RaftChannel(config);
-    this.background = thread("raft-snapshot-" + config.raftId());
-    this.answering = thread("raft-answers-" + config.raftId());
+    this.files = files;
+    this.shortMembers = new ShortMembers(config.raftId(), files::isShortOfSpace);
+    this.connection = new RaftChannel(config, shortMembers);
+    this.upkeep = new LogUpkeep(config.raftId());
+    this.answering =
+        Executors.newSingleThreadExecutor(
+            task -> Threads.daemon("raft-answers-" + config.raftId(), task));
     RaftMember member = new RaftMember(config.raftId(), config.voters(), config.tuning());
     Replica replica = new Replica(member, log, machine, this::inBackground);
     this.raft = new RunningRaft(replica, connection::send, forced, this::failed);
-  }
-
-  private static ExecutorService thread(String name) {
-    return Executors.newSingleThreadExecutor(task -> Threads.daemon(name, task));
   }
 
   /**
@@ -99,10 +104,11 @@ public final class RaftGroup implements AutoCloseable {
       Function<Path, LogFiles> disk,
       boolean forced) {
     RaftChannel.requireFree(config.bind());
-    ChecksummedLog log = openLog(disk.apply(config.dir()), cipher, config.mayBeNew());
+    LogFiles files = disk.apply(config.dir());
+    ChecksummedLog log = openLog(files, cipher, config.mayBeNew());
     try {
       LossAtStart.look(config, log, forced);
-      RaftGroup group = new RaftGroup(config, log, machine, forced);
+      RaftGroup group = new RaftGroup(config, files, log, machine, forced);
       group.begin();
       return group;
     } catch (RuntimeException | Error e) {
@@ -170,6 +176,7 @@ public final class RaftGroup implements AutoCloseable {
 
   private void begin() {
     raft.start();
+    upkeep.keepReserve(files);
     try {
       connection.connect(raft);
     } catch (RuntimeException | Error e) {
@@ -179,18 +186,18 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   private void inBackground(Runnable work, Runnable then) {
-    background.execute(
-        () -> {
-          try {
-            work.run();
-            raft.event((node, now) -> then.run());
-          } catch (RuntimeException | Error e) {
-            raft.event(
-                (node, now) -> {
-                  throw new IllegalStateException("cannot create a snapshot: " + e.getMessage(), e);
-                });
-          }
-        });
+    upkeep
+        .run(work)
+        .whenComplete(
+            (done, e) ->
+                raft.event(
+                    (node, now) -> {
+                      if (e != null) {
+                        throw new IllegalStateException(
+                            "cannot create a snapshot: " + e.getMessage(), e);
+                      }
+                      then.run();
+                    }));
   }
 
   /** On the Raft thread. Closing the channel waits for others, so it has a thread of its own. */
@@ -267,7 +274,23 @@ public final class RaftGroup implements AutoCloseable {
 
   /** Writes the log anew with a cipher that has one more key; done when that is on disk. */
   public CompletableFuture<Void> reseal(LogCipher next) {
-    return CompletableFuture.runAsync(() -> log.reseal(next), background);
+    nextCipher = Optional.of(next); // a retry must not bring an earlier one back
+    return upkeep.run(() -> nextCipher.ifPresent(log::reseal));
+  }
+
+  public LogSpace space() {
+    if (log.hasRunOutOfSpace()) {
+      return LogSpace.EXHAUSTED;
+    }
+    return files.isShortOfSpace() ? LogSpace.SHORT : LogSpace.ENOUGH;
+  }
+
+  /** On the leader: the voters that are short of disk space, if no quorum is left without them. */
+  public List<String> fullDisks() {
+    RaftStatus status = status();
+    List<String> present = status.voters().stream().filter(status.reachable()::contains).toList();
+    List<String> full = present.stream().filter(shortMembers::includes).toList();
+    return present.size() - full.size() < status.majority() ? full : List.of();
   }
 
   public RaftStatus status() {
@@ -357,7 +380,7 @@ public final class RaftGroup implements AutoCloseable {
     raft.await((node, now) -> node.resign(now), Duration.ofSeconds(1));
     connection.close();
     raft.stop();
-    end(background);
+    end(upkeep.thread());
     end(answering);
     closeQuietly(log);
   }

@@ -35,12 +35,14 @@ public final class RaftProtocol extends Protocol {
 
   private final Object snapshotTurn = new Object();
   private final RunningRaft raft;
+  private final ShortMembers shortMembers;
   private volatile Map<String, Address> addresses = Map.of();
   private volatile boolean warnedOfFormat;
   private @Nullable ElectionProtocol election;
 
-  RaftProtocol(RunningRaft raft) {
+  RaftProtocol(RunningRaft raft, ShortMembers shortMembers) {
     this.raft = raft;
+    this.shortMembers = shortMembers;
   }
 
   /** Whether it is an append, a snapshot or an answer to one. */
@@ -75,7 +77,7 @@ public final class RaftProtocol extends Protocol {
   }
 
   private void send(Address address, ElectionProtocol votes, RaftMessage message) {
-    byte[] body = RaftMessageCodec.encode(message);
+    byte[] body = shortMembers.encode(message);
     if (message instanceof RaftMessage.VoteRequest || message instanceof RaftMessage.VoteAnswer) {
       votes.send(address, message.term(), body);
     } else {
@@ -97,6 +99,8 @@ public final class RaftProtocol extends Protocol {
       RaftMessage decoded =
           RaftMessageCodec.decode(message.getArray(), message.getOffset(), message.getLength());
       String from = Utils.extractRaftId(message.src());
+      shortMembers.received(
+          from, decoded, message.getArray(), message.getOffset(), message.getLength());
       raft.event((node, now) -> node.receive(now, from, decoded));
     } catch (IOException e) {
       LOG.log(System.Logger.Level.WARNING, "unreadable message from " + message.src(), e);

@@ -39,7 +39,11 @@ final class RaftStack implements AutoCloseable {
     this.raft = raft;
   }
 
-  static RaftStack create(RaftConfig config, List<InetSocketAddress> managers, RunningRaft running)
+  static RaftStack create(
+      RaftConfig config,
+      List<InetSocketAddress> managers,
+      RunningRaft running,
+      ShortMembers shortMembers)
       throws Exception {
     RaftTransport tcp = transport(config);
     tcp.managers(managers);
@@ -48,7 +52,7 @@ final class RaftStack implements AutoCloseable {
     if (config.isLearner()) {
       discovery.setValue("num_discovery_runs", LEARNER_DISCOVERIES);
     }
-    RaftProtocol raft = new RaftProtocol(running);
+    RaftProtocol raft = new RaftProtocol(running, shortMembers);
     ElectionProtocol election = new ElectionProtocol(running, raft);
     raft.election(election);
     VERIFY_SUSPECT2 verification = new VERIFY_SUSPECT2();

@@ -68,6 +68,11 @@ final class ControlLoop implements AutoCloseable {
     /** Managers whose part of the log answers. */
     Set<NodeId> heardByLog();
 
+    /** Managers that are short of disk space, if the others are no quorum. */
+    default List<NodeId> fullDisks() {
+      return List.of();
+    }
+
     /** Asks all managers, this one first, whether machines answer; results come on any thread. */
     void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
@@ -244,6 +249,7 @@ final class ControlLoop implements AutoCloseable {
     while (!closed) {
       try {
         takeEvents();
+        leader.fullDisks(peers.fullDisks());
         carryOut(leader.turn(LeaderContext.now(clock.millis(), self), this::propose));
       } catch (InterruptedException e) {
         return;

@@ -48,7 +48,7 @@ public final class ManagerRuntime implements AutoCloseable {
     /** The state came from elsewhere than an entry. */
     void restored(ClusterState state);
 
-    /** The log has stopped for good; the part must be closed. */
+    /** The log has stopped; the part must be closed. */
     void stopped(String why);
 
     /** Asks all managers whether machines answer; results come on any thread. */
@@ -125,7 +125,8 @@ public final class ManagerRuntime implements AutoCloseable {
         control.shown(),
         Collections.max(List.of(group.sinceLastStep(), control.sinceLastTurn())),
         control.commits(),
-        control.failedProposals());
+        control.failedProposals(),
+        group.space());
   }
 
   /** Who votes, and who of all members answers. */
@@ -326,6 +327,11 @@ public final class ManagerRuntime implements AutoCloseable {
       return group.status().reachable().stream()
           .map(ManagerRuntime::nodeOf)
           .collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<NodeId> fullDisks() {
+      return group.fullDisks().stream().map(ManagerRuntime::nodeOf).toList();
     }
 
     @Override

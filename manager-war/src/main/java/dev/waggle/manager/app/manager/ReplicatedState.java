@@ -33,7 +33,7 @@ public final class ReplicatedState implements StateMachine {
 
     void leadership(Leadership leadership);
 
-    /** The log has stopped for good. */
+    /** The log has stopped. */
     void stopped(String why);
   }
 

@@ -179,6 +179,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
       runtime.home().identity().ifPresent(this::resume);
       return;
     }
+    runtime.closeIfOutOfSpace(); // what is closed is opened again
     runtime.lock().follow();
     Optional<NodeIdentity> self =
         runtime.home().identity().filter(identity -> !LearnerPromotion.isNeeded(identity));

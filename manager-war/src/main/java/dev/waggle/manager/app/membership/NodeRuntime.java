@@ -20,6 +20,7 @@ import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.MachineProbes;
 import dev.waggle.manager.app.manager.ManagerRuntime;
 import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.manager.app.manager.SpaceWatch;
 import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
@@ -62,6 +63,7 @@ final class NodeRuntime implements AutoCloseable {
   private final InstantSource clock;
   private final Steps steps;
   private final ManagerLock lock;
+  private final SpaceWatch space;
   private final EventJournal events;
   private volatile Optional<NodeIdentity> identity = Optional.empty();
 
@@ -97,6 +99,7 @@ final class NodeRuntime implements AutoCloseable {
       InstantSource clock) {
     this.home = home;
     this.lock = new ManagerLock(home, current);
+    this.space = new SpaceWatch(home.directory(), current);
     this.gate = gate;
     this.thread = thread;
     this.history = observers.history();
@@ -280,6 +283,8 @@ final class NodeRuntime implements AutoCloseable {
         told.logIsOpen();
       }
       status.forgetError();
+      // On a full disk the log may have stopped already.
+      current.group().flatMap(group -> group.status().failure()).ifPresent(status::stopped);
       done(Step.OPENED);
     } catch (RuntimeException e) {
       closePartsToBecome(opened); // it is in its swarm all the same
@@ -360,6 +365,13 @@ final class NodeRuntime implements AutoCloseable {
     known.told(ClusterState.empty());
   }
 
+  /** Polls the disk. A log that has stopped for lack of space is closed, with backoff. */
+  void closeIfOutOfSpace() {
+    if (space.poll()) {
+      identity.ifPresent(this::closePartsToBecome);
+    }
+  }
+
   void closeParts() {
     closeParts(Optional.empty());
   }
@@ -385,7 +397,8 @@ final class NodeRuntime implements AutoCloseable {
   }
 
   LocalSwarm local() {
-    return lock.shown(status.describe(becoming.or(() -> identity).or(() -> resuming), current));
+    return lock.shown(status.describe(becoming.or(() -> identity).or(() -> resuming), current))
+        .withWarnings(space.warnings());
   }
 
   @Override

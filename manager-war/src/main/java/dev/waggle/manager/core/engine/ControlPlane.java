@@ -15,6 +15,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.model.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,7 @@ public final class ControlPlane {
   private Optional<Long> term = Optional.empty();
   private long lastRoundMillis;
   private long proposals;
+  private List<NodeId> fullDisks = List.of();
 
   /**
    * A plane that does not lead yet.
@@ -74,6 +76,11 @@ public final class ControlPlane {
   /** Whether a round of several entries is on its way through the log. */
   boolean isWritingSplitRound() {
     return ofThisTerm().filter(InFlightRound::isSplit).isPresent();
+  }
+
+  /** While these managers are short of disk space, large commands are refused. */
+  public void fullDisks(List<NodeId> managers) {
+    fullDisks = List.copyOf(managers);
   }
 
   /** An entry was applied, in the order of the log. */
@@ -246,7 +253,7 @@ public final class ControlPlane {
     List<Transaction> parts = List.of();
     boolean done = false;
     try {
-      round.take(queue);
+      round.take(queue, fullDisks);
       // A failure, a task of an update or a node that is back must be seen in its own round.
       if (resting && round.draft().concernsDeciders()) {
         resting = false;

@@ -103,7 +103,7 @@ public final class Forecast {
         new Round(new Draft(state), context, around.limits(), new EntrySizes(around.size()));
     CommandQueue queue = new CommandQueue();
     queue.add(CommandQueue.Lane.OTHERS, waiting);
-    round.take(queue);
+    round.take(queue, List.of());
     waiting.settle();
     answer.forEach(Verdict::orThrow);
     return round.draft();

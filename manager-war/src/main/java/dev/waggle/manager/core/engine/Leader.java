@@ -109,6 +109,11 @@ public final class Leader {
 
   // --- the log
 
+  /** See {@link ControlPlane#fullDisks}. */
+  public void fullDisks(List<NodeId> managers) {
+    plane.fullDisks(managers);
+  }
+
   /** See {@link ControlPlane#sent}. */
   public void sent(long number, long nowMillis) {
     plane.sent(number, nowMillis);

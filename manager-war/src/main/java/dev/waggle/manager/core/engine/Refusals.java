@@ -2,6 +2,7 @@ package dev.waggle.manager.core.engine;
 
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
+import java.util.List;
 
 /** Answers to those whose command cannot be decided. */
 final class Refusals {
@@ -32,6 +33,14 @@ final class Refusals {
             + limit
             + " services, tasks, networks, secrets and configs:"
             + " remove some, or start each manager with a larger --heap");
+  }
+
+  static Rejection fullDisks(List<String> managers) {
+    return new Rejection.ByStore(
+        StoreCode.RESOURCE_EXHAUSTED,
+        "the managers are out of disk space and accept only small changes: free some space on "
+            + String.join(", ", managers)
+            + ", then try again");
   }
 
   static Rejection broken(RuntimeException fault) {

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.model.id.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,12 +31,17 @@ final class Round {
     this.sizes = sizes;
   }
 
-  /** Takes commands off the queue until it is empty or the first entry is full. */
-  void take(CommandQueue queue) {
+  /**
+   * Takes commands off the queue until it is empty or the first entry is full.
+   *
+   * @param fullDisks see {@link Capacity}
+   */
+  void take(CommandQueue queue, List<NodeId> fullDisks) {
+    Capacity capacity = new Capacity(limits.mostObjects(), fullDisks, sizes);
     long bytes = 0;
     while (!queue.isEmpty() && decided.size() < limits.commandsPerRound()) {
       Waiting<?> next = queue.first();
-      Draft attempt = next.decide(draft, context, limits);
+      Draft attempt = next.decide(draft, context, capacity);
       long grown = sizes.of(attempt.toTransaction(0, 0).changes());
       boolean tooLarge = grown > limits.entryLimitBytes();
       if (bytes > 0 && (tooLarge || bytes >= limits.entryTargetBytes())) {

@@ -24,7 +24,8 @@ public record LogCondition(
     Map<NodeId, ShownStatus> shown,
     Duration stall,
     Durations commits,
-    long failedProposals) {
+    long failedProposals,
+    LogSpace space) {
   /** Both threads take a step at least once a second. */
   private static final Duration HUNG = Duration.ofSeconds(30);
 
@@ -37,6 +38,11 @@ public record LogCondition(
           "the manager has made no progress for " + stall.toSeconds() + " s: check its disk");
     }
     return status.failure();
+  }
+
+  /** Why it has stopped, if nothing but a restart of the node opens it again. */
+  Optional<String> finalFailure() {
+    return status.failure().filter(why -> space != LogSpace.EXHAUSTED);
   }
 
   /** Voters that count for a quorum at this moment. One whose log is damaged does not. */

@@ -31,6 +31,11 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
     return new Monitor.Check("waggle-manager", failure(), Map.of("state", local.state().word()));
   }
 
+  /** Down only if the log has stopped for good. Whatever the node retries by itself is live. */
+  public Monitor.Check live() {
+    return new Monitor.Check("waggle-live", log.flatMap(LogCondition::finalFailure), Map.of());
+  }
+
   private Optional<String> failure() {
     if (!isManager()) {
       return Optional.empty();
@@ -60,7 +65,7 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
     metrics.add(
         gauge(
             "waggle_local_node_warnings",
-            "Warnings about this node's membership in docker info.",
+            "Warnings about this node in docker info.",
             local.warnings().size()));
     metrics.add(flag("waggle_manager", "1 on a manager.", isManager()));
     metrics.add(
@@ -109,6 +114,10 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
             "waggle_quorum_margin",
             "How many more managers may fail; negative without a quorum.",
             (double) log.quorumMargin()),
+        flag(
+            "waggle_raft_disk_full",
+            "1 while the log needs its reserve of disk space, or cannot refill it.",
+            log.space() != LogSpace.ENOUGH),
         gauge(
             "waggle_raft_commit_index",
             "The last entry that this manager knows to be committed.",

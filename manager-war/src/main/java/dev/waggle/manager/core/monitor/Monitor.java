@@ -7,7 +7,7 @@ import java.util.Optional;
 /** A node as monitoring sees it. No call needs a leader, or waits for the control loop. */
 public interface Monitor {
   /**
-   * The result of a readiness check.
+   * The result of a health check.
    *
    * @param failure why it is down; empty if it is up
    * @param data further facts for a person
@@ -17,6 +17,9 @@ public interface Monitor {
   Check manager();
 
   Check agent();
+
+  /** Liveness; the other two are readiness. */
+  Check live();
 
   List<Metric> metrics();
 }

@@ -48,6 +48,6 @@ public interface StateMachine {
   /** The leader has changed; only hand that over. */
   void leadership(Leadership leadership);
 
-  /** The group has stopped for good (failed disk, broken invariant): one line says why. */
+  /** The group has stopped (full or failed disk, broken invariant): one line says why. */
   default void stopped(String why) {}
 }

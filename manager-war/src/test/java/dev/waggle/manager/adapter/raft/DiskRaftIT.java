@@ -24,7 +24,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,13 +69,34 @@ class DiskRaftIT {
       }
       group.await("it left", () -> victim.machine.stopped().isPresent());
       assertThat(victim.group().status().failure().orElseThrow())
-          .contains("No space left on device", "check the disk");
+          .contains("No space left on device", "free some disk space");
       group.write(5);
       group.stop(victim);
       disk.free();
       group.start("b.1", THREE);
       group.write(5);
       group.awaitAgreement();
+    }
+  }
+
+  @Test
+  void a_snapshot_that_does_not_fit_stops_nothing_and_is_written_later() throws Exception {
+    try (SmallDisk disk = SmallDisk.mount(dir.resolve("a.1"), 1024);
+        RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1")) {
+      group.write(3);
+      RaftGroup only = group.awaitLeader().group();
+      disk.fill();
+      CompletableFuture<Void> written = only.snapshot();
+      assertThatThrownBy(() -> written.get(2, TimeUnit.SECONDS))
+          .isInstanceOf(TimeoutException.class);
+      group.write(1); // into the last block of the file
+      assertThat(only.status().failure()).isEmpty();
+      group.await(
+          "nothing is staged",
+          () -> !List.of(disk.path().toFile().list()).toString().contains(".staged"));
+      disk.free();
+      written.get(2, TimeUnit.MINUTES);
+      assertThat(disk.path().resolve("snapshot")).exists();
     }
   }
 

@@ -39,6 +39,7 @@ class ManagerConditionTest {
   private Set<String> reachable = Set.copyOf(seated);
   private Map<String, String> lost = Map.of();
   private Optional<String> failure = Optional.empty();
+  private LogSpace space = LogSpace.ENOUGH;
   private Duration stall = Duration.ofSeconds(1);
 
   /** Node n1, in a swarm with this one manager. */
@@ -84,7 +85,8 @@ class ManagerConditionTest {
                 Map.of(nodeId("n2"), new ShownStatus(NodeState.UNKNOWN, "")),
                 stall,
                 Durations.NONE.plus(5_000_000).plus(5_000_001).plus(60_000_000_000L),
-                0)));
+                0,
+                space)));
   }
 
   private static List<String> lines(ManagerCondition condition) {
@@ -97,6 +99,17 @@ class ManagerConditionTest {
     assertThat(as(Role.LEADER).check().failure()).contains("the disk is full");
     assertThat(lines(as(Role.LEADER)))
         .contains("waggle_manager_leader 0", "waggle_manager_has_leader 0");
+  }
+
+  @Test
+  void a_log_that_waits_for_room_is_live_and_one_that_has_stopped_for_good_is_not() {
+    assertThat(as(Role.LEADER).live().failure()).isEmpty();
+    failure = Optional.of("fsync failed");
+    assertThat(as(Role.LEADER).live().failure()).contains("fsync failed");
+    space = LogSpace.EXHAUSTED;
+    assertThat(as(Role.LEADER).live().failure()).isEmpty();
+    assertThat(as(Role.LEADER).check().failure()).isPresent();
+    assertThat(lines(as(Role.LEADER))).contains("waggle_raft_disk_full 1");
   }
 
   @Test

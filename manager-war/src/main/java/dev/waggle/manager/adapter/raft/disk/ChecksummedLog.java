@@ -35,7 +35,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   private long commit;
   private LogMeta meta;
   private Optional<StoredSnapshot> snapshot;
-  private boolean dead;
+  private volatile Optional<LogFailedException> failure = Optional.empty();
   private boolean closed;
 
   private ChecksummedLog(LogFiles files, LogCipher cipher, LogContent content) {
@@ -143,8 +143,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     try {
       files.stage(LogLoader.SNAPSHOT, SnapshotFile.encode(own, cipher));
     } catch (IOException e) {
-      throw new LogFailedException(
-          "the Raft log cannot write a snapshot (" + e.getMessage() + "): check the disk", e);
+      throw LogFailedException.harmless("write a snapshot", e);
     }
   }
 
@@ -189,7 +188,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
 
   /**
    * Writes all files anew with another cipher, which must read what the present one wrote. Not
-   * beside {@link #stage}.
+   * beside {@link #stage}. Lack of space is harmless here: each file is whole under either cipher.
    */
   public void reseal(LogCipher next) {
     cipher = next;
@@ -208,10 +207,18 @@ public final class ChecksummedLog implements RaftLog, Closeable {
 
   /** Also the file's previous form. */
   private void overwrite(String name, ByteBuffer content) {
+    String what = "write its " + name + " with a new key";
     attempt(
-        "write its " + name + " with a new key",
+        what,
         () -> {
-          files.replace(name, content);
+          try {
+            files.replace(name, content);
+          } catch (IOException e) {
+            if (FileWrites.lacksSpace(e)) {
+              throw LogFailedException.harmless(what, e);
+            }
+            throw e;
+          }
           files.keepPrevious(name);
         });
   }
@@ -253,16 +260,20 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   }
 
   private void attempt(String what, Change change) {
-    if (dead) {
-      throw new LogFailedException("the Raft log is closed or has failed", new IOException(what));
+    if (closed || failure.isPresent()) {
+      throw failure.orElseGet(() -> LogFailedException.closed(what));
     }
     try {
       change.run();
     } catch (IOException e) {
-      dead = true;
-      throw new LogFailedException(
-          "the Raft log cannot " + what + " (" + e.getMessage() + "): check the disk", e);
+      failure = Optional.of(LogFailedException.stopping(what, e));
+      throw failure.get();
     }
+  }
+
+  /** Whether it has stopped only for lack of space: its files can be opened again. */
+  public boolean hasRunOutOfSpace() {
+    return failure.map(LogFailedException::getCause).filter(FileWrites::lacksSpace).isPresent();
   }
 
   @Override
@@ -338,7 +349,6 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   public synchronized void close() throws IOException {
     if (!closed) {
       closed = true;
-      dead = true;
       files.close();
     }
   }

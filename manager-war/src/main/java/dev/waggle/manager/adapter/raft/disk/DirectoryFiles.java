@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.raft.disk;
 
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.node.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,18 +15,25 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** {@link LogFiles} in one directory, which it locks for this process while open. */
+/**
+ * {@link LogFiles} in one directory, which it locks for this process while open. A write that finds
+ * the disk full goes into the {@link Reserve}.
+ */
 public final class DirectoryFiles implements LogFiles {
+  /** Ends the name of a file that only holds space. */
+  public static final String RESERVE = ".reserve";
+
+  static final String PREVIOUS = ".prev";
+
+  private static final String TEMPORARY = ".tmp";
   private static final System.Logger LOG = System.getLogger(DirectoryFiles.class.getName());
   private static final String STAGED = ".staged";
 
@@ -34,6 +41,12 @@ public final class DirectoryFiles implements LogFiles {
   private final FileChannel lockFile;
   private final FileLock lock;
   private final Map<String, FileChannel> open = new HashMap<>();
+  private final Reserve reserve;
+
+  /** Where the content ends, of the files that have zeros behind it. */
+  private final Map<String, Long> ends = new ConcurrentHashMap<>();
+
+  private volatile boolean shortOfSpace;
 
   /** Another name each time: an earlier owner of the log may still be writing its last snapshot. */
   private final String staged = "." + UUID.randomUUID() + STAGED;
@@ -42,16 +55,23 @@ public final class DirectoryFiles implements LogFiles {
     this.dir = dir;
     this.lockFile = lockFile;
     this.lock = lock;
+    this.reserve = new Reserve(dir);
   }
 
   /** Creates the directory (0700) if needed and takes its lock. */
   public static DirectoryFiles open(Path dir) {
     try {
       createPrivate(dir);
-      FileChannel file = privately(dir.resolve("lock"), CREATE, WRITE);
-      FileLock lock = lock(dir, file);
-      deleteStaged(dir);
-      return new DirectoryFiles(dir, file, lock);
+      FileChannel file = FileWrites.privately(dir.resolve("lock"), CREATE, WRITE);
+      DirectoryFiles files = new DirectoryFiles(dir, file, lock(dir, file));
+      deleteLeftovers(dir);
+      try {
+        files.reserve.dropShared();
+      } catch (IOException e) {
+        files.close();
+        throw e;
+      }
+      return files;
     } catch (IOException e) {
       throw new RaftStartException(
           "cannot write the Raft log in " + dir + " (" + e + "): make it writable and start again",
@@ -65,14 +85,6 @@ public final class DirectoryFiles implements LogFiles {
     }
     Files.createDirectories(
         dir, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-  }
-
-  /** A file that is made is the owner's alone. */
-  private static FileChannel privately(Path file, OpenOption... options) throws IOException {
-    return FileChannel.open(
-        file,
-        Set.of(options),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
   }
 
   private static FileLock lock(Path dir, FileChannel file) throws IOException {
@@ -92,15 +104,15 @@ public final class DirectoryFiles implements LogFiles {
     return lock;
   }
 
-  /** Best effort: a staged file only takes room. */
-  private static void deleteStaged(Path dir) {
-    try (DirectoryStream<Path> left = Files.newDirectoryStream(dir, "*" + STAGED)) {
+  /** Best effort: they only take room. */
+  private static void deleteLeftovers(Path dir) {
+    String names = "*{%s,%s,%s}".formatted(STAGED, TEMPORARY, Reserve.RETIRED);
+    try (DirectoryStream<Path> left = Files.newDirectoryStream(dir, names)) {
       for (Path file : left) {
         Files.deleteIfExists(file);
       }
     } catch (IOException | DirectoryIteratorException e) {
-      LOG.log(
-          System.Logger.Level.WARNING, "cannot delete incomplete snapshots in {0}: {1}", dir, e);
+      LOG.log(System.Logger.Level.WARNING, "cannot delete incomplete files in {0}: {1}", dir, e);
     }
   }
 
@@ -117,20 +129,46 @@ public final class DirectoryFiles implements LogFiles {
   public void force(String... names) throws IOException {
     for (String name : names) {
       if (Files.exists(dir.resolve(name))) {
-        force(dir.resolve(name));
+        FileWrites.force(dir.resolve(name));
       }
     }
-    force(dir);
-    force(dir.resolve("..")); // the directory itself may be new
+    FileWrites.force(dir);
+    FileWrites.force(dir.resolve("..")); // the directory itself may be new
+  }
+
+  @Override
+  public boolean resumeAt(String name, long end) {
+    ends.put(name, end);
+    return true;
+  }
+
+  private long end(String name) {
+    Long padded = ends.get(name);
+    return padded != null ? padded : Reserve.size(dir.resolve(name));
   }
 
   @Override
   public void append(String name, ByteBuffer bytes) throws IOException {
     FileChannel file = channel(name);
-    long end = file.size();
+    Long padded = ends.get(name);
+    long end = padded != null ? padded : file.size();
     try {
-      writeFully(file, bytes, end);
-      file.force(false);
+      if (padded != null) {
+        // First, so that an entry that does not fit leaves the zeros to smaller ones.
+        FileWrites.extend(file, end + bytes.remaining());
+      }
+      appendAt(name, bytes, end);
+    } catch (IOException e) {
+      useReserve(name, end, bytes, e);
+    }
+  }
+
+  private void appendAt(String name, ByteBuffer bytes, long end) throws IOException {
+    FileChannel file = channel(name);
+    try {
+      FileWrites.write(file, bytes, end);
+      FileWrites.force(file, false);
+      ends.replace(name, end + bytes.remaining());
     } catch (IOException e) {
       undo(file, end, e);
       throw e;
@@ -141,16 +179,34 @@ public final class DirectoryFiles implements LogFiles {
   private static void undo(FileChannel file, long end, IOException cause) {
     try {
       file.truncate(end);
-      file.force(true);
+      FileWrites.force(file, true);
     } catch (IOException e) {
       cause.addSuppressed(e);
     }
   }
 
+  private void useReserve(String name, long kept, ByteBuffer added, IOException failure)
+      throws IOException {
+    if (!FileWrites.lacksSpace(failure)) {
+      throw failure;
+    }
+    shortOfSpace = true;
+    closeChannel(name);
+    if (!reserve.replace(name, kept, added)) {
+      throw failure;
+    }
+    ends.put(name, kept + added.remaining());
+  }
+
   @Override
   public void replace(String name, ByteBuffer content) throws IOException {
-    Path temp = dir.resolve(name + ".tmp");
-    writeForced(temp, content);
+    Path temp = dir.resolve(name + TEMPORARY);
+    try {
+      writeForced(temp, content);
+    } catch (IOException e) {
+      useReserve(name, 0, content, e);
+      return;
+    }
     rename(temp, name);
   }
 
@@ -164,43 +220,64 @@ public final class DirectoryFiles implements LogFiles {
     rename(dir.resolve(name + staged), name);
   }
 
+  /** Leaves no file if it fails. */
   private static void writeForced(Path path, ByteBuffer content) throws IOException {
-    try (FileChannel file = privately(path, CREATE, WRITE, TRUNCATE_EXISTING)) {
-      writeFully(file, content, 0);
-      file.force(true);
+    try (FileChannel file = FileWrites.privately(path, CREATE, WRITE, TRUNCATE_EXISTING)) {
+      FileWrites.write(file, content, 0);
+      FileWrites.force(file, true);
+    } catch (IOException e) {
+      try {
+        Files.deleteIfExists(path);
+      } catch (IOException left) {
+        e.addSuppressed(left);
+      }
+      throw e;
     }
   }
 
   private void rename(Path temp, String name) throws IOException {
-    Files.move(
-        temp,
-        dir.resolve(name),
-        StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
-    force(dir);
     closeChannel(name);
+    if (ends.containsKey(name)) {
+      reserve.exchange(temp, name); // the old file has the reserve's space
+      ends.remove(name);
+    } else {
+      FileWrites.rename(temp, dir.resolve(name));
+      FileWrites.force(dir);
+    }
   }
 
   @Override
   public void keepPrevious(String name) throws IOException {
-    Path current = dir.resolve(name);
-    if (!Files.exists(current)) {
-      return;
+    if (Files.exists(dir.resolve(name))) {
+      // A second name: the current file is never absent.
+      FileWrites.link(dir.resolve(name + PREVIOUS), dir.resolve(name));
     }
-    Path previous = dir.resolve(name + ".prev");
-    Files.deleteIfExists(previous);
-    Files.createLink(previous, current); // a second name: the current file is never absent
   }
 
   @Override
   public void note(String name, ByteBuffer content) throws IOException {
-    writeFully(channel(name), content, 0);
+    FileWrites.write(channel(name), content, 0);
+  }
+
+  @Override
+  public void refillReserve() {
+    try {
+      shortOfSpace = !reserve.refill(end(LogLoader.ENTRIES));
+    } catch (IOException e) {
+      shortOfSpace = DiskSpace.isFull(e);
+      LOG.log(System.Logger.Level.DEBUG, "cannot refill the reserve of the Raft log", e);
+    }
+  }
+
+  @Override
+  public boolean isShortOfSpace() {
+    return shortOfSpace;
   }
 
   private FileChannel channel(String name) throws IOException {
     FileChannel file = open.get(name);
     if (file == null) {
-      file = privately(dir.resolve(name), CREATE, WRITE);
+      file = FileWrites.privately(dir.resolve(name), CREATE, WRITE);
       open.put(name, file);
     }
     return file;
@@ -213,22 +290,9 @@ public final class DirectoryFiles implements LogFiles {
     }
   }
 
-  private static void force(Path path) throws IOException {
-    try (FileChannel file = FileChannel.open(path, READ)) {
-      file.force(true);
-    }
-  }
-
-  private static void writeFully(FileChannel file, ByteBuffer bytes, long at) throws IOException {
-    // No positional write: Java 25's flight recorder misses those, and the fsync tests rely on it.
-    file.position(at);
-    while (bytes.hasRemaining()) {
-      file.write(bytes);
-    }
-  }
-
   @Override
   public void close() throws IOException {
+    reserve.close();
     for (FileChannel file : open.values()) {
       file.close();
     }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The file of the entries, read and checked: where the log begins, then record after record. Of an
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param commit the highest commit index that anything tells
  * @param broken whether something that cannot be read follows the last entry
  * @param lost the record there, if it was complete once (R14); otherwise it never was (R20)
+ * @param zerosFrom the offset of what cannot be read, if that is nothing but zeros
  */
 record EntriesFile(
     int format,
@@ -25,7 +27,8 @@ record EntriesFile(
     List<LogEntry> entries,
     long commit,
     boolean broken,
-    Optional<LostRecord> lost) {
+    Optional<LostRecord> lost,
+    OptionalInt zerosFrom) {
   private static final String NAME = LogLoader.ENTRIES;
   private static final long MAGIC = 0x57414747_4c4f4731L; // WAGGLOG1
 
@@ -60,7 +63,8 @@ record EntriesFile(
       commit = Math.max(commit, head.commit());
       at += record.get().size();
     }
-    return new EntriesFile(number, base, baseTerm, entries, commit, broken, lost);
+    OptionalInt zeros = broken && Zeros.fill(file, at) ? OptionalInt.of(at) : OptionalInt.empty();
+    return new EntriesFile(number, base, baseTerm, entries, commit, broken, lost, zeros);
   }
 
   private static Optional<LostRecord> lost(

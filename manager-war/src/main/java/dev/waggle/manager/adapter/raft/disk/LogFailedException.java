@@ -3,11 +3,40 @@ package dev.waggle.manager.adapter.raft.disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** A write to the log failed; the log takes nothing any more and the member must leave. */
+/** A write to the log failed. Unless that is harmless, the member must leave. */
 public final class LogFailedException extends UncheckedIOException {
   private static final long serialVersionUID = 1L;
 
-  LogFailedException(String message, IOException cause) {
+  private final boolean harmless;
+
+  private LogFailedException(String message, IOException cause, boolean harmless) {
     super(message, cause);
+    this.harmless = harmless;
+  }
+
+  /** The log takes nothing any more. */
+  static LogFailedException stopping(String what, IOException cause) {
+    String advice =
+        FileWrites.lacksSpace(cause)
+            ? "free some disk space, and this manager resumes by itself"
+            : "check the disk, then restart the node";
+    return new LogFailedException(cannot(what, cause) + ": " + advice, cause, false);
+  }
+
+  static LogFailedException harmless(String what, IOException cause) {
+    return new LogFailedException(cannot(what, cause) + ": check the disk", cause, true);
+  }
+
+  static LogFailedException closed(String what) {
+    return new LogFailedException("the Raft log is closed", new IOException(what), false);
+  }
+
+  private static String cannot(String what, IOException cause) {
+    return "the Raft log cannot " + what + " (" + cause.getMessage() + ")";
+  }
+
+  /** Whether the log is whole and goes on, so that the write can be tried again. */
+  public boolean isHarmless() {
+    return harmless;
   }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * The few file operations that the log is made of. Each is durable when it returns, except {@link
- * #note}. Tests put a full or a crashing disk here. Not thread-safe, except {@link #stage}: the log
- * holds its lock.
+ * #note}. Tests put a full or a crashing disk here. Not thread-safe, except {@link #stage} and what
+ * concerns the reserve: the log holds its lock.
  */
 public interface LogFiles extends Closeable {
   /** The whole file, or empty if there is none. */
@@ -22,6 +22,15 @@ public interface LogFiles extends Closeable {
 
   /** One write at the end of an existing file, one force. After a failure the file is as before. */
   void append(String name, ByteBuffer bytes) throws IOException;
+
+  /**
+   * Only zeros follow that offset of the file, and appends may overwrite them.
+   *
+   * @return false if these files append only at the end, so that the file must be replaced
+   */
+  default boolean resumeAt(String name, long end) {
+    return false;
+  }
 
   /** All or nothing: a temporary file, forced, renamed over the old one, its directory forced. */
   void replace(String name, ByteBuffer content) throws IOException;
@@ -41,4 +50,12 @@ public interface LogFiles extends Closeable {
 
   /** Overwrites a file of fixed size in place, without a force: lost by a power cut. */
   void note(String name, ByteBuffer content) throws IOException;
+
+  /** Sets space aside for a full disk, if there is room. Blocks, and throws nothing. */
+  default void refillReserve() {}
+
+  /** Whether the disk was full or nearly so at the last write or refill. Does not block. */
+  default boolean isShortOfSpace() {
+    return false;
+  }
 }

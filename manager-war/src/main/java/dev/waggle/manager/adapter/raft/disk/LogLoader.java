@@ -84,13 +84,18 @@ final class LogLoader {
     if (oldMark || !marked.equals(read.meta())) {
       files.replace(META, marked.encode());
     }
-    if (file.broken() || file.format() != FileFrame.FORMAT) {
+    if (file.format() != FileFrame.FORMAT || (file.broken() && !resumesInZeros(file))) {
       files.keepPrevious(ENTRIES);
       files.replace(
           ENTRIES,
           EntriesFile.encode(read.base(), read.baseTerm(), read.entries(), read.commit(), cipher));
     }
     return read.with(marked);
+  }
+
+  /** They may be the {@link Reserve}, on a disk that has no room for a new file. */
+  private boolean resumesInZeros(EntriesFile file) {
+    return file.zerosFrom().isPresent() && files.resumeAt(ENTRIES, file.zerosFrom().getAsInt());
   }
 
   private Optional<LostRecord> lost(Optional<LostRecord> known, EntriesFile file, boolean oldMark)

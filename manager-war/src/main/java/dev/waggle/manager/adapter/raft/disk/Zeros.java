@@ -25,6 +25,16 @@ final class Zeros {
     return false;
   }
 
+  /** Whether the file has only zeros from that offset on. */
+  static boolean fill(byte[] file, int from) {
+    for (int at = from; at < file.length; at++) {
+      if (file[at] != 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static boolean isRun(byte[] file, int from, int end) {
     int at = from;
     while (at < end && at < from + RUN && file[at] == 0) {

@@ -29,15 +29,16 @@ public class HealthResource {
 
   @GET
   public Response all() {
-    return answer(List.of(monitor.agent(), monitor.manager()));
+    return answer(List.of(monitor.agent(), monitor.manager(), monitor.live()));
   }
 
   @GET
   @Path("{kind}")
   public Response ofKind(@PathParam("kind") String kind) {
     return switch (kind) {
-      case "ready" -> all();
-      case "live", "started" -> answer(List.of());
+      case "ready" -> answer(List.of(monitor.agent(), monitor.manager()));
+      case "live" -> answer(List.of(monitor.live()));
+      case "started" -> answer(List.of());
       default -> throw new NotFoundException();
     };
   }

@@ -1,0 +1,56 @@
+package dev.waggle.manager.adapter.raft;
+
+import dev.waggle.manager.core.raft.RaftMessage;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Which members are short of disk space. Such a member adds one byte to each answer to an append,
+ * so the leader knows it before its next write. Older versions ignore the byte. Thread-safe.
+ */
+final class ShortMembers {
+  private static final int ANSWER_BYTES =
+      RaftMessageCodec.encode(new RaftMessage.AppendAnswer(0, true, 0, 0)).length;
+  private static final byte SHORT = 1;
+
+  private final String self;
+  private final BooleanSupplier isShort;
+  private final Set<String> others = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param isShort of this member's own disk; must not block
+   */
+  ShortMembers(String self, BooleanSupplier isShort) {
+    this.self = self;
+    this.isShort = isShort;
+  }
+
+  byte[] encode(RaftMessage message) {
+    byte[] body = RaftMessageCodec.encode(message);
+    if (!(message instanceof RaftMessage.AppendAnswer) || !isShort.getAsBoolean()) {
+      return body;
+    }
+    byte[] marked = Arrays.copyOf(body, ANSWER_BYTES + 1);
+    marked[ANSWER_BYTES] = SHORT;
+    return marked;
+  }
+
+  /** Notes what the bytes that the message was decoded from say. */
+  void received(String from, RaftMessage message, byte[] bytes, int offset, int length) {
+    if (!(message instanceof RaftMessage.AppendAnswer)) {
+      return;
+    }
+    if (length > ANSWER_BYTES && (bytes[offset + ANSWER_BYTES] & SHORT) != 0) {
+      others.add(from);
+    } else {
+      others.remove(from);
+    }
+  }
+
+  /** Of other members only a leader knows it. */
+  boolean includes(String raftId) {
+    return raftId.equals(self) ? isShort.getAsBoolean() : others.contains(raftId);
+  }
+}

@@ -1,0 +1,174 @@
+package dev.waggle.manager.adapter.raft.disk;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.waggle.node.DiskSpace;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Space for the log on a full disk: a file of zeros for {@code entries}, and one for {@code meta}.
+ *
+ * <p>Space that is released would go to whatever fills the disk. So the content is written into the
+ * reserve file, which then takes the file's name; the old file becomes the next reserve. Entries
+ * are appended into the zeros that remain. Older versions take those for a torn write (R20).
+ *
+ * <p>Thread-safe: it is refilled in the background.
+ */
+final class Reserve {
+  /** For new entries. */
+  static final long ROOM = 16 << 20;
+
+  /** The second name of a file while it is being replaced. */
+  static final String RETIRED = ".retired";
+
+  private static final System.Logger LOG = System.getLogger(Reserve.class.getName());
+  private static final long STEP = 1 << 20;
+  private static final long META = 512;
+
+  private final Path dir;
+  private boolean closed;
+
+  Reserve(Path dir) {
+    this.dir = dir;
+  }
+
+  private Path of(String name) {
+    return dir.resolve(name + DirectoryFiles.RESERVE);
+  }
+
+  /**
+   * Grows it for a log of that size, unless that would leave the node's other files no room.
+   *
+   * @return whether it is complete, and the disk has room besides
+   */
+  boolean refill(long entriesBytes) throws IOException {
+    grow(LogLoader.META, META);
+    long missing = entriesBytes + ROOM - size(of(LogLoader.ENTRIES));
+    if (DiskSpace.free(dir).orElse(Long.MAX_VALUE) < Math.max(0, missing) + ROOM) {
+      return false;
+    }
+    if (missing > 0) {
+      grow(LogLoader.ENTRIES, entriesBytes + ROOM + STEP);
+    }
+    return true;
+  }
+
+  private void grow(String name, long length) throws IOException {
+    boolean grown = false;
+    while (growOneStep(of(name), length)) {
+      grown = true;
+    }
+    if (grown) {
+      FileWrites.force(of(name));
+    }
+  }
+
+  /** Opened by name each time: between two steps the file may have become the log. */
+  private synchronized boolean growOneStep(Path reserve, long length) throws IOException {
+    if (closed || size(reserve) >= length) {
+      return false;
+    }
+    try (FileChannel file = FileWrites.privately(reserve, CREATE, WRITE)) {
+      FileWrites.extend(file, Math.min(length, file.size() + STEP));
+    }
+    return true;
+  }
+
+  /**
+   * Replaces a file without new space. All or nothing; durable when it returns.
+   *
+   * @param kept so many bytes of the file stay, in front of {@code added}
+   * @return false if the file has no reserve
+   */
+  synchronized boolean replace(String name, long kept, ByteBuffer added) throws IOException {
+    if (!Files.exists(of(name))) {
+      return false;
+    }
+    long end = kept + added.remaining();
+    try (FileChannel reserve = FileChannel.open(of(name), WRITE)) {
+      FileWrites.extend(reserve, end);
+      copy(dir.resolve(name), kept, reserve);
+      FileWrites.write(reserve, added, kept);
+      FileWrites.zero(reserve, end, reserve.size()); // a crash may have left anything there
+      FileWrites.force(reserve, true);
+    }
+    exchange(of(name), name);
+    return true;
+  }
+
+  private static void copy(Path from, long bytes, FileChannel to) throws IOException {
+    if (bytes == 0) {
+      return;
+    }
+    // Not transferTo: a file system may share the blocks, and release those of the reserve.
+    try (FileChannel source = FileChannel.open(from, READ)) {
+      ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(bytes, STEP));
+      for (long at = 0; at < bytes; at += chunk.limit()) {
+        chunk.clear().limit((int) Math.min(chunk.capacity(), bytes - at));
+        if (source.read(chunk) < 0) {
+          throw new IOException(from + " ends before " + bytes + " bytes");
+        }
+        FileWrites.write(to, chunk.flip(), at);
+      }
+    }
+  }
+
+  /** Renames {@code next} to {@code name}, durably, and keeps the old file's space as reserve. */
+  synchronized void exchange(Path next, String name) throws IOException {
+    Path file = dir.resolve(name);
+    Path retired = dir.resolve(name + RETIRED);
+    boolean kept = Files.exists(file) && FileWrites.link(retired, file);
+    FileWrites.rename(next, file);
+    FileWrites.force(dir); // from here on no crash brings the old file back
+    if (kept) {
+      recycle(retired, name);
+    }
+  }
+
+  /** Best effort: the replacement is done. */
+  private void recycle(Path retired, String name) {
+    try {
+      Files.deleteIfExists(dir.resolve(name + DirectoryFiles.PREVIOUS)); // may be the same file
+      if (size(retired) > size(of(name)) && !hasOtherName(retired)) {
+        try (FileChannel file = FileChannel.open(retired, WRITE)) {
+          FileWrites.zero(file, 0, file.size()); // nothing stays under a key that was rotated
+        }
+        FileWrites.rename(retired, of(name));
+      }
+      Files.deleteIfExists(retired);
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.WARNING, "cannot keep {0} as a reserve: {1}", retired, e);
+    }
+  }
+
+  /** A crash within a rename can leave a reserve that is also the log. */
+  void dropShared() throws IOException {
+    for (String name : List.of(LogLoader.META, LogLoader.ENTRIES)) {
+      if (Files.exists(of(name)) && hasOtherName(of(name))) {
+        Files.delete(of(name));
+      }
+    }
+  }
+
+  /** Then its content is still somebody's, such as a copy that was made with hard links. */
+  private static boolean hasOtherName(Path file) throws IOException {
+    return !Integer.valueOf(1).equals(Files.getAttribute(file, "unix:nlink"));
+  }
+
+  /** 0 if there is no such file. */
+  static long size(Path file) {
+    return file.toFile().length();
+  }
+
+  /** Nothing is written after this: the directory may get another owner. */
+  synchronized void close() {
+    closed = true;
+  }
+}

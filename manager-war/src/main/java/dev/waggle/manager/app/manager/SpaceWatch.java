@@ -1,0 +1,86 @@
+package dev.waggle.manager.app.manager;
+
+import dev.waggle.manager.core.monitor.LogCondition;
+import dev.waggle.manager.core.monitor.LogSpace;
+import dev.waggle.node.DiskSpace;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Watches the disk of the data directory: warns before it is full, and says when to reopen a Raft
+ * log that has stopped for lack of space. One thread polls; any may read the warnings.
+ */
+public final class SpaceWatch {
+  private static final Logger LOG = System.getLogger(SpaceWatch.class.getName());
+
+  /** The most polls between two attempts. A log that has run for so many has recovered. */
+  private static final int SELDOM = 12;
+
+  /** More than the largest entry. */
+  private static final long ROOM = 4 << 20;
+
+  private final Path data;
+  private final CurrentManager current;
+  private volatile Optional<String> warning = Optional.empty();
+  private int stoppedPolls;
+  private int runningPolls;
+  private boolean hadRoom;
+
+  public SpaceWatch(Path data, CurrentManager current) {
+    this.data = data;
+    this.current = current;
+  }
+
+  /**
+   * To be called every few seconds.
+   *
+   * @return whether to close the log now, and open it again from disk
+   */
+  public boolean poll() {
+    LogSpace space = current.condition().map(LogCondition::space).orElse(LogSpace.ENOUGH);
+    warn(warningOf(space));
+    if (space != LogSpace.EXHAUSTED) {
+      hadRoom = false;
+      runningPolls = Math.min(runningPolls + 1, SELDOM);
+      stoppedPolls = runningPolls == SELDOM ? 0 : stoppedPolls;
+      return false;
+    }
+    runningPolls = 0;
+    stoppedPolls++;
+    // Free bytes only speed it up: they say nothing of quotas and inodes.
+    boolean hasRoom = DiskSpace.free(data).orElse(0) >= ROOM;
+    boolean freed = hasRoom && !hadRoom;
+    hadRoom = hasRoom;
+    return freed || Integer.bitCount(stoppedPolls) == 1 || stoppedPolls % SELDOM == 0;
+  }
+
+  private Optional<String> warningOf(LogSpace space) {
+    if (space != LogSpace.ENOUGH) {
+      return Optional.of(
+          "The disk of %s is full. This manager has a reserve for only small changes, and stops when that is used up"
+              .formatted(data));
+    }
+    return DiskSpace.isLow(data)
+        ? Optional.of("The disk of %s is nearly full".formatted(data))
+        : Optional.empty();
+  }
+
+  private void warn(Optional<String> what) {
+    Optional<String> now =
+        what.map(text -> text + ". Free some space, for example with \"docker image prune\".");
+    if (!now.equals(warning)) {
+      LOG.log(
+          now.isPresent() ? Level.WARNING : Level.INFO,
+          now.orElse("the disk of " + data + " has room again"));
+    }
+    warning = now;
+  }
+
+  /** For {@code docker info}. */
+  public List<String> warnings() {
+    return warning.stream().map(text -> "WARNING: " + text).toList();
+  }
+}
