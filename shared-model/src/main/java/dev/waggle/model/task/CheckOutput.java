@@ -2,7 +2,7 @@ package dev.waggle.model.task;
 
 /**
  * The last output of a health check, which stands at the end of a task's error. It is the
- * application's text, as a log is, so only those who may read logs see it.
+ * application's text, as a log is, so it may hold whatever the task can read.
  */
 public final class CheckOutput {
   private static final String MARK = "; last output: ";
@@ -12,6 +12,12 @@ public final class CheckOutput {
   /** The error with the output at its end; the error alone if the check printed nothing. */
   public static String appended(String err, String output) {
     return output.isEmpty() ? err : err + MARK + output;
+  }
+
+  /** The output in this error; empty if it has none. */
+  public static String of(String err) {
+    int mark = err.indexOf(MARK);
+    return mark < 0 ? "" : err.substring(mark + MARK.length());
   }
 
   /** The error as everybody may read it. */

@@ -7,6 +7,7 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Healthcheck;
 import dev.waggle.model.spec.TaskSpec;
 import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.PayloadErrors;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class TaskErrors {
   private static final Map<String, String> TEMPLATED =
       Map.of("env", "an environment variable", "mounts", "a mount", "hostname", "the host name");
 
+  private static final Pattern SPACES = Pattern.compile(" +");
   private static final Pattern ACTION = Pattern.compile("(?s)\\{\\{.*?(?:}}|$)");
 
   /** A string as Go quotes it. A row may be cut before its end. */
@@ -119,18 +121,49 @@ public final class TaskErrors {
 
   /** The error without the spec's variables, arguments, driver options and label values. */
   public static String hidden(String error, RetainedSpec spec) {
-    String text = Printable.line(withoutTemplates(error));
-    for (String value : values(spec)) {
+    List<String> values = values(spec);
+    String text = Printable.line(withoutTemplates(withSafeOutput(error, spec, values)));
+    for (String value : values) {
       text = without(text, value);
     }
     if (isPlain(text)) {
       return text;
     }
     text = PASSWORD.matcher(withoutCredentials(text)).replaceAll("$1=" + MORE);
-    // No search would find a value that has been escaped.
     return QUOTED
         .matcher(text)
-        .replaceAll(quoted -> quoted.group().contains("\\") ? '"' + MORE + '"' : "$0");
+        .replaceAll(quoted -> mayBeOfAValue(quoted.group(), values) ? '"' + MORE + '"' : "$0");
+  }
+
+  /** No search would find a value that the engine has escaped, or taken apart. */
+  private static boolean mayBeOfAValue(String quoted, List<String> values) {
+    String inner = quoted.replace("\"", "");
+    return inner.contains("\\")
+        || (inner.length() >= SHORTEST_HIDDEN && values.stream().anyMatch(v -> v.contains(inner)));
+  }
+
+  /**
+   * A health check may print a secret, and the task outlives that secret: no search could find it.
+   * A long output has lost its beginning, maybe in the middle of a value.
+   */
+  private static String withSafeOutput(String error, RetainedSpec spec, List<String> values) {
+    String output = CheckOutput.of(error);
+    ContainerSpec container = spec.taskTemplate().containerOrEmpty();
+    if (!output.isEmpty()
+        && !(container.secretsOrEmpty().isEmpty() && container.configsOrEmpty().isEmpty())) {
+      return CheckOutput.without(error) + "; docker service ps --no-trunc shows its output";
+    }
+    if (!output.startsWith(MORE)) {
+      return error;
+    }
+    String rest = output.substring(MORE.length());
+    for (int length = rest.length(); length >= SHORTEST_HIDDEN; length--) {
+      String end = rest.substring(0, length);
+      if (values.stream().anyMatch(value -> value.endsWith(end))) {
+        return CheckOutput.appended(CheckOutput.without(error), MORE + rest.substring(length));
+      }
+    }
+    return error;
   }
 
   private static String without(String text, String value) {
@@ -172,6 +205,9 @@ public final class TaskErrors {
         // The engine gets a template expanded, and the leader stores each error as one line.
         .flatMap(value -> Stream.concat(Stream.of(value), ACTION.splitAsStream(value)).distinct())
         .map(Printable::line)
+        // A check's output has one space for many.
+        .flatMap(
+            value -> Stream.of(value, SPACES.matcher(value).replaceAll(" ").strip()).distinct())
         .filter(value -> value.length() >= SHORTEST_HIDDEN)
         .filter(value -> !container.imageOrEmpty().contains(value))
         .filter(value -> !value.equals(spec.serviceLabels().get(STACK)))

@@ -4,6 +4,7 @@ import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Brief;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.spec.ContainerSpec;
@@ -11,6 +12,7 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Mount;
 import dev.waggle.model.spec.MountBuilder;
 import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.task.CheckOutput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +41,13 @@ class TaskErrorsTest {
         MountBuilder.builder().volumeOptions(Optional.of(volume)).extra(Extra.NONE).build();
     ContainerSpec container =
         ContainerSpec.of("app")
-            .withArgs(List.of("--code=hush-argument", "set -e\nlogin hush"))
+            .withArgs(List.of("--code=hush-argument", "set -e\nlogin hush", "hush\n  and hush\n"))
             .withEnv(List.of("PEM=" + LONG, "DSN=hush-before{{.Task.Slot}}hush-behind"))
             .withMounts(List.of(mount));
+    return spec(container);
+  }
+
+  private static RetainedSpec spec(ContainerSpec container) {
     return service("web")
         .task(task -> task.withContainerSpec(container).withLogDriver(driver("t", "hush-logs")))
         .objects()
@@ -61,7 +67,9 @@ class TaskErrorsTest {
         "mount //nas/a:/v, data: user=a,auth=hu sh: permission denied|mount //nas/a:/v, data: …: permission denied",
         "refused PASSWORD=hush: try mode=host|refused PASSWORD=…: try mode=host",
         "dial https://a:hush@logs: timeout|dial https://…@logs: timeout",
+        "logging driver: parsing \"hush-log\": invalid \"syntax\"|logging driver: parsing \"…\": invalid \"syntax\"",
         "cannot run set -e login hush|cannot run …",
+        "printed hush and hush|printed …",
         "bad value hush-before1hush-behind|bad value …1…",
         "task: non-zero exit (1)|task: non-zero exit (1)"
       })
@@ -87,6 +95,26 @@ class TaskErrorsTest {
       assertThat(row).startsWith("preparing: ").doesNotContain("hush");
       assertThat(TaskErrors.unquoted(row)).isEqualTo(row).isEqualTo("preparing: " + shown);
     }
+  }
+
+  @Test
+  void the_output_of_a_check_is_shown_unless_the_task_can_read_a_secret_or_config() {
+    String error = CheckOutput.appended("unhealthy", "refused");
+    assertThat(TaskErrors.hidden(error, spec())).isEqualTo(error);
+
+    for (String json : List.of("{\"Secrets\":[{}]}", "{\"Configs\":[{}]}")) {
+      RetainedSpec reading = spec(EngineJson.api().fromJson(json, ContainerSpec.class));
+      assertThat(TaskErrors.hidden(error, reading))
+          .startsWith("unhealthy")
+          .doesNotContain("refused");
+      assertThat(TaskErrors.hidden("unhealthy", reading)).isEqualTo("unhealthy");
+    }
+  }
+
+  @Test
+  void a_value_is_found_in_the_output_of_a_check_that_lost_its_beginning() {
+    assertThat(TaskErrors.hidden(CheckOutput.appended("unhealthy", "…h-argument is bad"), spec()))
+        .isEqualTo(CheckOutput.appended("unhealthy", "… is bad"));
   }
 
   @Test

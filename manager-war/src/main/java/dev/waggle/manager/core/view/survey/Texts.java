@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.task.CheckOutput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public final class Texts {
                     state
                         .specWithDefaultsOf(task)
                         .map(spec -> TaskErrors.hidden(text, spec))
-                        .orElse(text),
+                        .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))),
                     LONGEST_ERROR));
   }
 }
