@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -41,7 +42,11 @@ final class NodeProcess implements AutoCloseable {
   private final Process process;
 
   private NodeProcess(
-      Path dir, int clusterPort, List<String> more, String javaOptions, List<String> wrapper)
+      Path dir,
+      int clusterPort,
+      List<String> more,
+      Map<String, String> environment,
+      List<String> wrapper)
       throws IOException {
     this.dir = dir;
     this.clusterPort = clusterPort;
@@ -53,7 +58,7 @@ final class NodeProcess implements AutoCloseable {
         builder(arguments.toArray(String[]::new))
             .redirectErrorStream(true)
             .redirectOutput(console().toFile());
-    builder.environment().put("WAGGLE_JAVA_OPTS", javaOptions);
+    builder.environment().putAll(environment);
     builder.command().addAll(0, wrapper);
     this.process = builder.start();
   }
@@ -76,6 +81,12 @@ final class NodeProcess implements AutoCloseable {
   /** The same beside the engine of this socket. */
   static NodeProcess beside(Path engine) throws IOException {
     return started(List.of("--engine", "unix://" + engine, "--hostname", "beside"), "");
+  }
+
+  /** The same with these variables. It leaves the host's network alone, also as root. */
+  static NodeProcess withLocalNetworks(Path engine, Map<String, String> environment)
+      throws IOException {
+    return started(List.of("--engine", "unix://" + engine, "--networks", "local"), environment);
   }
 
   /** The same with these options of the JVM, after its own. */
@@ -103,12 +114,17 @@ final class NodeProcess implements AutoCloseable {
 
   private static NodeProcess started(List<String> more, String javaOptions, String... wrapper)
       throws IOException {
+    return started(more, Map.of("WAGGLE_JAVA_OPTS", javaOptions), wrapper);
+  }
+
+  private static NodeProcess started(
+      List<String> more, Map<String, String> environment, String... wrapper) throws IOException {
     NodeProcess node =
         new NodeProcess(
             Files.createTempDirectory("wgl"),
             FreePorts.inARow(2),
             more,
-            javaOptions,
+            environment,
             List.of(wrapper));
     boolean answers = false;
     try {

@@ -81,10 +81,7 @@ class GateEngineIT {
     Path socket = dir.resolve("waggle.sock");
     gate.openLocal(socket).toCompletableFuture().get(60, TimeUnit.SECONDS);
     docker = new Docker(socket);
-    try (InputStream tar = Files.newInputStream(PrivateEngine.busyboxTar(dir))) {
-      assertThat(docker.runWith(tar, "import", "-c", "CMD [\"sh\"]", "-", IMAGE).exitCode())
-          .isZero();
-    }
+    engine.importBusybox(IMAGE);
   }
 
   /** The manager's part: what the docker command asks before anything else. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
@@ -20,7 +21,7 @@ import org.awaitility.Awaitility;
  * iptables an engine removes {@code docker0}, turns forwarding on, and from 27 on writes IPv6
  * rules.
  */
-final class PrivateEngine implements AutoCloseable {
+public final class PrivateEngine implements AutoCloseable {
   private final Path dir;
   private final Path socket;
   private final Process dockerd;
@@ -32,7 +33,7 @@ final class PrivateEngine implements AutoCloseable {
   }
 
   /** Starts an engine below the directory; skips the test, saying why, where that cannot be. */
-  static PrivateEngine start(Path dir) throws IOException {
+  public static PrivateEngine start(Path dir) throws IOException {
     assumeTrue(isRoot(), "an engine of the test's own needs root");
     assumeTrue(onPath("dockerd").isPresent(), "dockerd is not installed");
     assumeTrue(onPath("docker").isPresent(), "the docker command is not installed");
@@ -72,12 +73,23 @@ final class PrivateEngine implements AutoCloseable {
     return engine;
   }
 
-  Path socket() {
+  public Path socket() {
     return socket;
   }
 
+  /** Gives the engine an image of this name, with a shell. */
+  public void importBusybox(String image) throws IOException, InterruptedException {
+    try (InputStream tar = Files.newInputStream(busyboxTar(dir))) {
+      Docker.Result result =
+          new Docker(socket).runWith(tar, "import", "-c", "CMD [\"sh\"]", "-", image);
+      if (result.exitCode() != 0) {
+        throw new IOException("docker import failed: " + result.errors());
+      }
+    }
+  }
+
   /** A small root file system as a tar stream that {@code docker import} takes. */
-  static Path busyboxTar(Path dir) throws IOException, InterruptedException {
+  private static Path busyboxTar(Path dir) throws IOException, InterruptedException {
     Path root = Files.createDirectories(dir.resolve("root/bin"));
     Path busybox = root.resolve("busybox");
     Files.copy(onPath("busybox").orElseThrow(), busybox);
