@@ -87,12 +87,15 @@ export function invite() {
         "/waggle/v1/console/links",
         values,
       );
+      // A tunnel or a proxy has another port than the manager.
+      const link = new URL(`/ui/#${Code}`, location.origin);
+      if (onLoopback) link.hostname = new URL(Link).hostname;
       const draw = () =>
         html`<p class="muted">
             It opens once, until ${clockTime(OpenBy)}. Its session does not outlast yours.
             ${text(Warning)}
           </p>
-          ${command(onLoopback ? Link : `${location.origin}/ui/#${Code}`)}`;
+          ${command(link.href)}`;
       openDialog({ title: `Link for ${Name}`, draw });
     },
   });

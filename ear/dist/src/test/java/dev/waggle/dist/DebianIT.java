@@ -155,7 +155,7 @@ class DebianIT {
     anna.run("docker run -d --name mine --network shop --stop-timeout 0 busybox sleep 9999");
     containers = root.run(CONTAINERS);
 
-    assertThat(anna.run("waggle console")).contains("http://127.0.0.1:");
+    assertThat(anna.run("waggle console")).containsPattern("http://\\w+\\.localhost:");
     assertThat(root.run("stat -c '%a %G' /var/lib/waggle/waggle.sock")).isEqualTo("660 docker");
     assertThat(
             root.attempt("runuser -u bob -- env HOME=/home/bob %s docker node ls", HOST).output())

@@ -2,6 +2,9 @@ package dev.waggle.up;
 
 import dev.waggle.model.api.ClientGrant;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,12 +66,11 @@ final class ClientFiles implements AutoCloseable {
   }
 
   private void write(String name, String text) throws IOException {
-    Path file =
-        Files.createFile(
-            directory.resolve(name),
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    written.add(file);
-    Files.writeString(file, text);
+    Path file = directory.resolve(name);
+    try (Writer out = Channels.newWriter(PrivateFile.create(file), StandardCharsets.UTF_8)) {
+      written.add(file);
+      out.write(text);
+    }
   }
 
   @Override

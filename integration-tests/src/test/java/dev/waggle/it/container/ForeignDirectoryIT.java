@@ -73,6 +73,18 @@ class ForeignDirectoryIT {
         .contains("this host is clean", "own 137", "root's 143", "left: []");
   }
 
+  @Test
+  void clean_trusts_the_owner_of_the_program_as_the_node_does() {
+    assertThat(
+            scene(
+                """
+                cp -r "${WAGGLE%/*}" bin; WAGGLE=/run/bin/waggle; give bin data
+                mkdir -p data/agent/tasks/$TASK; touch data/agent/tasks/$TASK/log
+                clean; echo "left: [$(ls data/agent/tasks)]"
+                """))
+        .contains("this host is clean", "left: []");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -12,6 +12,7 @@ import dev.waggle.node.backup.BackupFile;
 import dev.waggle.node.backup.BackupHeader;
 import dev.waggle.node.backup.BadBackup;
 import dev.waggle.up.Arguments;
+import dev.waggle.up.PrivateFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
@@ -21,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -112,7 +112,7 @@ public final class BackupCommand {
         new BackupRequest(byUnlockKey ? Optional.empty() : Optional.of(passphrase.choose()));
     Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
     try {
-      Path part = Files.createTempFile(directory, ".waggle-backup-", ".part");
+      Path part = PrivateFile.partOf(file);
       part.toFile().deleteOnExit();
       try {
         BackupHeader header = download(request, part);
@@ -147,7 +147,7 @@ public final class BackupCommand {
   }
 
   private BackupHeader download(BackupRequest request, Path part) throws Failure, IOException {
-    try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
+    try (FileChannel channel = PrivateFile.create(part)) {
       node.download(Paths.BACKUP, request, Channels.newOutputStream(channel));
       channel.force(true);
     }

@@ -2,6 +2,7 @@ package dev.waggle.up.migrate;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.up.PrivateFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -9,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 
 /** An inventory in a file. It outlives Docker's last manager, and goes where no socket does. */
@@ -23,9 +23,9 @@ record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
       throw new Failure(file + " exists: choose another name, or remove it");
     }
     try {
-      Path part = Files.createTempFile(file.toAbsolutePath().getParent(), ".import", null);
+      Path part = PrivateFile.partOf(file);
       try {
-        try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = PrivateFile.create(part)) {
           EngineJson.api()
               .writeJson(
                   new InventoryFile(FORMAT, now, inventory), Channels.newOutputStream(channel));
