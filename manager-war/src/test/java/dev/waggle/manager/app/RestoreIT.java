@@ -60,7 +60,7 @@ class RestoreIT {
     return node;
   }
 
-  private static byte[] backup(LoopbackNode leader, Optional<String> passphrase) {
+  static byte[] backup(LoopbackNode leader, Optional<String> passphrase) {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     leader
         .backups()
@@ -69,7 +69,7 @@ class RestoreIT {
     return file.toByteArray();
   }
 
-  private static RestoreReport restore(LoopbackNode node, byte[] file, String secret) {
+  static RestoreReport restore(LoopbackNode node, byte[] file, String secret) {
     for (int at = 0; at < file.length; at += 1_000) {
       Payload part = Payload.of(Arrays.copyOfRange(file, at, Math.min(file.length, at + 1_000)));
       node.backups().receive(new BackupPart(file.length, at, Optional.of(part)));

@@ -20,8 +20,16 @@ public record NodeKey(String pem, String request) {
 
   /** A fresh key. */
   public static NodeKey generate() {
+    return of(newPair());
+  }
+
+  /** The key of that certificate, to ask for another one. */
+  public static NodeKey of(NodeCertificate held) {
+    return of(new KeyPair(held.chain().get(0).getPublicKey(), held.key()));
+  }
+
+  private static NodeKey of(KeyPair pair) {
     try {
-      KeyPair pair = newPair();
       return new NodeKey(
           Pem.privateKey(pair.getPrivate()),
           Pem.request(

@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.gate.access.KeyGuard;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
+import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.LateRenewal;
@@ -64,7 +65,11 @@ final class LeaderCertificates {
    */
   String renew(
       ClusterState state, Node node, RenewRequest request, Predicate<X509Certificate> isOwn) {
-    if (LateRenewal.isOver(state, node)) {
+    Optional<X509Certificate> held =
+        request.held().map(IssuedCertificates::of).flatMap(IssuedCertificates::newest);
+    // The note is of the listed certificate. After a restore the node may hold a newer one.
+    boolean valid = held.filter(one -> NodeCertificate.isValidAt(one, clock.instant())).isPresent();
+    if (!valid && LateRenewal.isOver(state, node)) {
       throw new RejectedException(
           new Rejection.ByEngine(
               Rejection.EngineKind.FORBIDDEN,
@@ -74,8 +79,6 @@ final class LeaderCertificates {
     }
     String next =
         sign(state.cluster().orElseThrow(), request.certificateRequest(), node.id(), node.role());
-    Optional<X509Certificate> held =
-        request.held().map(IssuedCertificates::of).flatMap(IssuedCertificates::newest);
     current.submitFor(
         node.id(),
         WriteBudget.Cost.RENEWAL,

@@ -1,17 +1,15 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.core.cluster.RoleChange;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.RestoredManager;
@@ -30,8 +28,9 @@ import java.util.stream.Stream;
 /**
  * The renewal of this node's certificate. It renews between half and four fifths of the lifetime,
  * measured on the monotonic clock and checked against the wall clock. It renews at once after a
- * role change or in a root rotation. The leader decides the role; a change that this node sees only
- * triggers the request. The current certificate stays until the next one is usable.
+ * role change, in a new epoch and in a root rotation. The leader decides the role; a change that
+ * this node sees only triggers the request. The current certificate stays until the next one is
+ * usable.
  */
 final class Renewal implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Renewal.class.getName());
@@ -72,6 +71,7 @@ final class Renewal implements AutoCloseable {
   private final RandomGenerator random;
   private final LongSupplier nanoTime;
   private final AgentDirectory agent;
+  private final RenewalSigns signs;
   private final RenewalTiming timing = new RenewalTiming();
   private final Thread thread = Threads.daemon("waggle-renewal", this::run);
   private Optional<NodeCertificate> present = Optional.empty();
@@ -79,7 +79,6 @@ final class Renewal implements AutoCloseable {
   private double chance;
   private int vain;
   private boolean manages;
-  private Optional<ToldRole.Read> told = Optional.empty();
   private Optional<String> settledSign = Optional.empty();
   private Optional<String> heardOfRotation = Optional.empty();
   private volatile boolean closed;
@@ -103,6 +102,7 @@ final class Renewal implements AutoCloseable {
     this.taker = taker;
     this.random = random;
     this.agent = new AgentDirectory(runtime.home().directory());
+    this.signs = new RenewalSigns(runtime, agent);
     this.chance = random.nextDouble();
   }
 
@@ -157,7 +157,7 @@ final class Renewal implements AutoCloseable {
       lastSelf = self;
     }
     present.flatMap(this::overdue).ifPresent(why -> timing.overdue(nanoTime.getAsLong(), why));
-    Optional<String> sign = sign(self.get());
+    Optional<String> sign = signs.look(self.get(), nanoTime.getAsLong());
     if (sign.isEmpty()) {
       settledSign = sign;
     }
@@ -173,8 +173,8 @@ final class Renewal implements AutoCloseable {
 
   /** Each time that the agent is told to fetch other credentials than this node has, it asks. */
   private void followRotation(NodeIdentity self) {
-    Optional<String> wanted = told.flatMap(ToldRole.Read::trust);
-    Optional<String> stamp = told.map(ToldRole.Read::stamp);
+    Optional<String> wanted = signs.told().flatMap(ToldRole.Read::trust);
+    Optional<String> stamp = signs.told().map(ToldRole.Read::stamp);
     if (wanted.isPresent() && !stamp.equals(heardOfRotation) && mayFollow(self, wanted.get())) {
       if (!wanted.equals(runtime.home().credentials().map(NodeCredentials::trust))) {
         timing.atOnce(nanoTime.getAsLong());
@@ -234,35 +234,10 @@ final class Renewal implements AutoCloseable {
     return present.flatMap(this::overdue).equals(Optional.of(RenewalTiming.Overdue.ENDED));
   }
 
-  /**
-   * What speaks for another role than this node's; empty if nothing does. A manager sees it in its
-   * own state; the agent is told it by the leader.
-   */
-  private Optional<String> sign(NodeIdentity self) {
-    told = ToldRole.read(runtime.home().directory(), told);
-    Optional<String> other =
-        told.filter(read -> read.role() != self.role())
-            .map(read -> "told " + read.role() + " at " + read.stamp());
-    return Stream.of(other, seen(self))
-        .flatMap(Optional::stream)
-        .reduce((one, another) -> one + ", " + another);
-  }
-
-  private Optional<String> seen(NodeIdentity self) {
-    Optional<Node> node =
-        runtime.current().known().flatMap(state -> state.nodes().get(self.nodeId()));
-    Optional<String> seat = self.seat().map(RaftSeat::raftId);
-    return node.filter(seen -> differs(seen, self.role(), seat))
-        .map(seen -> "seen " + seen.role() + " " + seen.bookkeeping().raftId());
-  }
-
-  private static boolean differs(Node seen, Role role, Optional<String> seat) {
-    Optional<String> claimed = seen.bookkeeping().raftId();
-    return seen.role() != role || claimed.isPresent() && !claimed.equals(seat);
-  }
-
   private void renew(NodeIdentity self, Optional<String> sign) throws InterruptedException {
-    NodeKey key = NodeKey.generate();
+    // With the key that the earlier epoch lists, a worker that followed by mistake can go back.
+    NodeKey key =
+        signs.followsLaterEpoch(self) ? NodeKey.of(runtime.certificate()) : NodeKey.generate();
     for (ManagerAddress manager : inTurn(self)) {
       JoinOutcome<RenewGrant> outcome = issuer.ask(manager, self, key);
       if (outcome instanceof JoinOutcome.Granted<RenewGrant> granted) {
@@ -351,7 +326,7 @@ final class Renewal implements AutoCloseable {
    */
   private boolean isOfAnotherSwarm(NodeIdentity self, RenewGrant grant) {
     if (grant.epoch().equals(self.epoch())) {
-      return false;
+      return signs.followsLaterEpoch(self);
     }
     boolean led =
         self.seat().isPresent()
@@ -364,15 +339,20 @@ final class Renewal implements AutoCloseable {
   /**
    * The other managers, then this node itself: it may be the leader. Others may reach it where it
    * does not reach itself. A worker's identity names the managers of its last renewal, which may
-   * all be gone: its agent knows those of today.
+   * all be gone: its agent knows those of today. So does the agent of a manager of an earlier
+   * epoch.
    */
   private List<ManagerAddress> inTurn(NodeIdentity self) {
     Optional<ManagerAddress> restored =
         RestoredManager.read(runtime.home().directory(), self.nodeId(), agent.fence())
             .map(RestoredManager::manager);
+    boolean byAgent =
+        self.seat().isEmpty()
+            || runtime.current().group().isEmpty()
+                && agent.fence().map(Fence::epoch).orElse(0L) > self.epoch().count();
     Stream<ManagerAddress> today =
         Stream.concat(restored.stream(), agent.managers().stream())
-            .filter(manager -> self.seat().isEmpty() && !manager.nodeId().equals(self.nodeId()));
+            .filter(manager -> byAgent && !manager.nodeId().equals(self.nodeId()));
     Stream<ManagerAddress> others = Stream.concat(today, self.otherManagers().stream()).distinct();
     Stream<ManagerAddress> own =
         self.seat().stream()
