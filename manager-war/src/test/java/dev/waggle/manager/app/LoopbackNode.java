@@ -201,6 +201,11 @@ final class LoopbackNode implements AutoCloseable {
     server.orElseThrow().failOnce(path, status, message);
   }
 
+  /** From now on each answer on its cluster port takes so long. */
+  void slowDown(Duration each) {
+    server.orElseThrow().slowDown(each);
+  }
+
   String clusterAddress() {
     return config.listen().orElseThrow();
   }

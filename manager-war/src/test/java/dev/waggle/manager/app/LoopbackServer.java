@@ -19,6 +19,7 @@ import dev.waggle.model.id.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -35,6 +36,8 @@ final class LoopbackServer implements AutoCloseable {
   private volatile BackupDesk backups;
 
   private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
+
+  private volatile Duration delay = Duration.ZERO;
 
   private record Fault(String path, int status, String message) {}
 
@@ -59,7 +62,17 @@ final class LoopbackServer implements AutoCloseable {
     faults.add(new Fault(path, status, message));
   }
 
+  /** From now on each answer takes so long. */
+  void slowDown(Duration each) {
+    delay = each;
+  }
+
   private void handle(HttpExchange exchange) throws IOException {
+    try {
+      Thread.sleep(delay.toMillis());
+    } catch (InterruptedException e) {
+      throw new IOException("the server is closed", e);
+    }
     byte[] body = exchange.getRequestBody().readAllBytes();
     Fault fault = faults.peek();
     if (fault != null

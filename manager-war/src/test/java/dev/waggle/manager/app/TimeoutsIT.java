@@ -2,6 +2,7 @@ package dev.waggle.manager.app;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.JoinGrant;
@@ -125,7 +126,7 @@ class TimeoutsIT {
   }
 
   @Test
-  void a_join_and_a_leave_outlast_errors_that_decide_nothing() {
+  void errors_and_delays_decide_no_join_force_new_cluster_or_leave() {
     try (LoopbackNode other = new LoopbackNode(dir, "m2").start()) {
       leader.failOnce(Paths.ROOT, 502, "this node's server broke off before it answered");
       leader.failOnce(Paths.JOIN, 500, Undecided.NO_LEADER.message());
@@ -133,6 +134,10 @@ class TimeoutsIT {
       leader.failOnce(Paths.TAKE_SEAT, 500, Undecided.DEADLINE.message());
       other.join(leader, Role.MANAGER);
       assertThat(leader.current().log().voters()).hasSize(2);
+
+      leader.slowDown(Duration.ofSeconds(2));
+      assertThatThrownBy(() -> other.init(true)).hasMessageContaining("online and has a leader");
+      leader.slowDown(Duration.ZERO);
 
       // A voter that is gone would leave the other one without a quorum.
       leader.failOnce(Paths.LEAVE_SEAT, 503, "another change of the voters is in progress");

@@ -17,6 +17,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -108,7 +109,7 @@ final class EpochWatch implements AutoCloseable {
   Optional<String> verdict(NodeIdentity self) throws InterruptedException {
     List<ManagerAddress> unreached =
         others(self).filter(other -> !runtime.current().isReachable(other.nodeId())).toList();
-    Collection<Told> told = told(unreached);
+    Collection<Told> told = told(poll.lives(unreached));
     EpochRule rule = new EpochRule(self.epoch(), self.notOurs(), leader());
     List<Epoch> foreign = rule.foreign(told);
     if (!foreign.equals(self.notOurs())) {
@@ -157,7 +158,7 @@ final class EpochWatch implements AutoCloseable {
     Optional<RaftStatus> log = runtime.current().group().map(RaftGroup::status);
     return new EpochRule(self.epoch(), self.notOurs(), leader())
         .forbidForce(
-            told(others(self).toList()),
+            told(poll.livesBeforeForce(others(self).toList())),
             log.map(RaftStatus::lastTerm).orElse(0L),
             log.map(RaftStatus::lastIndex).orElse(0L));
   }
@@ -171,8 +172,8 @@ final class EpochWatch implements AutoCloseable {
         .filter(manager -> !manager.nodeId().equals(self.nodeId()));
   }
 
-  private Collection<Told> told(List<ManagerAddress> managers) throws InterruptedException {
-    return poll.lives(managers).entrySet().stream()
+  private static Collection<Told> told(Map<ManagerAddress, ManagerLife> lives) {
+    return lives.entrySet().stream()
         .map(answer -> new Told(answer.getKey().addr(), answer.getValue()))
         .toList();
   }

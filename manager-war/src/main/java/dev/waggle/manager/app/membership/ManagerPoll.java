@@ -38,6 +38,10 @@ final class ManagerPoll implements AutoCloseable {
 
   private static final Logger LOG = System.getLogger(ManagerPoll.class.getName());
   private static final long PATIENCE_MILLIS = 1_500;
+
+  /** Silence gives up a manager's data, so this outlasts lost packets and a busy machine. */
+  private static final long BEFORE_FORCE_MILLIS = 8_000;
+
   private static final int MOST_MANAGERS = 16;
 
   /** Asks a manager which epoch of the swarm it is in; empty if it does not answer in time. */
@@ -60,13 +64,22 @@ final class ManagerPoll implements AutoCloseable {
   /** Those that answer in time, in the given order. */
   Map<ManagerAddress, ManagerLife> lives(List<ManagerAddress> managers)
       throws InterruptedException {
-    return answers(managers, asker::ask);
+    return answers(managers, asker::ask, PATIENCE_MILLIS);
+  }
+
+  /** The same for {@code --force-new-cluster}, which asks only once. */
+  Map<ManagerAddress, ManagerLife> livesBeforeForce(List<ManagerAddress> managers)
+      throws InterruptedException {
+    return answers(managers, asker::ask, BEFORE_FORCE_MILLIS);
   }
 
   /** Those that say that they are locked. That is not authenticated. */
   Map<ManagerAddress, LockedGreeting> locked(List<ManagerAddress> managers)
       throws InterruptedException {
-    return answers(managers, manager -> LockedGreeting.hear(manager.nodeId(), manager.addr()));
+    return answers(
+        managers,
+        manager -> LockedGreeting.hear(manager.nodeId(), manager.addr()),
+        PATIENCE_MILLIS);
   }
 
   /** How this manager and all others that it knows are found. Blocks for three seconds at most. */
@@ -132,12 +145,11 @@ final class ManagerPoll implements AutoCloseable {
             : Optional.empty());
   }
 
-  private <T> Map<ManagerAddress, T> answers(List<ManagerAddress> managers, Query<T> query)
-      throws InterruptedException {
+  private <T> Map<ManagerAddress, T> answers(
+      List<ManagerAddress> managers, Query<T> query, long millis) throws InterruptedException {
     List<Callable<Optional<T>>> queries = new ArrayList<>();
     managers.stream().limit(MOST_MANAGERS).forEach(one -> queries.add(() -> query.to(one)));
-    List<Future<Optional<T>>> sent =
-        threads.invokeAll(queries, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+    List<Future<Optional<T>>> sent = threads.invokeAll(queries, millis, TimeUnit.MILLISECONDS);
     Map<ManagerAddress, T> answers = new LinkedHashMap<>();
     for (int i = 0; i < sent.size(); i++) {
       ManagerAddress manager = managers.get(i);

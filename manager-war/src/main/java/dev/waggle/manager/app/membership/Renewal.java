@@ -317,7 +317,7 @@ final class Renewal implements AutoCloseable {
         : Optional.of(
             "no other manager accepts the new one, which is valid from "
                 + next.validFrom()
-                + "; compare the clocks of the managers");
+                + "; if this lasts, compare the clocks of the managers");
   }
 
   /**

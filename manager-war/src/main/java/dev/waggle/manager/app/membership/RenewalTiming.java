@@ -31,6 +31,7 @@ final class RenewalTiming {
   private boolean known;
   private boolean urgent;
   private int failures;
+  private int untaken;
   private final Map<Overdue, Long> heardNanos = new EnumMap<>(Overdue.class);
   private boolean offered;
   private long offeredNanos;
@@ -40,6 +41,7 @@ final class RenewalTiming {
     known = true;
     urgent = false;
     failures = 0;
+    untaken = 0;
     offered = false;
     dueNanos = now + untilRenewal.toNanos();
   }
@@ -64,6 +66,7 @@ final class RenewalTiming {
   void atOnce(long now) {
     urgent = true;
     failures = 0;
+    untaken = 0;
     dueNanos = now;
   }
 
@@ -77,18 +80,22 @@ final class RenewalTiming {
       heardNanos.put(why, now);
       urgent |= why != Overdue.OLD;
       failures = 0;
+      untaken = 0;
       dueNanos = now;
     }
   }
 
   /** Nobody gave one: later again, each time twice as long after it, up to an hour. */
   void failed(long now) {
-    later(now, urgent ? URGENT_FIRST : FIRST, urgent ? URGENT_LONGEST : LONGEST);
+    later(now, failures++, urgent ? URGENT_FIRST : FIRST, urgent ? URGENT_LONGEST : LONGEST);
   }
 
-  /** One was given that cannot be used yet. Each costs the managers a write: never in a hurry. */
+  /**
+   * One was given that cannot be used yet. Each costs the managers a write: never in a hurry. Other
+   * failures do not count, since its check may only have timed out.
+   */
   void notTaken(long now) {
-    later(now, FIRST, LONGEST);
+    later(now, untaken++, FIRST, LONGEST);
   }
 
   /**
@@ -104,10 +111,9 @@ final class RenewalTiming {
     return now - offeredNanos >= CHANGE;
   }
 
-  private void later(long now, long first, long longest) {
-    int doublings = Math.min(failures, 20);
+  private void later(long now, int before, long first, long longest) {
+    int doublings = Math.min(before, 20);
     dueNanos = now + Math.min(first << doublings, longest);
-    failures++;
   }
 
   /** Whether nothing is due within a minute, as far as is known. */

@@ -90,6 +90,8 @@ class RenewalTimingTest {
       timing.failed(START);
       assertThat(isDueAfter(5)).isTrue();
     }
+    timing.notTaken(START);
+    assertThat(isDueAfter(5)).as("one check of the new certificate may have timed out").isTrue();
     for (int i = 0; i < 20; i++) {
       timing.notTaken(START);
     }
