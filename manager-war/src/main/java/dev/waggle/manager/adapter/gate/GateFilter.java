@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
+import dev.waggle.manager.adapter.gate.access.SessionThreads;
 import dev.waggle.model.object.ConsoleRole;
 import io.netty.util.concurrent.FastThreadLocal;
 import jakarta.servlet.Filter;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * NAME ROLE …} or {@code anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code
  * worker}, {@code client}, and the console's as {@link Caller#has} says. For a node's request that
  * a manager forwards, that is the node, not the manager.
+ *
+ * <p>A person's request waits here for its session's turn ({@link SessionThreads}).
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public final class GateFilter implements Filter {
@@ -45,15 +48,17 @@ public final class GateFilter implements Filter {
    */
   public static final String ACTOR = "dev.waggle.gate.actor";
 
-  private static final byte[] NOT_FOUND =
-      "{\"message\":\"page not found\"}\n".getBytes(StandardCharsets.UTF_8);
+  private static final String BUSY =
+      "too many requests from the console are in progress on this manager: try again in a moment";
+
+  private final SessionThreads threads = new SessionThreads();
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     HttpServletRequest http = (HttpServletRequest) request;
     if (!cameThroughTheGate(http)) {
-      refuse((HttpServletResponse) response);
+      refuse((HttpServletResponse) response, 404, "page not found");
       return;
     }
     boolean shared = !http.getContextPath().isEmpty();
@@ -61,9 +66,19 @@ public final class GateFilter implements Filter {
       ((HttpServletResponse) response).setHeader(Headers.SERVED, "1");
     }
     actor(http).ifPresent(actor -> http.setAttribute(ACTOR, actor));
+    Optional<Caller> caller = caller(http);
+    Optional<Runnable> endTurn =
+        caller.orElse(null) instanceof Caller.Person person
+            ? threads.take(person)
+            : Optional.of(() -> {});
+    if (endTurn.isEmpty()) {
+      refuse((HttpServletResponse) response, 503, BUSY);
+      return;
+    }
     try {
-      chain.doFilter(new Identified(http, caller(http)), response);
+      chain.doFilter(new Identified(http, caller), response);
     } finally {
+      endTurn.get().run();
       if (shared) {
         // A request may open a listener, and the server's thread outlives this application.
         FastThreadLocal.removeAll();
@@ -85,11 +100,13 @@ public final class GateFilter implements Filter {
     return peer.startsWith("127.") || peer.equals(own);
   }
 
-  private static void refuse(HttpServletResponse response) throws IOException {
-    response.setStatus(HttpServletResponse.SC_NOT_FOUND);
+  private static void refuse(HttpServletResponse response, int status, String message)
+      throws IOException {
+    byte[] body = ("{\"message\":\"" + message + "\"}\n").getBytes(StandardCharsets.UTF_8);
+    response.setStatus(status);
     response.setContentType("application/json");
-    response.setContentLength(NOT_FOUND.length);
-    response.getOutputStream().write(NOT_FOUND);
+    response.setContentLength(body.length);
+    response.getOutputStream().write(body);
   }
 
   private static Optional<Caller> caller(HttpServletRequest request) {

@@ -1,5 +1,8 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.node.Turns;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.ByteArrayOutputStream;
@@ -16,14 +19,14 @@ final class AnswerStream extends OutputStream {
 
   private final MultivaluedMap<String, Object> headers;
   private final OutputStream out;
-  private final AnswerLimiter limiter;
+  private final Turns turns;
   private final ByteArrayOutputStream part = new ByteArrayOutputStream(1024);
   private boolean large;
 
-  AnswerStream(MultivaluedMap<String, Object> headers, OutputStream out, AnswerLimiter limiter) {
+  AnswerStream(MultivaluedMap<String, Object> headers, OutputStream out, Turns turns) {
     this.headers = headers;
     this.out = out;
-    this.limiter = limiter;
+    this.turns = turns;
   }
 
   @Override
@@ -47,7 +50,10 @@ final class AnswerStream extends OutputStream {
       return;
     }
     if (!large) {
-      limiter.take();
+      if (!turns.take()) {
+        throw new RejectedException(
+            Rejection.unavailable("too many large responses in progress: try again in a moment"));
+      }
       large = true;
     }
     sendPart();
@@ -71,7 +77,7 @@ final class AnswerStream extends OutputStream {
   public void close() {
     if (large) {
       large = false;
-      limiter.giveBack();
+      turns.giveBack();
     }
   }
 }

@@ -2,6 +2,8 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.list.CachedList;
+import dev.waggle.node.Hosting;
+import dev.waggle.node.Turns;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyWriter;
@@ -9,14 +11,22 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
+import java.time.Duration;
 
 /**
  * Writes answers with the one codec; the body ends in a newline, as Docker's does. A large one is
  * never in memory as a whole, however slowly its client reads.
  */
 public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
-  private final AnswerLimiter limiter =
-      new AnswerLimiter(AnswerLimiter.AT_ONCE, AnswerLimiter.WAITING, AnswerLimiter.PATIENCE);
+  /**
+   * Large responses at once. Each holds the state that it shows and a thread until its client has
+   * read it. The node's own server has 64 threads; a shared one may have half as many.
+   */
+  static final int AT_ONCE = Hosting.shared() ? 4 : 24;
+
+  private static final int WAITING = Hosting.shared() ? 4 : 16;
+
+  private final Turns turns = new Turns(AT_ONCE, WAITING, Duration.ofSeconds(10));
 
   @Override
   public boolean isWriteable(
@@ -34,7 +44,7 @@ public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
       MultivaluedMap<String, Object> headers,
       OutputStream out)
       throws IOException {
-    try (AnswerStream answer = new AnswerStream(headers, out, limiter)) {
+    try (AnswerStream answer = new AnswerStream(headers, out, turns)) {
       if (body.value() instanceof CachedList<?, ?> list) {
         list.writeJson(answer);
       } else {

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.NodeState;
+import dev.waggle.node.Turns;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -29,10 +30,7 @@ public final class Forecasts implements Forecaster {
   private static final int MOST_WAITING = 4;
 
   private final CurrentManager manager;
-  private final OneAtATime turns =
-      new OneAtATime(
-          MOST_WAITING,
-          Rejection.unavailable("the leader is busy with other plans: try again in a moment"));
+  private final Turns turns = new Turns(1, MOST_WAITING, Duration.ofMinutes(1));
 
   public Forecasts(CurrentManager manager) {
     this.manager = manager;
@@ -40,12 +38,17 @@ public final class Forecasts implements Forecaster {
 
   @Override
   public Plan plan(Command<?> command) {
-    return turns.run(() -> forecast().plan(command));
+    return turns.run(() -> forecast().plan(command), Forecasts::busy);
   }
 
   @Override
   public Plan whatIf(WhatIf question) {
-    return turns.run(() -> forecast().whatIf(question, manager.log()));
+    return turns.run(() -> forecast().whatIf(question, manager.log()), Forecasts::busy);
+  }
+
+  private static Plan busy() {
+    throw new RejectedException(
+        Rejection.unavailable("the leader is busy with other plans: try again in a moment"));
   }
 
   private Forecast forecast() {

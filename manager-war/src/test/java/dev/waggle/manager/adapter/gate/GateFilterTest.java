@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
@@ -22,12 +23,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class GateFilterTest {
   private final GateSecret secret = GateSecret.random();
-  private final Map<String, Object> said = new HashMap<>();
-  private final Map<String, Object> attributes = new HashMap<>();
+  private final GateFilter filter = new GateFilter();
+  private final Map<String, Object> said = new ConcurrentHashMap<>();
+  private final Map<String, Object> attributes = new ConcurrentHashMap<>();
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
   private static <T> T fake(Class<T> type, InvocationHandler handler) {
@@ -37,6 +44,12 @@ class GateFilterTest {
   /** What the application would see; empty if the filter refused. */
   private Optional<HttpServletRequest> filtered(
       Optional<Object> attribute, Map<String, String> headers)
+      throws IOException, ServletException {
+    return filtered(attribute, headers, () -> {});
+  }
+
+  private Optional<HttpServletRequest> filtered(
+      Optional<Object> attribute, Map<String, String> headers, Runnable application)
       throws IOException, ServletException {
     ServletContext context =
         fake(
@@ -67,7 +80,13 @@ class GateFilterTest {
               return null;
             });
     ServletRequest[] passed = new ServletRequest[1];
-    new GateFilter().doFilter(request, response, (q, a) -> passed[0] = q);
+    filter.doFilter(
+        request,
+        response,
+        (q, a) -> {
+          passed[0] = q;
+          application.run();
+        });
     return Optional.ofNullable((HttpServletRequest) passed[0]);
   }
 
@@ -104,6 +123,70 @@ class GateFilterTest {
         .contains("administrator");
     assertThat(roles).filteredOn(seen("node w worker c", anna)::isUserInRole).isEmpty();
     assertThat(roles).filteredOn(seen("anonymous 127.0.0.1")::isUserInRole).isEmpty();
+  }
+
+  private static String person(int session, String role) {
+    return "person anna %s %025d host1 stored".formatted(role, session);
+  }
+
+  /** Requests that stay in the application, each on a thread as in the server. */
+  private final class SlowRequests implements AutoCloseable {
+    final AtomicInteger running = new AtomicInteger();
+    final AtomicInteger refused = new AtomicInteger();
+    private final CompletableFuture<Boolean> release = new CompletableFuture<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    void send(int count, String caller) {
+      Map<String, String> headers =
+          Map.of("X-Waggle-Gate", secret.headerValue(), "X-Waggle-Caller", caller);
+      for (int i = 0; i < count; i++) {
+        threads.submit(
+            () ->
+                filtered(Optional.of(secret), headers, this::stay).isPresent()
+                    ? 0
+                    : refused.incrementAndGet());
+      }
+    }
+
+    private void stay() {
+      running.incrementAndGet();
+      release.join();
+    }
+
+    void awaitCounts(int runs, int refusals) {
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(List.of(running.get(), refused.get()))
+                      .containsExactly(runs, refusals));
+    }
+
+    @Override
+    public void close() {
+      release.complete(true);
+      threads.shutdown();
+    }
+  }
+
+  @Test
+  void a_session_holds_a_few_of_the_servers_threads_and_viewers_never_all() {
+    SlowRequests requests = new SlowRequests();
+    try (requests) {
+      requests.send(30, person(1, "viewer"));
+      requests.awaitCounts(3, 22);
+      assertThat(said).containsEntry("setStatus", 503);
+      requests.send(8, person(2, "operator"));
+      requests.awaitCounts(6, 22);
+      requests.send(8, person(3, "viewer"));
+      requests.awaitCounts(9, 26);
+      requests.send(1, person(4, "viewer"));
+      requests.awaitCounts(9, 27);
+
+      requests.send(1, person(5, "administrator"));
+      requests.send(10, "local uid=0 pid=1");
+      requests.awaitCounts(20, 27);
+    }
+    requests.awaitCounts(31, 27);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.node.Turns;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -84,23 +85,26 @@ class JsonBodyWriterTest {
           }
         };
 
-    for (int i = 0; i < 2 * AnswerLimiter.AT_ONCE; i++) {
+    for (int i = 0; i < 2 * JsonBodyWriter.AT_ONCE; i++) {
       assertThatThrownBy(() -> write(Collections.nCopies(1_000, Map.of("T", LONG)), gone))
           .isInstanceOf(IOException.class);
     }
   }
 
   @Test
-  void who_comes_when_all_turns_are_taken_is_refused_and_the_next_one_is_not() {
-    AnswerLimiter limiter = new AnswerLimiter(1, 1, Duration.ofMillis(1));
-    limiter.take();
+  void who_comes_when_all_turns_are_taken_is_refused_and_the_next_one_is_not() throws IOException {
+    Turns turns = new Turns(1, 1, Duration.ofMillis(1));
+    byte[] large = new byte[AnswerStream.PART_BYTES + 1];
+    AnswerStream first = new AnswerStream(headers, OutputStream.nullOutputStream(), turns);
+    AnswerStream second = new AnswerStream(headers, OutputStream.nullOutputStream(), turns);
+    first.write(large);
 
-    assertThatThrownBy(limiter::take)
+    assertThatThrownBy(() -> second.write(large))
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("too many large responses in progress");
 
-    limiter.giveBack();
-    limiter.take();
+    first.close();
+    second.write(large);
   }
 
   private void write(Object answer, OutputStream out) throws IOException {

@@ -62,13 +62,13 @@ final class ContainerDial {
     NodeId node = target.node();
     if (calls.isDown(node)) {
       fail("is down: docker service ps shows where its tasks run now");
-    } else if (calls.hasNoRoom(node)) {
+    } else if (calls.hasNoRoom(node, target.by())) {
       fail(
           "was not contacted, because too many exec, attach and log streams are open through this manager: close some, or use another manager");
     } else if (!client.isActive()) {
       fail("was not contacted, because the client has disconnected");
     } else {
-      calls.take(node).ifPresentOrElse(this::open, this::lookAgain);
+      calls.take(node, target.by()).ifPresentOrElse(this::open, this::lookAgain);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate.agents;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.waggle.dispatch.exec.ContainerOperation;
+import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
@@ -53,11 +54,12 @@ public final class ContainerSearch implements Handler {
       return NextHop.unchanged();
     }
     return operation.get().isOfExec()
-        ? completedFuture(ofExec(state.get(), operation.get(), path.get(1)))
-        : ofContainer(state.get(), operation.get(), path.get(1), request.upstreams());
+        ? completedFuture(ofExec(request, state.get(), operation.get(), path.get(1)))
+        : ofContainer(request, state.get(), operation.get(), path.get(1));
   }
 
-  private NextHop ofExec(ClusterState state, ContainerOperation operation, String id) {
+  private NextHop ofExec(
+      ApiRequest request, ClusterState state, ContainerOperation operation, String id) {
     return ExecId.parse(id)
         .map(
             exec ->
@@ -65,22 +67,29 @@ public final class ContainerSearch implements Handler {
                     .tasks()
                     .get(exec.task())
                     .filter(task -> task.nodeId().isPresent())
-                    .map(task -> toNode(state, task, operation, Optional.of(exec.ofEngine())))
+                    .map(
+                        task ->
+                            toNode(
+                                request.origin(),
+                                state,
+                                task,
+                                operation,
+                                Optional.of(exec.ofEngine())))
                     .orElseGet(() -> refused(404, "No such exec instance: " + id)))
         .orElseGet(NextHop.Unchanged::new);
   }
 
   private CompletableFuture<NextHop> ofContainer(
-      ClusterState state, ContainerOperation operation, String reference, Upstreams upstreams) {
+      ApiRequest request, ClusterState state, ContainerOperation operation, String reference) {
     List<Task> tasks = ContainerLookup.tasksOf(state, reference);
     if (tasks.isEmpty()) {
       return NextHop.unchanged();
     }
     NextHop elsewhere =
         tasks.size() == 1
-            ? toNode(state, tasks.get(0), operation, Optional.empty())
+            ? toNode(request.origin(), state, tasks.get(0), operation, Optional.empty())
             : refused(400, "multiple IDs found with provided prefix: " + reference);
-    return isUnknownHere(reference, upstreams)
+    return isUnknownHere(reference, request.upstreams())
         .thenApply(unknown -> unknown ? elsewhere : new NextHop.Unchanged());
   }
 
@@ -97,11 +106,16 @@ public final class ContainerSearch implements Handler {
   }
 
   private NextHop toNode(
-      ClusterState state, Task task, ContainerOperation operation, Optional<String> exec) {
+      Caller by,
+      ClusterState state,
+      Task task,
+      ContainerOperation operation,
+      Optional<String> exec) {
     NodeId node = task.nodeId().orElseThrow();
     String host = state.nodes().get(node).map(known -> known.hostname()).orElse(node.value());
     String place = "container " + TaskNames.of(state, task) + " belongs to node " + host;
-    return new NextHop.ToNode(new RemoteContainer(reach, node, task.id(), operation, exec, place));
+    return new NextHop.ToNode(
+        new RemoteContainer(reach, by, node, task.id(), operation, exec, place));
   }
 
   private static NextHop refused(int status, String message) {

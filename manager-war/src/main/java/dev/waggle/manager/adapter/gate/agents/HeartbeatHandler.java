@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.Headers;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
@@ -48,8 +47,7 @@ public record HeartbeatHandler(Heartbeats heartbeats) implements Handler {
 
   /** The node that makes this request in a session; empty if the request is not for this gate. */
   static Optional<NodeId> servedNode(ApiRequest request) {
-    Caller origin =
-        request.caller().onBehalfOf(request.head().headers().get(Headers.FORWARDED_FOR));
+    Caller origin = request.origin();
     if (request.route() instanceof Route.AtLeader && request.upstreams().isFollower()
         || !(origin instanceof Caller.Node node)
         || !Ids.isWellFormed(node.id())

@@ -2,6 +2,8 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.Headers;
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
@@ -9,6 +11,7 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.core.logs.LogMerge;
 import dev.waggle.manager.core.logs.LogOrder;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.ConsoleRole;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -42,6 +45,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
 
   private final ClientConnection client;
   private final HttpVersion protocol;
+  private final Caller origin;
   private final HttpResponse ordered;
   private final NodeCalls calls;
   private final LogMerge merge;
@@ -51,22 +55,20 @@ final class LogAnswer implements Responder, LogMerge.Output {
   private boolean writing;
   private boolean due;
 
-  LogAnswer(
-      ClientConnection client,
-      HttpVersion protocol,
-      NodeCalls calls,
-      HttpResponse ordered,
-      boolean idsOnly) {
+  LogAnswer(ClientConnection client, ApiRequest request, NodeCalls calls, HttpResponse ordered) {
     this.client = client;
-    this.protocol = protocol;
+    this.protocol = request.head().protocolVersion();
+    this.origin = request.origin();
     this.ordered = ordered;
     this.calls = calls;
+    // Decided here: an older leader takes a person for the manager that forwards the request.
+    boolean idsOnly = !origin.has(ConsoleRole.ADMINISTRATOR);
     byte[] order = ordered.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
     this.merge =
         new LogMerge(
             EngineJson.log().fromJson(order, LogOrder.class),
             idsOnly,
-            calls.from(client.loop()),
+            calls.from(client.loop(), origin),
             this,
             this::soon,
             Instant.now());
@@ -75,7 +77,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
   /** Sends the head at once, unless there are too many readers. */
   @Override
   public void start() {
-    if (!calls.enter()) {
+    if (!calls.readers().enter(origin)) {
       throw new Refusal(TOO_MANY);
     }
     turns = client.loop().scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
@@ -95,7 +97,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     if (turns != null) {
       turns.cancel(false);
       turns = null;
-      calls.leave();
+      calls.readers().leave(origin);
       merge.close();
     }
   }

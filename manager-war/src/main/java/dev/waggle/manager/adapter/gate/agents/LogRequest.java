@@ -4,9 +4,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
-import dev.waggle.model.object.ConsoleRole;
 import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpVersion;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,10 +34,6 @@ public record LogRequest(NodeCalls calls) implements Handler {
     if (passedBack || !answer.headers().contains(Headers.LOGS)) {
       return Optional.empty();
     }
-    HttpVersion protocol = request.head().protocolVersion();
-    // Decided here: an older leader takes a person for the manager that forwards the request.
-    boolean idsOnly = !request.caller().has(ConsoleRole.ADMINISTRATOR);
-    return Optional.of(
-        NextHop.takenOver(client -> new LogAnswer(client, protocol, calls, answer, idsOnly)));
+    return Optional.of(NextHop.takenOver(client -> new LogAnswer(client, request, calls, answer)));
   }
 }

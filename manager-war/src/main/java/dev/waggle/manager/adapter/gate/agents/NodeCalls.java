@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.access.Places;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.core.logs.Calls;
 import dev.waggle.manager.core.state.ClusterState;
@@ -22,19 +23,19 @@ public final class NodeCalls {
   static final int MOST_PER_NODE = 128;
   private static final Duration REDIAL = Duration.ofSeconds(4);
 
-  private final int most;
   private final Map<NodeId, NodeCall> waiting = new HashMap<>();
-  private final Map<NodeId, Integer> inUse = new HashMap<>();
+  private final Map<NodeId, Places> inUse = new HashMap<>();
   private final Map<NodeId, Long> takenNanos = new HashMap<>();
-  private int allInUse;
-  private int readers;
+  private final Places allInUse;
+  private final Places readers;
   private volatile Supplier<Optional<ClusterState>> state = Optional::empty;
 
   /**
    * @param most calls at once, and clients that make them
    */
   public NodeCalls(int most) {
-    this.most = most;
+    this.allInUse = new Places(most);
+    this.readers = new Places(most);
   }
 
   public void follow(Supplier<Optional<ClusterState>> known) {
@@ -71,25 +72,17 @@ public final class NodeCalls {
     waiting.remove(node, call);
   }
 
-  /** Counts a client until it {@link #leave}s; false if there are too many. */
-  synchronized boolean enter() {
-    if (readers == most) {
-      return false;
-    }
-    readers++;
-    return true;
-  }
-
-  synchronized void leave() {
-    readers--;
+  /** One for each client that reads logs. */
+  Places readers() {
+    return readers;
   }
 
   /** For a client that lives on that thread. */
-  Calls from(Executor loop) {
+  Calls from(Executor loop, Caller by) {
     return new Calls() {
       @Override
       public Optional<Calls.Call> call(NodeId node, Calls.Hearer hearer) {
-        return take(node)
+        return take(node, by)
             .map(
                 call -> {
                   call.begin(loop, hearer);
@@ -104,7 +97,7 @@ public final class NodeCalls {
 
       @Override
       public boolean isFull(NodeId node) {
-        return hasNoRoom(node);
+        return hasNoRoom(node, by);
       }
     };
   }
@@ -117,20 +110,25 @@ public final class NodeCalls {
   }
 
   /** The node's waiting connection, which counts as in use until it is closed. */
-  synchronized Optional<NodeCall> take(NodeId node) {
-    NodeCall call = hasNoRoom(node) ? null : waiting.remove(node);
+  synchronized Optional<NodeCall> take(NodeId node, Caller by) {
+    NodeCall call = hasNoRoom(node, by) ? null : waiting.remove(node);
     if (call != null) {
-      allInUse++;
-      inUse.merge(node, 1, Integer::sum);
+      allInUse.enter(by);
+      inUse.computeIfAbsent(node, first -> new Places(MOST_PER_NODE)).enter(by);
       takenNanos.put(node, System.nanoTime());
-      call.whenClosed(() -> release(node));
+      call.whenClosed(() -> release(node, by));
     }
     return Optional.ofNullable(call);
   }
 
-  private synchronized void release(NodeId node) {
-    allInUse--;
-    inUse.computeIfPresent(node, (id, calls) -> calls == 1 ? null : calls - 1);
+  private synchronized void release(NodeId node, Caller by) {
+    allInUse.leave(by);
+    inUse.computeIfPresent(
+        node,
+        (id, calls) -> {
+          calls.leave(by);
+          return calls.isEmpty() ? null : calls;
+        });
   }
 
   synchronized boolean wasJustTaken(NodeId node) {
@@ -139,7 +137,8 @@ public final class NodeCalls {
     return takenNanos.containsKey(node) || waiting.containsKey(node);
   }
 
-  synchronized boolean hasNoRoom(NodeId node) {
-    return allInUse >= most || inUse.getOrDefault(node, 0) >= MOST_PER_NODE;
+  synchronized boolean hasNoRoom(NodeId node, Caller by) {
+    Places ofNode = inUse.get(node);
+    return !allInUse.hasRoom(by) || ofNode != null && !ofNode.hasRoom(by);
   }
 }

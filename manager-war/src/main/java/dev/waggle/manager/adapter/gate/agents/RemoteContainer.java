@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.exec.ContainerOperation;
+import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.BackHandler;
 import dev.waggle.manager.adapter.gate.upstream.Target;
@@ -20,6 +21,7 @@ import java.util.Optional;
  */
 record RemoteContainer(
     Reach reach,
+    Caller by,
     NodeId node,
     TaskId task,
     ContainerOperation operation,

@@ -77,14 +77,13 @@ public final class HistoryEvents implements Responder {
 
   @Override
   public void start() {
-    placed = sources.places().tryAcquire();
+    placed = sources.places().enter(out.request().origin());
     if (placed) {
       read();
     } else {
       out.fail(
           503,
-          EventSources.PLACES
-              + " clients follow this manager's history already: use another manager");
+          "too many clients follow this manager's history: close some, or use another manager");
     }
   }
 
@@ -141,7 +140,7 @@ public final class HistoryEvents implements Responder {
   private void leavePlace() {
     if (placed && !reading) {
       placed = false;
-      sources.places().release();
+      sources.places().leave(out.request().origin());
     }
   }
 }

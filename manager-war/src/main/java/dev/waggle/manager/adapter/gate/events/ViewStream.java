@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate.events;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.core.view.ViewAnswer;
@@ -47,6 +48,7 @@ final class ViewStream implements Responder {
   private final ViewStreams all;
   private final ViewQuery query;
   private final EventOutlet out;
+  private final Caller origin;
   private final long periodNanos;
   private volatile boolean writing;
 
@@ -62,6 +64,7 @@ final class ViewStream implements Responder {
     this.all = all;
     this.query = query;
     this.out = out;
+    this.origin = out.request().origin();
     this.periodNanos = period.toNanos();
   }
 
@@ -70,8 +73,7 @@ final class ViewStream implements Responder {
     if (!all.add(this)) {
       out.fail(
           503,
-          ViewStreams.PLACES
-              + " streams of views are open on this manager: close a tab, or use another manager");
+          "too many streams of views are open on this manager, or in this session: close a tab, or use another manager");
     }
   }
 
@@ -79,6 +81,10 @@ final class ViewStream implements Responder {
   public void stop() {
     stopped = true;
     all.remove(this);
+  }
+
+  Caller origin() {
+    return origin;
   }
 
   ViewQuery query() {

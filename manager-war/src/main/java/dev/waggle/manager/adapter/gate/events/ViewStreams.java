@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate.events;
 
+import dev.waggle.manager.adapter.gate.access.Places;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -43,7 +43,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
   private static final Logger LOG = System.getLogger(ViewStreams.class.getName());
 
   private final Set<ViewStream> streams = ConcurrentHashMap.newKeySet();
-  private final Semaphore places = new Semaphore(PLACES);
+  private final Places places = new Places(PLACES);
   private final EventExecutor thread =
       new DefaultEventExecutor(new DefaultThreadFactory("gate-views", true));
   private final AtomicBoolean greeting = new AtomicBoolean();
@@ -85,9 +85,9 @@ public final class ViewStreams implements Handler, AutoCloseable {
         client -> new ViewStream(this, query, new EventOutlet(client, request), period));
   }
 
-  /** False if all places are taken. */
+  /** False if there is no place for it. */
   boolean add(ViewStream stream) {
-    if (!places.tryAcquire()) {
+    if (!places.enter(stream.origin())) {
       return false;
     }
     used = true;
@@ -101,7 +101,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
 
   void remove(ViewStream stream) {
     if (streams.remove(stream)) {
-      places.release();
+      places.leave(stream.origin());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.gate.handler;
 
+import dev.waggle.dispatch.Headers;
 import dev.waggle.json.FilterJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
@@ -45,6 +46,11 @@ public record ApiRequest(
 
   public ApiRequest with(String newTarget, byte[] newBody) {
     return new ApiRequest(head, caller, route, newTarget, name, newBody, dialect, upstreams);
+  }
+
+  /** Who asks: the caller, or the one for whom it forwards the request. */
+  public Caller origin() {
+    return caller.onBehalfOf(head.headers().get(Headers.FORWARDED_FOR));
   }
 
   /** Whether another manager's gate has forwarded it, and has run its handlers already. */

@@ -18,7 +18,8 @@ import java.time.Duration;
  * @param body bytes of one request body that goes to the server or the leader
  * @param bodyTime from such a request's head to its body's last byte
  * @param bodiesInFlight bytes of all such bodies that are not answered yet, small ones and
- *     strangers' not counted; workers have as many of their own, each half of them
+ *     strangers' not counted; workers have as many of their own, each half of them, and so have
+ *     administrators' sessions
  * @param leaderWait how long after the last leader was lost requests wait for the next
  * @param linger how long the rest of a refused request is read and thrown away
  * @param strangerLife how long a connection without a certificate of the swarm may last
@@ -47,6 +48,12 @@ public record GateLimits(
 
   /** Bytes of all bodies that strangers have sent and that are not answered yet. */
   public static final long STRANGERS_BODIES = 1 << 20;
+
+  /** Bytes of one body of a viewer or an operator, who name a few fields and never a spec. */
+  public static final long VIEWERS_BODY = 256 * 1024;
+
+  /** Bytes of all such bodies that are not answered yet. A session has a quarter. */
+  public static final long VIEWERS_BODIES = 4 << 20;
 
   /** For a node that has the JVM's heap to itself. */
   public static final GateLimits DEFAULTS = forHeap(Runtime.getRuntime().maxMemory());

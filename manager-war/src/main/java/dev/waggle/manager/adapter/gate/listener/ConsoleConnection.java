@@ -3,8 +3,8 @@ package dev.waggle.manager.adapter.gate.listener;
 import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
-import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
 import dev.waggle.manager.adapter.gate.access.PersonGuard;
+import dev.waggle.manager.adapter.gate.access.Places;
 import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
@@ -43,7 +43,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private final String peer;
   private final GateContext gate;
   private final Strangers strangers;
-  private final ConnectionLimit places;
+  private final Places places;
 
   /** Who last showed a session here. */
   private Caller.@Nullable Person person;
@@ -56,7 +56,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private String lastRequest = "";
 
   ConsoleConnection(
-      Channel channel, String peer, GateContext gate, Strangers strangers, ConnectionLimit places) {
+      Channel channel, String peer, GateContext gate, Strangers strangers, Places places) {
     this.channel = channel;
     this.peer = peer;
     this.gate = gate;
@@ -100,9 +100,10 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   }
 
   private boolean admit(Caller.Person shown) {
-    if (!places.admit(channel, shown.session().value())) {
+    if (!places.enter(shown)) {
       return false;
     }
+    channel.closeFuture().addListener(closed -> places.leave(shown));
     strangers.leave(channel);
     KeepAlive.enable(channel);
     // A poll, because nothing tells of a time that passes.

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.listener;
 
-import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
+import dev.waggle.manager.adapter.gate.access.Places;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import io.netty.channel.Channel;
@@ -81,14 +81,14 @@ public final class ConsoleListener {
     private final GateContext context;
     private final Optional<Supplier<SSLContext>> tls;
     private final Strangers strangers;
-    private final ConnectionLimit places;
+    private final Places places;
 
     Front(GateContext context, Optional<Supplier<SSLContext>> tls) {
       this.context = context;
       this.tls = tls;
       GateLimits limits = context.limits();
       this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
-      this.places = new ConnectionLimit(limits.connections() / 4, limits.connectionsPerNode());
+      this.places = new Places(limits.connections() / 4, limits.connectionsPerNode());
     }
 
     @Override

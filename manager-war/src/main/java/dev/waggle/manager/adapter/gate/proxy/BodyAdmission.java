@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.http.ServerSyntax;
+import dev.waggle.model.object.ConsoleRole;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
@@ -25,15 +26,34 @@ final class BodyAdmission {
   BodyAdmission(HttpRequest request, Caller caller, GateContext context) {
     this.request = request;
     Caller origin = caller.onBehalfOf(request.headers().get(Headers.FORWARDED_FOR));
-    boolean stranger = caller.isStranger();
-    boolean worker = !stranger && !origin.nodeId().isEmpty() && !origin.isManager();
-    this.budget =
-        stranger ? context.strangersBodies() : worker ? context.workersBodies() : context.bodies();
-    this.sender = worker ? origin.nodeId() : "";
-    long body = context.limits().body();
-    this.limit = stranger ? Math.min(GateLimits.STRANGERS_BODY, body) : body;
+    Terms terms = terms(caller.isStranger(), origin, context.bodies());
+    this.budget = terms.budget();
+    this.sender = terms.sender();
+    this.limit = Math.min(terms.limit(), context.limits().body());
     this.declared = HttpUtil.getContentLength(request, -1L);
-    this.countsArrived = stranger || declared < 0 || worker && declared > GateLimits.SMALL_BODY;
+    this.countsArrived =
+        caller.isStranger()
+            || declared < 0
+            || !sender.isEmpty() && declared > GateLimits.SMALL_BODY;
+  }
+
+  /**
+   * @param sender whose share of the budget it takes; empty if the budget has no shares
+   */
+  private record Terms(BodyBudget budget, String sender, long limit) {}
+
+  private static Terms terms(boolean stranger, Caller origin, BodyBudgets budgets) {
+    if (stranger) {
+      return new Terms(budgets.strangers(), "", GateLimits.STRANGERS_BODY);
+    }
+    if (origin instanceof Caller.Person person) {
+      return person.has(ConsoleRole.ADMINISTRATOR)
+          ? new Terms(budgets.administrators(), person.session().value(), Long.MAX_VALUE)
+          : new Terms(budgets.viewers(), person.session().value(), GateLimits.VIEWERS_BODY);
+    }
+    return origin.nodeId().isEmpty() || origin.isManager()
+        ? new Terms(budgets.trusted(), "", Long.MAX_VALUE)
+        : new Terms(budgets.workers(), origin.nodeId(), Long.MAX_VALUE);
   }
 
   boolean isEmpty() {
@@ -56,8 +76,8 @@ final class BodyAdmission {
 
   /**
    * Takes the whole body out of the budget if the request says how long it is. The word of a
-   * stranger or a worker takes nothing from anybody: of theirs counts what has come. Nor does a
-   * small body take any, so that large ones that do not end hold up no heartbeat.
+   * stranger, a worker or a person takes nothing from anybody: of theirs counts what has come. Nor
+   * does a small body take any, so that large ones that do not end hold up no heartbeat.
    */
   Optional<DockerAnswer> refuseDeclared() {
     Optional<DockerAnswer> badType =

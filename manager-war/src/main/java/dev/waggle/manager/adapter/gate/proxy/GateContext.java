@@ -11,33 +11,15 @@ public record GateContext(
     Trust trust,
     Backends backends,
     HandlerTable handlers,
-    BodyBudget bodies,
-    BodyBudget workersBodies,
-    BodyBudget strangersBodies,
+    BodyBudgets bodies,
     RequestCounts requests) {
 
   public GateContext(GateLimits limits, Trust trust, Backends backends, HandlerTable handlers) {
-    this(
-        limits,
-        trust,
-        backends,
-        handlers,
-        new BodyBudget(limits.bodiesInFlight()),
-        new BodyBudget(limits.bodiesInFlight(), limits.bodiesInFlight() / 2),
-        new BodyBudget(GateLimits.STRANGERS_BODIES),
-        new RequestCounts());
+    this(limits, trust, backends, handlers, BodyBudgets.of(limits), new RequestCounts());
   }
 
   /** The same for a listener whose strangers take nothing from those who want to join. */
   public GateContext withOwnStrangers() {
-    return new GateContext(
-        limits,
-        trust,
-        backends,
-        handlers,
-        bodies,
-        workersBodies,
-        new BodyBudget(GateLimits.STRANGERS_BODIES),
-        requests);
+    return new GateContext(limits, trust, backends, handlers, bodies.withOwnStrangers(), requests);
   }
 }

@@ -14,6 +14,7 @@ import dev.waggle.manager.core.view.ViewQuery;
 import dev.waggle.manager.core.view.Views;
 import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.node.Turns;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Answers views of the past, one request at a time. It keeps the moment that was asked for last,
@@ -34,7 +33,7 @@ final class PastViews {
   /** A client's clock may be ahead by so much. Such a moment is now. */
   private static final Duration AHEAD = Duration.ofMinutes(5);
 
-  private static final long WAIT_SECONDS = 20;
+  private static final int WAITING = 7;
 
   private record Kept(Past past, Views views) {
     /** Of a moment after the newest row, the next entry may be a part. */
@@ -47,7 +46,7 @@ final class PastViews {
 
   private final HistoryReader history;
   private final InstantSource clock;
-  private final ReentrantLock turn = new ReentrantLock(true);
+  private final Turns turns = new Turns(1, WAITING, Duration.ofSeconds(20));
 
   /** It holds a whole state, which must not outlast a shortage of memory. */
   private SoftReference<Kept> kept = new SoftReference<>(null);
@@ -66,13 +65,12 @@ final class PastViews {
     Map<String, List<String>> others = new HashMap<>(parameters);
     Instant at = moment(Optional.ofNullable(others.remove("at")).orElse(List.of()));
     ViewQuery query = ViewQuery.parse(path, others);
-    awaitTurn();
-    try {
-      Kept then = rewound(now, at);
-      return members(then.views().answer(query), new PastMoment(at, then.past().unknown()));
-    } finally {
-      turn.unlock();
-    }
+    return turns.run(
+        () -> {
+          Kept then = rewound(now, at);
+          return members(then.views().answer(query), new PastMoment(at, then.past().unknown()));
+        },
+        PastViews::busy);
   }
 
   private Instant moment(List<String> said) {
@@ -86,14 +84,7 @@ final class PastViews {
     return at;
   }
 
-  private void awaitTurn() {
-    try {
-      if (turn.tryLock(WAIT_SECONDS, TimeUnit.SECONDS)) {
-        return;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private static Map<String, Object> busy() {
     throw new RejectedException(
         Rejection.unavailable("too many clients are reading the past on this manager: try again"));
   }

@@ -1,10 +1,10 @@
-package dev.waggle.manager.app.manager;
+package dev.waggle.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.manager.core.state.Rejection;
+import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -16,8 +16,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class OneAtATimeTest {
-  private final OneAtATime turns = new OneAtATime(2, Rejection.unavailable("busy"));
+class TurnsTest {
+  private final Turns turns = new Turns(1, 2, Duration.ofMinutes(5));
+
+  private String run(Supplier<String> work) {
+    return turns.run(work, () -> "busy");
+  }
+
+  @Test
+  void a_waiter_that_gives_up_frees_its_place() {
+    Turns brief = new Turns(2, 1, Duration.ofMillis(1));
+    assertThat(List.of(brief.take(), brief.take(), brief.take(), brief.take()))
+        .containsExactly(true, true, false, false);
+    brief.giveBack();
+    assertThat(brief.take()).isTrue();
+  }
 
   @Test
   void one_runs_two_wait_and_the_next_is_refused() {
@@ -31,13 +44,13 @@ class OneAtATimeTest {
     ExecutorService callers = Executors.newCachedThreadPool();
     try {
       List<CompletableFuture<String>> answers =
-          Stream.generate(() -> CompletableFuture.supplyAsync(() -> turns.run(work), callers))
+          Stream.generate(() -> CompletableFuture.supplyAsync(() -> run(work), callers))
               .limit(3)
               .toList();
       await().until(() -> turns.waiting() == 2 && begun.get() > 0);
 
       assertThat(begun).hasValue(1);
-      assertThatThrownBy(() -> turns.run(() -> "more")).hasMessage("busy");
+      assertThat(run(() -> "more")).isEqualTo("busy");
       release.complete("done");
       assertThat(answers).extracting(CompletableFuture::join).containsOnly("done");
     } finally {
@@ -49,7 +62,7 @@ class OneAtATimeTest {
   @Test
   void work_that_fails_frees_its_place() {
     for (int i = 0; i < 4; i++) {
-      assertThatThrownBy(() -> turns.run(() -> Optional.empty().orElseThrow()))
+      assertThatThrownBy(() -> run(() -> Optional.<String>empty().orElseThrow()))
           .isInstanceOf(NoSuchElementException.class);
     }
   }

@@ -1,0 +1,32 @@
+package dev.waggle.manager.adapter.gate.proxy;
+
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+
+/**
+ * The budget of bodies for each kind of caller, so that none takes from another.
+ *
+ * @param trusted of the API socket, clients and managers
+ * @param viewers of viewers and operators
+ */
+record BodyBudgets(
+    BodyBudget trusted,
+    BodyBudget workers,
+    BodyBudget administrators,
+    BodyBudget viewers,
+    BodyBudget strangers) {
+
+  static BodyBudgets of(GateLimits limits) {
+    long inFlight = limits.bodiesInFlight();
+    return new BodyBudgets(
+        new BodyBudget(inFlight),
+        new BodyBudget(inFlight, inFlight / 2),
+        new BodyBudget(inFlight, Math.max(limits.body(), inFlight / 2)),
+        new BodyBudget(GateLimits.VIEWERS_BODIES, GateLimits.VIEWERS_BODIES / 4),
+        new BodyBudget(GateLimits.STRANGERS_BODIES));
+  }
+
+  BodyBudgets withOwnStrangers() {
+    return new BodyBudgets(
+        trusted, workers, administrators, viewers, new BodyBudget(GateLimits.STRANGERS_BODIES));
+  }
+}
