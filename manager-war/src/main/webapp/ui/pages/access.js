@@ -13,7 +13,8 @@ import { toast } from "../parts/toast.js";
 import { onLoopback, session } from "../session.js";
 
 /**
- * @typedef {import("../session.js").Session & {CreatedAt: string, CreatedBy: string, Opened: boolean}} Session
+ * @typedef {import("../session.js").Session & {CreatedAt: string, CreatedBy: string, Opened: boolean,
+ *   Made?: string[]}} Session
  * @typedef {{Name: string, State: string, CreatedAt: string, ExpiresAt: string}} Client
  */
 
@@ -40,17 +41,36 @@ function confirmDelete(title, confirm, intro, path) {
   formDialog({ title, confirm, intro, danger: true, submit });
 }
 
-/** @param {Session} ended */
-function end({ ID, Name }) {
+/** @param {Session} ended @param {Session[]} all */
+function end({ ID, Name, Made = [] }, all) {
+  const title = `End the session of ${Name}`;
   const own = ID === session()?.ID;
-  const intro = own ? "This is your session: you are signed out." : "They are signed out at once.";
-  const more = "It takes a new link to come back.";
-  confirmDelete(
-    `End the session of ${Name}`,
-    "End session",
-    `${intro} ${more}`,
-    `${SESSIONS}/${ID}`,
-  );
+  const first = own ? "This is your session: you are signed out." : "They are signed out at once.";
+  const made = all
+    .filter((one) => Made.includes(one.ID))
+    .map((one) => `${one.Name} (${one.ID === session()?.ID ? "you" : one.Role})`);
+  /** @type {import("../parts/form.js").Field} */
+  const choice = {
+    name: "Made",
+    label: "Links and sessions that it made",
+    type: "select",
+    options: [
+      ["end", "End them, too"],
+      ["keep", "Keep them"],
+    ],
+    hint: text(made.join(", ")),
+  };
+  formDialog({
+    title,
+    confirm: "End session",
+    intro: `${first} It takes a new link to come back.`,
+    fields: made.length ? [choice] : [],
+    danger: true,
+    submit: async (values) => {
+      await request("DELETE", `${SESSIONS}/${ID}?keep-made=${values.Made === "keep"}`);
+      toast(`${title}: done`);
+    },
+  });
 }
 
 export function endAll() {
@@ -92,8 +112,8 @@ export function invite() {
       if (onLoopback) link.hostname = new URL(Link).hostname;
       const draw = () =>
         html`<p class="muted">
-            It opens once, until ${clockTime(OpenBy)}. Its session does not outlast yours.
-            ${text(Warning)}
+            It opens once, until ${clockTime(OpenBy)}. Its session ends if yours is ended, but not
+            if you sign out. ${text(Warning)}
           </p>
           ${command(link.href)}`;
       openDialog({ title: `Link for ${Name}`, draw });
@@ -130,8 +150,11 @@ const SESSION_COLUMNS = [
     title: "Actions",
     actions: true,
     size: "xs",
-    cell: (row) =>
-      action("End", () => end(row), { quiet: true, name: `End the session of ${row.Name}` }),
+    cell: (row) => {
+      const all = read(SESSIONS).data ?? [];
+      const name = `End the session of ${row.Name}`;
+      return action("End", () => end(row, all), { quiet: true, name });
+    },
   },
 ];
 

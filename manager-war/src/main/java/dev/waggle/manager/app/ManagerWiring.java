@@ -89,23 +89,28 @@ public class ManagerWiring {
         new RequestProposals.Facts(
             Optional.ofNullable(request.getHeader(Headers.REQUEST)),
             actor(request).map(node()::onThisNode),
+            session(request),
             "stale".equalsIgnoreCase(request.getHeader(Headers.READ))),
         index -> request.setAttribute(EngineHeaders.SHOWN_INDEX, index));
   }
 
-  /** One for each request. None of these is forwarded, so the gate's caller is who asks. */
+  /** One for each request. */
   @Produces
   @RequestScoped
   ConsoleDesk consoleDesk(HttpServletRequest request) {
-    Optional<ConsoleSessionId> session =
-        Optional.ofNullable(request.getHeader(Headers.CALLER))
-            .flatMap(Caller::parse)
-            .flatMap(
-                caller ->
-                    caller instanceof Caller.Person person
-                        ? Optional.of(person.session())
-                        : Optional.empty());
-    return node().console(new Asker(actor(request).map(node()::onThisNode).orElse(""), session));
+    return node()
+        .console(new Asker(actor(request).map(node()::onThisNode).orElse(""), session(request)));
+  }
+
+  private static Optional<ConsoleSessionId> session(HttpServletRequest request) {
+    return Optional.ofNullable(request.getHeader(Headers.CALLER))
+        .flatMap(Caller::parse)
+        .map(caller -> caller.onBehalfOf(request.getHeader(Headers.FORWARDED_FOR)))
+        .flatMap(
+            origin ->
+                origin instanceof Caller.Person person
+                    ? Optional.of(person.session())
+                    : Optional.empty());
   }
 
   private static Optional<String> actor(HttpServletRequest request) {

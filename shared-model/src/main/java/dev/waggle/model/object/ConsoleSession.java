@@ -5,6 +5,7 @@ import dev.waggle.model.meta.Version;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param lifetime counted from the creation of the link
  * @param codeHash SHA-256 of the link's code
  * @param proofHash SHA-256 of the cookie and the key together; empty until the link is opened
+ * @param makers the session that made the link, last, and those that made that one; empty for a
+ *     link of the API socket, and if a version that does not store them had a part in it
  */
 @RecordBuilder
 public record ConsoleSession(
@@ -28,7 +31,8 @@ public record ConsoleSession(
     String createdBy,
     Duration lifetime,
     String codeHash,
-    Optional<String> proofHash)
+    Optional<String> proofHash,
+    Optional<List<ConsoleSessionId>> makers)
     implements StoredObject, ConsoleSessionBuilder.With {
 
   /** A person's name. It has no space, so it cannot pass for {@code uid 0} in the history. */
@@ -36,6 +40,10 @@ public record ConsoleSession(
 
   /** How long a link can be opened. */
   public static final Duration TO_OPEN = Duration.ofMinutes(10);
+
+  public ConsoleSession {
+    makers = makers.map(List::copyOf);
+  }
 
   @Override
   public String key() {

@@ -32,7 +32,7 @@ public final class QueryFlag {
   }
 
   /** The same with {@code invalid value for <parameter>: <value>} as the whole message. */
-  static boolean strictShort(String parameter, String value) {
+  public static boolean strictShort(String parameter, String value) {
     return parse(value, "invalid value for " + parameter + ": " + value);
   }
 

@@ -19,7 +19,6 @@ import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleSession;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -228,36 +227,13 @@ public final class Reception implements ConsoleDesk {
   }
 
   @Override
-  public void end(String id) {
-    ConsoleSessionId found =
-        list().stream()
-            .map(SessionSummary::id)
-            .filter(known -> known.value().equals(id))
-            .findFirst()
-            .orElseThrow(() -> new RejectedException(Rejection.notFound("session", id)));
-    if (sessions.isLocal(found)) {
-      sessions.endLocal(found::equals);
-    } else {
-      parts.leader().accept(new SessionChange.End(Optional.of(found), asker));
-      await(() -> sessions.find(found).isEmpty());
-    }
+  public void end(String id, boolean keepMade) {
+    new SessionEnding(parts, asker).end(id, keepMade);
   }
 
   @Override
   public void endAll() {
-    sessions.endLocal(any -> true);
-    ClusterState before = parts.state().get();
-    List<ConsoleSessionId> stored =
-        before.consoleSessions().stream().map(ConsoleSession::id).toList();
-    // A swarm of an older format has none, and its leader may not know the request.
-    if (before
-        .cluster()
-        .filter(one -> one.bookkeeping().format() >= Cluster.SESSIONS_FORMAT)
-        .isPresent()) {
-      parts.leader().accept(new SessionChange.End(Optional.empty(), asker));
-    }
-
-    await(() -> stored.stream().allMatch(id -> sessions.find(id).isEmpty()));
+    new SessionEnding(parts, asker).endAll();
   }
 
   /** The caller's next request is checked against this manager's state, so that must be there. */
@@ -269,7 +245,7 @@ public final class Reception implements ConsoleDesk {
         .orElseThrow(() -> new RejectedException(Undecided.DEADLINE));
   }
 
-  private static void await(BooleanSupplier applied) {
+  static void await(BooleanSupplier applied) {
     long start = System.nanoTime();
     while (!applied.getAsBoolean() && System.nanoTime() - start < TO_APPLY.toNanos()) {
       LockSupport.parkNanos(PAUSE.toNanos());

@@ -3,7 +3,9 @@ package dev.waggle.manager.app.manager;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.ForwardedRequest;
 import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.session.SessionCommands;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.ConsoleSessionId;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -28,9 +30,14 @@ public final class RequestProposals implements Proposals {
    *
    * @param id as the forwarding manager's gate wrote it
    * @param actor the caller, if known
+   * @param session by which a person asks
    * @param stale the caller wants what this manager itself knows, whoever leads
    */
-  public record Facts(Optional<String> id, Optional<String> actor, boolean stale) {}
+  public record Facts(
+      Optional<String> id,
+      Optional<String> actor,
+      Optional<ConsoleSessionId> session,
+      boolean stale) {}
 
   private final Manager manager;
   private final Facts facts;
@@ -52,7 +59,15 @@ public final class RequestProposals implements Proposals {
   public <R> R submit(Command<R> command) {
     int number = writes++;
     return manager.submit(
-        facts.actor().map(command::by).orElse(command), forwarded.map(r -> r.part(number)));
+        facts.actor().map(actor -> by(actor, command)).orElse(command),
+        forwarded.map(r -> r.part(number)));
+  }
+
+  private <R> Command<R> by(String actor, Command<R> command) {
+    return facts
+        .session()
+        .map(session -> SessionCommands.inSession(session, actor, command))
+        .orElseGet(() -> command.by(actor));
   }
 
   @Override

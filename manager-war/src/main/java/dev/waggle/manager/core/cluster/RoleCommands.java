@@ -92,6 +92,8 @@ public final class RoleCommands {
                           .toList()
                           .forEach(other -> draft.put(unseated(other, context)));
                       draft.put(seated(node, clusterAddr, seat, context));
+                      // The others may have ended them while this manager was cut off.
+                      draft.state().consoleSessions().stream().toList().forEach(draft::remove);
                       return Verdict.accepted(self);
                     }));
   }

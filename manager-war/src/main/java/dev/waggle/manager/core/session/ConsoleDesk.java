@@ -32,7 +32,12 @@ public interface ConsoleDesk {
   /** All links and sessions that this manager knows, the newest first. */
   List<SessionSummary> list();
 
-  void end(String id);
+  /**
+   * Ends a link or a session. The id may also be that of a maker which is gone.
+   *
+   * @param keepMade whether the links and sessions that it made stay
+   */
+  void end(String id, boolean keepMade);
 
   void endAll();
 }

@@ -57,6 +57,16 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
   public ConsoleSession link(
       ConsoleSessionId id, String codeHash, String by, Instant now, long clusterMillis) {
     return new ConsoleSession(
-        id, Version.NONE, name, role, now, clusterMillis, by, lifetime, codeHash, Optional.empty());
+        id,
+        Version.NONE,
+        name,
+        role,
+        now,
+        clusterMillis,
+        by,
+        lifetime,
+        codeHash,
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -26,6 +26,17 @@ public sealed interface SessionChange {
    * The end of sessions and links.
    *
    * @param id empty for all
+   * @param keepMade whether the links and sessions that it made stay; an older manager does not say
    */
-  record End(Optional<ConsoleSessionId> id, Asker asker) implements SessionChange {}
+  record End(Optional<ConsoleSessionId> id, Asker asker, Optional<Boolean> keepMade)
+      implements SessionChange {
+    /** One that keeps what the session made only if the session signs out. */
+    public End(Optional<ConsoleSessionId> id, Asker asker) {
+      this(id, asker, Optional.empty());
+    }
+
+    boolean keepsMade() {
+      return keepMade.orElse(id.equals(asker.session()));
+    }
+  }
 }

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.cluster.StateFormat;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ConsoleSessionId;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The leader's decisions on links and sessions. Each is one entry of the log. */
 public final class SessionCommands {
@@ -33,6 +35,13 @@ public final class SessionCommands {
           Rejection.EngineKind.UNAUTHORIZED,
           "this link has been used or has expired: run \"waggle console\" on a manager for a new one");
 
+  private static final Rejection TOO_DEEP =
+      new Rejection.ByEngine(
+          Rejection.EngineKind.CONFLICT,
+          "this session is the last of a chain of "
+              + Makers.MOST
+              + " invitations: run \"waggle console\" on a manager for the link");
+
   private static final Verdict<Boolean> DONE = Verdict.accepted(true);
 
   private SessionCommands() {}
@@ -40,17 +49,52 @@ public final class SessionCommands {
   /** The command, with its effects noted as those of whoever asked for the change. */
   public static Command<Boolean> of(SessionChange change) {
     if (change instanceof SessionChange.Link link) {
-      return by(link.asker().actor(), (draft, context) -> link(link, draft, context));
+      return by(
+          link.asker().actor(),
+          link.asker().session(),
+          (draft, context) -> link(link, draft, context));
     }
     if (change instanceof SessionChange.Open open) {
-      return by(open.actor(), (draft, context) -> open(open, draft, context));
+      return by(
+          open.actor(), Optional.of(open.id()), (draft, context) -> open(open, draft, context));
     }
     SessionChange.End end = (SessionChange.End) change;
-    return by(end.asker().actor(), (draft, context) -> end(end, draft, context));
+    return by(
+        end.asker().actor(), end.asker().session(), (draft, context) -> end(end, draft, context));
   }
 
-  private static Command<Boolean> by(String actor, Command<Boolean> command) {
-    return command.by(actor);
+  private static Command<Boolean> by(
+      String actor, Optional<ConsoleSessionId> session, Command<Boolean> command) {
+    return (draft, context) -> command.by(named(actor, session, draft)).decide(draft, context);
+  }
+
+  /**
+   * A person's command, noted with the session's makers. It is refused if the session has ended
+   * while the request waited.
+   *
+   * @param actor as the gate names the person
+   */
+  public static <R> Command<R> inSession(ConsoleSessionId id, String actor, Command<R> command) {
+    return new Command<>() {
+      @Override
+      public Verdict<R> decide(Draft draft, DecisionContext context) {
+        return valid(id, draft, context)
+            .map(session -> command.by(Makers.named(actor, session)).decide(draft, context))
+            .orElseGet(() -> Verdict.refused(NO_SESSION));
+      }
+
+      @Override
+      public Optional<R> again(String result) {
+        return command.again(result);
+      }
+    };
+  }
+
+  private static String named(String actor, Optional<ConsoleSessionId> session, Draft draft) {
+    return session
+        .flatMap(draft.state().consoleSessions()::get)
+        .map(known -> Makers.named(actor, known))
+        .orElse(actor);
   }
 
   private static Verdict<Boolean> link(
@@ -60,11 +104,16 @@ public final class SessionCommands {
     }
     LinkTerms terms = link.terms();
     Instant now = context.wallClock();
+    Optional<List<ConsoleSessionId>> makers = Optional.empty();
     if (link.asker().session().isPresent()) {
       Optional<ConsoleSession> asking = administrator(link.asker(), draft, context);
       if (asking.isEmpty()) {
         return Verdict.refused(NO_SESSION);
       }
+      if (Makers.of(asking.get()).size() >= Makers.MOST) {
+        return Verdict.refused(TOO_DEEP);
+      }
+      makers = Makers.through(asking.get());
       if (terms.role() != ConsoleRole.VIEWER) {
         // Otherwise a session could keep its right to write for ever.
         terms = terms.atMost(Duration.between(now, asking.get().expiresAt()));
@@ -81,8 +130,11 @@ public final class SessionCommands {
     if (draft.state().consoleSessions().size() >= MOST) {
       return Verdict.refused(full());
     }
+    String by = named(link.asker().actor(), link.asker().session(), draft);
     draft.put(
-        terms.link(link.id(), link.codeHash(), link.asker().actor(), now, context.clusterMillis()));
+        terms
+            .link(link.id(), link.codeHash(), by, now, context.clusterMillis())
+            .withMakers(makers));
     return DONE;
   }
 
@@ -108,17 +160,26 @@ public final class SessionCommands {
   }
 
   private static Verdict<Boolean> end(SessionChange.End end, Draft draft, DecisionContext context) {
-    List<ConsoleSession> ended =
-        draft.state().consoleSessions().stream()
-            .filter(one -> end.id().map(one.id()::equals).orElse(true))
-            .toList();
+    List<ConsoleSession> ended = ended(end, draft.state());
     Optional<ConsoleSessionId> own = end.asker().session();
-    boolean ofOthers = own.isPresent() && !own.equals(end.id()) && !ended.isEmpty();
+    boolean ofOthers =
+        own.isPresent() && ended.stream().anyMatch(one -> !one.id().equals(own.get()));
     if (ofOthers && administrator(end.asker(), draft, context).isEmpty()) {
       return Verdict.refused(NO_SESSION);
     }
     ended.forEach(draft::remove);
     return DONE;
+  }
+
+  private static List<ConsoleSession> ended(SessionChange.End end, ClusterState state) {
+    if (end.id().isEmpty()) {
+      return state.consoleSessions().stream().toList();
+    }
+    ConsoleSessionId id = end.id().get();
+    Optional<ConsoleSession> named = state.consoleSessions().get(id);
+    List<ConsoleSession> made =
+        end.keepsMade() ? List.of() : Makers.madeBy(id, named, state.consoleSessions().stream());
+    return Stream.concat(named.stream(), made.stream()).toList();
   }
 
   /** Checked here again: the manager that serves the person may not know that the session ended. */

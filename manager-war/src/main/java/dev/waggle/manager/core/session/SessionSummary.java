@@ -9,6 +9,7 @@ import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,8 @@ import java.util.Optional;
  *
  * @param expiresAt of the session or, until it is opened, of the link
  * @param local whether only this manager knows it, and only until it stops
+ * @param makers the session that made it, last, and those that made that one; they may be gone
+ * @param made the links and sessions that end with it
  * @param hostname of the manager that answers
  * @param key the half of the session that is not its cookie; told once, when the link is opened
  */
@@ -29,9 +32,16 @@ public record SessionSummary(
     Instant expiresAt,
     boolean opened,
     boolean local,
+    List<ConsoleSessionId> makers,
+    List<ConsoleSessionId> made,
     String hostname,
     Optional<String> key)
     implements SessionSummaryBuilder.With {
+
+  public SessionSummary {
+    makers = List.copyOf(makers);
+    made = List.copyOf(made);
+  }
 
   /** With the host's name where the link's creator is {@code uid 0 @ NODE}. */
   public static SessionSummary of(ConsoleSession session, ClusterState state, String hostname) {
@@ -53,6 +63,10 @@ public record SessionSummary(
         session.expiresAt(),
         session.isOpened(),
         !state.consoleSessions().contains(session.id()),
+        Makers.of(session),
+        Makers.madeBy(session.id(), Optional.of(session), state.consoleSessions().stream()).stream()
+            .map(ConsoleSession::id)
+            .toList(),
         hostname,
         Optional.empty());
   }

@@ -45,6 +45,10 @@ final class ConsoleManager implements AutoCloseable {
   volatile Instant now = Clusters.WALL_CLOCK;
   volatile boolean hasLeader = true;
   volatile boolean isManager = true;
+  volatile long clusterMillis;
+
+  /** Such a leader stores no makers, and ends only the session that is named. */
+  volatile boolean leaderIsReleased;
 
   ConsoleManager(ClusterState state, ConsoleOptions options, Path directory, GateLimits limits)
       throws IOException {
@@ -83,8 +87,19 @@ final class ConsoleManager implements AutoCloseable {
     }
     sent.add(change);
     Draft draft = new Draft(state);
-    SessionCommands.of(change).decide(draft, Clusters.at(0)).orThrow();
-    state = Clusters.committed(draft, Clusters.at(0));
+    SessionChange understood =
+        leaderIsReleased && change instanceof SessionChange.End end
+            ? new SessionChange.End(end.id(), end.asker(), Optional.of(true))
+            : change;
+    SessionCommands.of(understood).decide(draft, Clusters.at(clusterMillis)).orThrow();
+    if (leaderIsReleased && change instanceof SessionChange.Link link) {
+      draft
+          .state()
+          .consoleSessions()
+          .get(link.id())
+          .ifPresent(one -> draft.put(one.withMakers(Optional.empty())));
+    }
+    state = Clusters.committed(draft, Clusters.at(clusterMillis));
   }
 
   LinkGrant link(ConsoleRole role) {

@@ -193,7 +193,7 @@ class ReceptionTest {
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.ADMINISTRATOR);
     assertThat(manager.get("/waggle/v1/history", anna.with()).text())
         .contains("viewer " + anna.id() + " host1 local");
-    manager.desk(ROOT).end(anna.id());
+    manager.desk(ROOT).end(anna.id(), false);
     assertThat(manager.get("/waggle/v1/history", anna.with()).status()).isEqualTo(401);
   }
 
@@ -222,7 +222,7 @@ class ReceptionTest {
     assertThatThrownBy(
             () -> desk.link(new LinkRequest(Optional.empty(), Optional.empty(), Optional.empty())))
         .hasMessageContaining("does not have a leader");
-    assertThatThrownBy(() -> desk.end("nobody")).hasMessage("session nobody not found");
+    assertThatThrownBy(() -> desk.end("nobody", false)).hasMessage("session nobody not found");
   }
 
   @Test

@@ -10,11 +10,16 @@ import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.Desk;
 import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.session.LinkTerms;
+import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +71,19 @@ class RoleCommandsTest {
           .as("nothing takes its seat")
           .isEmpty();
     }
+  }
+
+  /** The others may have ended it while this manager was cut off. */
+  @Test
+  void no_console_session_outlasts_a_forced_swarm() {
+    ConsoleSession session =
+        new LinkTerms("anna", ConsoleRole.VIEWER, Duration.ofDays(1))
+            .link(new ConsoleSessionId(id("anna")), "hash", "uid 0", Clusters.WALL_CLOCK, 0);
+    Desk desk = new Desk(cluster(), node("m1"), () -> Stream.of(session));
+
+    desk.done(forced());
+
+    assertThat(desk.state().consoleSessions()).isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.rest.console;
 
 import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.session.ConsoleDesk;
@@ -9,10 +10,12 @@ import dev.waggle.manager.core.session.SignIn;
 import dev.waggle.model.api.LinkRequest;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 
@@ -20,6 +23,8 @@ import java.util.List;
 @RestResource
 @Path(Paths.CONSOLE)
 public class SessionsResource {
+  private static final String KEEP_MADE = "keep-made";
+
   private final ConsoleDesk desk;
 
   @Inject
@@ -55,7 +60,7 @@ public class SessionsResource {
   @DELETE
   @Path("session")
   public Response signOut() {
-    desk.end(desk.own().id().value());
+    desk.end(desk.own().id().value(), true);
     return Response.noContent().build();
   }
 
@@ -74,8 +79,9 @@ public class SessionsResource {
 
   @DELETE
   @Path("sessions/{id}")
-  public Response end(@PathParam("id") String id) {
-    desk.end(id);
+  public Response end(
+      @PathParam("id") String id, @QueryParam(KEEP_MADE) @DefaultValue("") String keep) {
+    desk.end(id, QueryFlag.strictShort(KEEP_MADE, keep));
     return Response.noContent().build();
   }
 }

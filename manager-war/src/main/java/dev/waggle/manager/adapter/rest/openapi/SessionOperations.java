@@ -33,11 +33,15 @@ final class SessionOperations {
             "showOwnSession",
             "Shows the caller's session. It needs no leader.")
         .answers(SessionSummary.class);
-    api.delete(Paths.CONSOLE_SESSION, "signOut", "Ends the caller's session.").answersNothing(204);
+    api.delete(
+            Paths.CONSOLE_SESSION,
+            "signOut",
+            "Ends the caller's session. The links and sessions that it made stay.")
+        .answersNothing(204);
     api.get(
             Paths.CONSOLE_SESSIONS,
             "listSessions",
-            "Lists the links and sessions that this manager knows, the newest first.")
+            "Lists the links and sessions that this manager knows, the newest first. Made has those that end with each.")
         .lists(SessionSummary.class);
     api.delete(
             Paths.CONSOLE_SESSIONS,
@@ -47,7 +51,8 @@ final class SessionOperations {
     api.delete(
             Paths.CONSOLE_SESSIONS + "/{id}",
             "endSession",
-            "Ends a link or a session, named by its whole id. Its streams close on all managers.")
+            "Ends a link or a session, named by its whole id, and all that it made: those in its Made. The id may also be one in Makers that is gone. Streams close on all managers.")
+        .flag("keep-made", "Keeps the links and sessions that it made.")
         .answersNothing(204);
     api.post(
             Paths.CONSOLE_CHANGES,

@@ -1,0 +1,95 @@
+package dev.waggle.manager.app.console;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.session.Asker;
+import dev.waggle.manager.core.session.Makers;
+import dev.waggle.manager.core.session.SessionChange;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.ConsoleSession;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** One request to end sessions, at the manager that serves it. */
+final class SessionEnding {
+  /** An older leader lets a session make new links until its own turn has come. */
+  private static final int ROUNDS = 3;
+
+  private final Reception.Parts parts;
+  private final KnownSessions sessions;
+  private final Asker asker;
+
+  SessionEnding(Reception.Parts parts, Asker asker) {
+    this.parts = parts;
+    this.sessions = parts.sessions();
+    this.asker = asker;
+  }
+
+  void end(String id, boolean keepMade) {
+    ClusterState before = parts.state().get();
+    ConsoleSessionId found =
+        sessions
+            .all()
+            .flatMap(one -> Stream.concat(Stream.of(one.id()), Makers.of(one).stream()))
+            .filter(known -> known.value().equals(id))
+            .findFirst()
+            .orElseThrow(() -> new RejectedException(Rejection.notFound("session", id)));
+    if (sessions.isLocal(found)) {
+      sessions.endLocal(found::equals);
+      return;
+    }
+    Optional<ConsoleSession> maker = before.consoleSessions().get(found);
+    parts.leader().accept(new SessionChange.End(Optional.of(found), asker, Optional.of(keepMade)));
+    awaitEnded(List.of(found));
+    if (!keepMade) {
+      endEach(
+          () ->
+              Makers.madeBy(found, maker, sessions.all()).stream()
+                  .map(ConsoleSession::id)
+                  .toList());
+    }
+  }
+
+  /** An older leader ends only the session that is named. */
+  private void endEach(Supplier<List<ConsoleSessionId>> left) {
+    // The leader has just accepted the asker, whose session may be among those that ended.
+    Asker accepted = new Asker(asker.actor(), Optional.empty());
+    List<ConsoleSessionId> ids = left.get();
+    for (int round = 0; round < ROUNDS && !ids.isEmpty(); round++) {
+      ids.forEach(
+          id ->
+              parts
+                  .leader()
+                  .accept(new SessionChange.End(Optional.of(id), accepted, Optional.of(true))));
+      awaitEnded(ids);
+      List<ConsoleSessionId> told = ids;
+      ids = left.get().stream().filter(id -> !told.contains(id)).toList();
+    }
+    if (!ids.isEmpty()) {
+      throw new RejectedException(
+          Rejection.unavailable(
+              "the session has ended, but those that it made keep making links: end all sessions"));
+    }
+  }
+
+  void endAll() {
+    sessions.endLocal(any -> true);
+    ClusterState before = parts.state().get();
+    // A swarm of an older format has none, and its leader may not know the request.
+    if (before
+        .cluster()
+        .filter(one -> one.bookkeeping().format() >= Cluster.SESSIONS_FORMAT)
+        .isPresent()) {
+      parts.leader().accept(new SessionChange.End(Optional.empty(), asker));
+    }
+    awaitEnded(before.consoleSessions().stream().map(ConsoleSession::id).toList());
+  }
+
+  private void awaitEnded(List<ConsoleSessionId> ids) {
+    Reception.await(() -> ids.stream().allMatch(id -> sessions.find(id).isEmpty()));
+  }
+}
