@@ -64,6 +64,7 @@ class HelpTest {
     "node --data-dir some, something",
     "node --console-key some, somefile something",
     "console --role o, operator",
+    "console end all --k, --keep-made",
     "up --nodes '', ''",
   })
   void bash_completes(String typed, String offered) throws IOException {

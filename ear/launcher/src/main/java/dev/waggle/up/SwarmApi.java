@@ -181,6 +181,14 @@ final class SwarmApi {
         LinkGrant.class);
   }
 
+  List<SessionsCommand.Session> sessions() throws Refused {
+    return list(Paths.CONSOLE_SESSIONS, SessionsCommand.Session.class);
+  }
+
+  void endSessions(String which) throws Refused {
+    call(() -> http.delete(Paths.CONSOLE_SESSIONS + which, MEMBERSHIP));
+  }
+
   List<ClientSummary> clients() throws Refused {
     return list(Paths.CLIENTS, ClientSummary.class);
   }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.session;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.cluster.StateFormat;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
@@ -144,9 +143,7 @@ public final class SessionCommands {
         Rejection.EngineKind.CONFLICT,
         "there are "
             + MOST
-            + " console links and sessions already: end some in the console's settings, or all with DELETE "
-            + Paths.CONSOLE_SESSIONS
-            + " on the API socket");
+            + " console links and sessions already: end some in the console's settings, or with \"waggle console end\"");
   }
 
   private static Verdict<Boolean> open(
