@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +57,10 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
     return Math.max(0, size(put.object()) - before.find(put.ref()).map(this::size).orElse(0L));
   }
 
+  /** Each update keeps the previous spec: with it, a large service could not be scaled down. */
   private long size(StoredObject object) {
-    return sizes.of(new Change.Put(object, 0));
+    StoredObject counted = object instanceof Service s ? s.withoutPreviousSpec() : object;
+    return sizes.of(new Change.Put(counted, 0));
   }
 
   private static String name(ClusterState state, NodeId id) {

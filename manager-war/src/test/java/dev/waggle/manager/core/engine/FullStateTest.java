@@ -119,6 +119,28 @@ class FullStateTest {
   }
 
   @Test
+  void on_full_disks_a_large_service_can_be_scaled_and_removed_but_not_created() {
+    world.with(ControlLimits.DEFAULT, change -> change.toString().length());
+    answer(service(replicas(3), 40_000)).result();
+    world.plane().fullDisks(List.of(Clusters.nodeId("n1")));
+
+    assertThat(answer(scale(replicas(1_000))).refusal()).contains("out of disk space");
+    Service web = only(state());
+    ServiceUpdate down =
+        new ServiceUpdate(
+            web.version().index(),
+            web.spec().withMode(Optional.of(replicas(0))),
+            Optional.empty(),
+            ServiceUpdate.AuthFrom.SPEC);
+    answer(ServiceCommands.update("web", down)).result();
+    answer(ServiceCommands.remove("web")).result();
+    assertThat(answer(service(replicas(3), 40_000)).refusal()).contains("out of disk space");
+
+    world.plane().fullDisks(List.of());
+    answer(service(replicas(3), 40_000)).result();
+  }
+
+  @Test
   void the_heap_says_how_much_fits() {
     assertThat(ControlLimits.forHeap(192L << 20).mostObjects()).isEqualTo(26_214);
     assertThat(ControlLimits.forHeap(1L << 30).mostObjects()).isEqualTo(196_608);

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.decision.SoftState;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** A leader with a log that does what the test says, and a clock that the test moves. */
 final class PlaneHarness {
@@ -34,7 +36,7 @@ final class PlaneHarness {
   long index = 10;
   long term = TERM;
   private int ids;
-  private ControlPlane plane = plane(ControlLimits.DEFAULT, 100);
+  private ControlPlane plane = plane(ControlLimits.DEFAULT, change -> 100);
   private Leader leader = leaderOf(plane);
 
   PlaneHarness() {
@@ -44,20 +46,24 @@ final class PlaneHarness {
 
   /** Starts again with these limits, each change counting {@code bytesPerChange}. */
   PlaneHarness with(ControlLimits limits, long bytesPerChange) {
-    plane = plane(limits, bytesPerChange);
+    return with(limits, change -> bytesPerChange);
+  }
+
+  PlaneHarness with(ControlLimits limits, ToLongFunction<Change> size) {
+    plane = plane(limits, size);
     leader = leaderOf(plane);
     noOp();
     leader.leading(term, now);
     return this;
   }
 
-  private ControlPlane plane(ControlLimits limits, long bytesPerChange) {
+  private ControlPlane plane(ControlLimits limits, ToLongFunction<Change> size) {
     Decider all =
         (draft, context) -> {
           soft.wants = false;
           deciders.forEach(one -> one.decide(draft, context));
         };
-    return new ControlPlane(List.of(all), soft, limits, change -> bytesPerChange);
+    return new ControlPlane(List.of(all), soft, limits, size);
   }
 
   private static Leader leaderOf(ControlPlane plane) {
