@@ -66,9 +66,13 @@ public final class DiskSpace {
         : OptionalLong.of(path.toFile().getUsableSpace());
   }
 
-  /** Whether it is time to warn: less than 1 GB is free, and less than a tenth of the disk. */
+  /** Below so many free bytes it is time to warn: 1 GB, or a tenth of a small disk. */
+  public static long lowMark(long diskBytes) {
+    return Math.min(LOW, diskBytes / 10);
+  }
+
   public static boolean isLow(Path path) {
-    long least = Math.min(LOW, path.toFile().getTotalSpace() / 10);
+    long least = lowMark(path.toFile().getTotalSpace());
     return free(path).orElse(least) < least;
   }
 

@@ -19,9 +19,6 @@ final class DiskWatch {
   private static final long EVERY_MILLIS = 5_000;
   private static final long MB = 1_000_000;
 
-  /** As {@code waggle doctor} warns; a small disk is low below a tenth of its size. */
-  private static final long LOW = 1_000 * MB;
-
   private final Path data;
   private final Function<Path, Optional<Space>> measure;
   private List<String> warnings = List.of();
@@ -76,7 +73,7 @@ final class DiskWatch {
   }
 
   private static Optional<String> warning(Path directory, Space space) {
-    long low = Math.min(LOW, space.size() / 10);
+    long low = DiskSpace.lowMark(space.size());
     if (space.free() >= low) {
       return Optional.empty();
     }
