@@ -14,7 +14,7 @@ final class AdaptiveTimeout {
   private static final int TIMES = 3;
 
   /** The limit is at most ten times that of a quiet machine. */
-  private static final int MOST = 10;
+  static final int MOST = 10;
 
   private final long least;
   private final long[] longest = new long[SECONDS];

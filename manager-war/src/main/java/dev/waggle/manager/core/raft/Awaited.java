@@ -3,6 +3,7 @@ package dev.waggle.manager.core.raft;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Measures how long a leader, or a quorum that was lost, stays silent. The measurement outlasts the
@@ -12,6 +13,7 @@ import java.util.Map;
 final class Awaited {
   private final AdaptiveTimeout timeout;
   private final Map<String, Long> silentSince = new HashMap<>();
+  private Set<String> inView = Set.of();
 
   Awaited(AdaptiveTimeout timeout) {
     this.timeout = timeout;
@@ -20,6 +22,20 @@ final class Awaited {
   /** The next message of any of them ends a pause that began then. */
   void anyOf(Collection<String> members, long since) {
     members.forEach(id -> silentSince.put(id, since));
+  }
+
+  /**
+   * A member that leaves the view well before the timeout has closed its connection: it restarts,
+   * and that is no pause.
+   */
+  void view(long time, Set<String> reachable) {
+    for (String id : inView) {
+      Long since = silentSince.get(id);
+      if (since != null && !reachable.contains(id) && time - since < timeout.limit() * 2 / 3) {
+        silentSince.values().removeIf(since::equals);
+      }
+    }
+    inView = Set.copyOf(reachable);
   }
 
   void heard(long time, String from) {

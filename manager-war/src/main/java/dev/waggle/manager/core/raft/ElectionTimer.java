@@ -16,7 +16,7 @@ final class ElectionTimer {
   private static final int MOST_DOUBLED = 2;
 
   /** Between two ticks of a thread that does not pause. */
-  private static final long TICK = 50;
+  static final long TICK = 50;
 
   private final String me;
   private final AdaptiveTimeout timeout;
@@ -26,6 +26,7 @@ final class ElectionTimer {
   private long heardAtTime = NEVER;
   private long standAt;
   private long votesUntil = NEVER;
+  private long yieldsUntil = NEVER;
   private OptionalLong votedAt = OptionalLong.empty();
   private int inVain;
 
@@ -42,6 +43,7 @@ final class ElectionTimer {
   void heard(long now) {
     heardAt = now;
     heardAtTime = time.getAsLong();
+    yieldsUntil = NEVER;
     votedAt = OptionalLong.empty();
     inVain = 0;
   }
@@ -56,6 +58,11 @@ final class ElectionTimer {
 
   void standAt(long time) {
     standAt = time;
+  }
+
+  /** This member stands no earlier, whoever asks it, unless another one has led meanwhile. */
+  void yieldUntil(long time) {
+    yieldsUntil = time;
   }
 
   /**
@@ -114,7 +121,7 @@ final class ElectionTimer {
   }
 
   boolean standsNow(long now) {
-    return now >= standAt;
+    return now >= Math.max(standAt, yieldsUntil);
   }
 
   /**

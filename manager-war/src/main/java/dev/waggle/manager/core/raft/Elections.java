@@ -147,6 +147,13 @@ final class Elections {
     return !duplicateInView && rules.isQuorum(replica.voters(), present());
   }
 
+  /** Whether the members in sight could elect and keep a leader without that one. */
+  boolean hasQuorumWithout(String raftId) {
+    Set<String> rest = present();
+    rest.remove(raftId);
+    return rules.isQuorum(replica.voters(), rest);
+  }
+
   void won() {
     leaderIs(me);
   }
@@ -200,6 +207,14 @@ final class Elections {
     }
     challengedAt = OptionalLong.of(challengedAt.orElse(now));
     return rules.keepsOffice(now, challengedAt.getAsLong(), timeout.limit());
+  }
+
+  /** Its log may be the longest, with entries that it cannot replicate: the others go first. */
+  void resigned(long now) {
+    timer.standAt(now + (replica.voters().size() == 1 ? 0 : timeout.limit()));
+    if (hasQuorumWithout(me)) {
+      timer.yieldUntil(now + 2 * timeout.limit()); // they may only notice its silence
+    }
   }
 
   void standNoEarlierThan(long time) {

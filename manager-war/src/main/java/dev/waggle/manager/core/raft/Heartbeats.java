@@ -31,6 +31,7 @@ final class Heartbeats {
   private final Outbox outbox;
   private final ToLongFunction<String> held;
   private final long interval;
+  private final long began;
 
   /** For each member in sight, the newest read round that it answered. */
   private final TreeMap<String, Long> answeredRound = new TreeMap<>();
@@ -46,8 +47,14 @@ final class Heartbeats {
     this.replica = replica;
     this.outbox = outbox;
     this.held = held;
+    this.began = now;
     this.interval = replica.member().tuning().resendInterval().toMillis();
     replica.voters().forEach(voter -> answeredAt.put(voter, now));
+  }
+
+  /** Whether it has led for as long as the highest timeout. */
+  boolean isOld(long now) {
+    return now - began >= AdaptiveTimeout.MOST * replica.member().tuning().silence().toMillis();
   }
 
   void sight(long now, Set<String> others) {

@@ -25,6 +25,7 @@ final class Mandate {
   private final AdaptiveTimeout timeout;
   private final AwakeClock clock;
   private final Awaited awaited;
+  private final CrawlingLeader crawling;
   private final Elections elections;
   private final ReadRounds reads = new ReadRounds();
   private final Informed informed = new Informed();
@@ -50,6 +51,7 @@ final class Mandate {
     this.timeout = new AdaptiveTimeout(replica.member().tuning().silence().toMillis());
     this.clock = new AwakeClock(timeout);
     this.awaited = new Awaited(timeout);
+    this.crawling = new CrawlingLeader(replica.member().tuning());
     ElectionTimer timer = new ElectionTimer(me, timeout, rules, () -> time);
     this.elections =
         new Elections(
@@ -75,6 +77,7 @@ final class Mandate {
     at(time);
     elections.view(now, reachable, duplicate);
     sightChanged();
+    awaited.view(time, reachable);
   }
 
   private void sightChanged() {
@@ -115,7 +118,7 @@ final class Mandate {
     if (message instanceof RaftMessage.Append m) {
       follow(from, m);
     } else if (message instanceof RaftMessage.InstallSnapshot m) {
-      heardLeader(from);
+      heardLeader(from, m.snapshot().index());
       replicator.install(from, m.snapshot());
     } else if (message instanceof RaftMessage.AppendAnswer m) {
       heartbeats.filter(mine -> mine.isInSight(from)).ifPresent(mine -> answered(mine, from, m));
@@ -127,13 +130,14 @@ final class Mandate {
     }
   }
 
-  private void heardLeader(String leader) {
+  private void heardLeader(String leader, long commit) {
+    crawling.heard(log.currentTerm(), commit);
     elections.follow(now, leader);
     awaited.anyOf(List.of(leader), time);
   }
 
   private void follow(String leader, RaftMessage.Append m) {
-    heardLeader(leader);
+    heardLeader(leader, m.commit());
     if (replicator.follow(leader, m)) {
       elections.matched(m.prevIndex() + m.entries().size());
     }
@@ -156,13 +160,22 @@ final class Mandate {
   void tick(long time) {
     at(time);
     timeout.expect(replica.pauseMillis());
-    timeout.stood(time, clock.sinceTick(time));
-    informed.stood(time, clock.sinceTick(time));
+    long sinceTick = clock.sinceTick(time);
+    timeout.stood(time, sinceTick);
+    informed.stood(time, sinceTick);
     clock.tick(time);
     if (elections.look(now)) {
       sightChanged();
     }
-    heartbeats.ifPresentOrElse(this::tickAsLeader, () -> elections.tick(now));
+    heartbeats.ifPresentOrElse(this::tickAsLeader, () -> tickAsFollower(sinceTick));
+  }
+
+  private void tickAsFollower(long sinceTick) {
+    if (crawling.tick(sinceTick)
+        && elections.leader().filter(elections::hasQuorumWithout).isPresent()) {
+      elections.loseLeader(now);
+    }
+    elections.tick(now);
   }
 
   private void tickAsLeader(Heartbeats mine) {
@@ -175,6 +188,8 @@ final class Mandate {
       loseQuorum();
     } else if (mine.takeCutOff(now).filter(voter -> cedes(mine, voter)).isPresent()) {
       resign(time);
+    } else if (!answers() && mine.isOld(now) && elections.hasQuorumWithout(me)) {
+      resign(time); // the control plane's limit for a commit begins only after the first one
     }
   }
 
@@ -214,8 +229,7 @@ final class Mandate {
       RaftMessage resigned = new RaftMessage.Resigned(log.currentTerm());
       elections.others().forEach(id -> outbox.send(id, resigned));
       standDown();
-      boolean alone = replica.voters().size() == 1;
-      elections.standNoEarlierThan(now + (alone ? 0 : timeout.limit()));
+      elections.resigned(now);
     }
   }
 

@@ -145,6 +145,19 @@ class LapsesTest {
   }
 
   @Test
+  void a_node_that_hangs_is_doubted_once_nodes_have_settled_and_stays_so_through_short_terms() {
+    n3.runs = false;
+    swarm.newLeader();
+    swarm.pass(6);
+    for (int term = 0; term < 3; term++) {
+      assertThat(row().doubted()).isTrue();
+      swarm.newLeader();
+      swarm.pass(2);
+    }
+    assertThat(row().doubted()).isTrue();
+  }
+
+  @Test
   void after_an_election_the_lag_counts_from_the_first_table_and_no_later_session_restarts_it() {
     n3.runs = false;
     n3.applies = false;

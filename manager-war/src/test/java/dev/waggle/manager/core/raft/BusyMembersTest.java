@@ -111,6 +111,26 @@ class BusyMembersTest {
     forSeeds(THREE, () -> assertLearned(() -> group.leader().orElseThrow()));
   }
 
+  /** The failure detection of JGroups takes a member that pauses out of the view. */
+  @Test
+  void a_pause_counts_even_if_it_ends_the_view() {
+    forSeeds(
+        TWO,
+        () -> {
+          Member second = followers().get(0);
+          for (int pause = 0; pause < 3; pause++) {
+            group.pause(second, 2_500);
+            run(1_500);
+            group.hide(second.id);
+            run(1_000);
+            group.heal();
+            run(4_000);
+          }
+          assertThat(leader.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
+              .isGreaterThan(Duration.ofMillis(2_500));
+        });
+  }
+
   @Test
   void a_leader_learns_from_pauses_that_cost_it_the_quorum() {
     forSeeds(TWO, () -> assertLearned(() -> followers().get(0)));
@@ -149,15 +169,120 @@ class BusyMembersTest {
     forSeeds(
         THREE,
         () -> {
-          group.onTheWire(
-              (from, to, message) ->
-                  Optional.of(message)
-                      .filter(m -> !(m instanceof RaftMessage.Append a) || a.entries().isEmpty()));
+          loseEntriesOf(leader);
           group.write(leader);
           run(15_000);
-          group.resign(leader);
+          group.resign(leader); // as the control plane does
           run(100);
           assertThat(group.unknown).hasSize(1);
+
+          run(5_000);
+          assertThat(followers()).as("its longer log does not win").anyMatch(Member::leads);
+        });
+  }
+
+  /** Its heartbeats and votes still arrive. */
+  private void loseEntriesOf(Member sender) {
+    group.onTheWire(
+        (from, to, message) ->
+            from.equals(sender.id)
+                    && message instanceof RaftMessage.Append append
+                    && !append.entries().isEmpty()
+                ? Optional.empty()
+                : Optional.of(message));
+  }
+
+  @Test
+  void a_leader_whose_first_entry_never_commits_is_replaced() {
+    forSeeds(
+        THREE,
+        () -> {
+          Member next = followers().get(0);
+          loseEntriesOf(next);
+          group.resign(leader);
+          run(3_000);
+          assertThat(next.node.leads()).isTrue();
+          assertThat(group.leader()).isEmpty();
+          run(20_000);
+          assertThat(group.leader()).isPresent();
+        });
+  }
+
+  /** The disks get slower step by step, so that the timeouts keep up. */
+  private void slowDown(List<Member> members, long fsyncMillis) {
+    for (long step : List.of(1_000L, 2_500L)) {
+      members.forEach(member -> member.fsyncMillis = step);
+      writeOneByOne(4);
+    }
+    assertSameTerm();
+    members.forEach(member -> member.fsyncMillis = fsyncMillis);
+  }
+
+  private void writeOneByOne(int writes) {
+    for (int i = 0; i < writes; i++) {
+      int before = group.acknowledged.size();
+      group.write(leader);
+      for (int wait = 0; wait < 200 && group.acknowledged.size() == before; wait++) {
+        run(100);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {5_200, 7_000})
+  void a_leader_whose_disk_alone_gets_too_slow_for_clients_is_replaced(long fsyncMillis) {
+    forSeeds(
+        THREE,
+        () -> {
+          slowDown(List.of(leader), fsyncMillis);
+          writeOneByOne(4);
+          assertThat(followers()).anyMatch(Member::leads);
+        });
+  }
+
+  @Test
+  void a_leader_stays_if_all_disks_get_as_slow() {
+    forSeeds(
+        THREE,
+        () -> {
+          slowDown(group.all(), 7_000);
+          writeOneByOne(8);
+          assertSameTerm();
+        });
+  }
+
+  @Test
+  void a_leader_stays_if_it_commits_quickly_between_long_pauses() {
+    forSeeds(
+        THREE,
+        () -> {
+          slowDown(List.of(leader), 0);
+          for (int pause = 0; pause < 8; pause++) {
+            group.pause(leader, 6_000);
+            writeOneByOne(3);
+            run(300);
+          }
+          assertSameTerm();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void restarts_are_no_pauses_and_lengthen_no_timeout(int voters) {
+    forSeeds(
+        THREE.subList(0, voters),
+        () -> {
+          for (int restart = 0; restart < 5; restart++) {
+            leader = group.leader().orElseThrow();
+            Member restarted = voters == 2 ? followers().get(0) : leader;
+            group.crash(restarted);
+            run(2_500);
+            group.start(restarted);
+            run(2_500);
+            assertThat(group.all())
+                .extracting(m -> m.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
+                .containsOnly(RaftTuning.DEFAULT.silence());
+          }
         });
   }
 
