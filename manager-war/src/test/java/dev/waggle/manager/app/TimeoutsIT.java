@@ -8,6 +8,9 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.raft.RaftGroup;
+import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeKey;
@@ -24,13 +27,16 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A timeout, a reset or an election is no verdict on a join or a leave. */
 class TimeoutsIT {
@@ -144,5 +150,40 @@ class TimeoutsIT {
       other.lifecycle().leave(true);
       await().atMost(PATIENCE).until(() -> leader.current().log().voters().size() == 1);
     }
+  }
+
+  @Test
+  void a_manager_that_leaves_during_a_long_election_waits_for_the_leader() throws Exception {
+    CompletableFuture<Void> mayVote = new CompletableFuture<>();
+    try (LoopbackNode other = new LoopbackNode(dir, "m2").start()) {
+      other.join(leader, Role.MANAGER);
+      raftThread(leader)
+          .event(
+              (node, now) -> {
+                node.resign(now);
+                mayVote.join();
+              });
+      await().atMost(PATIENCE).until(() -> other.current().leaderNode().isEmpty());
+
+      Future<?> left = threads.submit(() -> other.lifecycle().leave(true));
+      // The gate holds the first request during a short election.
+      assertThat(left)
+          .failsWithin(GateLimits.DEFAULTS.leaderWait().plusSeconds(3))
+          .withThrowableThat()
+          .isInstanceOf(TimeoutException.class);
+      mayVote.complete(null);
+      left.get();
+      await().atMost(PATIENCE).until(() -> leader.current().log().voters().size() == 1);
+    } finally {
+      mayVote.complete(null);
+    }
+  }
+
+  /** Only a pause of this thread makes an election last while the voters stay connected. */
+  private static RunningRaft raftThread(LoopbackNode node) throws Exception {
+    RaftGroup group = node.current().group().orElseThrow();
+    return (RunningRaft)
+        ReflectionSupport.tryToReadFieldValue(RaftGroup.class.getDeclaredField("raft"), group)
+            .get();
   }
 }

@@ -97,17 +97,24 @@ final class SwarmLeave {
     finish();
   }
 
-  /** A voter that is gone counts against the others' quorum, so one failure is not the end. */
+  /**
+   * A voter that is gone counts against the others' quorum, so one failure is not the end, and an
+   * election is waited for. Without a quorum there is nothing to wait for.
+   */
   private void giveUpSeat(NodeIdentity self) {
     long deadline = System.nanoTime() + SEAT_PATIENCE.toNanos();
-    boolean led = false;
-    for (int tries = 1; !isAlone(); tries++) {
-      led |= runtime.current().leaderNode().isPresent();
+    boolean hadQuorum = false;
+    int tries = 0;
+    while (!isAlone()) {
+      boolean led = runtime.current().leaderNode().isPresent();
+      boolean electing = !led && reachesQuorum();
+      hadQuorum |= led || electing;
+      tries += electing ? 0 : 1;
       Optional<String> failure = whyStillSeated(self);
       if (failure.isEmpty()) {
         return;
       }
-      if (!led
+      if (!hadQuorum
           || tries == SEAT_TRIES
           || System.nanoTime() - deadline > 0
           || Thread.currentThread().isInterrupted()) {
@@ -117,7 +124,7 @@ final class SwarmLeave {
                 + failure.get());
         return;
       }
-      LockSupport.parkNanos(SEAT_PAUSE.toNanos() * tries);
+      LockSupport.parkNanos(SEAT_PAUSE.toNanos() * Math.max(1, tries));
     }
   }
 
@@ -131,6 +138,10 @@ final class SwarmLeave {
     } catch (RuntimeException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
+  }
+
+  private boolean reachesQuorum() {
+    return runtime.current().group().filter(group -> group.status().reachesQuorum()).isPresent();
   }
 
   private boolean isAlone() {

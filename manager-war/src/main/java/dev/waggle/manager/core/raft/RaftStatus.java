@@ -69,6 +69,11 @@ public record RaftStatus(
     return seated.stream().filter(reachable::contains).collect(Collectors.toUnmodifiableSet());
   }
 
+  /** Whether enough voters are reachable to elect a leader. */
+  public boolean reachesQuorum() {
+    return RaftRules.ALL.isQuorum(voters, reachable);
+  }
+
   /** How many voters must hold an entry for it to commit. */
   public int majority() {
     return RaftRules.majority(voters);
