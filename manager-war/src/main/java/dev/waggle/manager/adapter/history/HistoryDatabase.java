@@ -149,6 +149,11 @@ final class HistoryDatabase implements AutoCloseable {
     change(em -> em.createNativeQuery("checkpoint sync").executeUpdate());
   }
 
+  /** The same without an fsync. */
+  void checkpoint() {
+    change(em -> em.createNativeQuery("checkpoint").executeUpdate());
+  }
+
   HistoryPage page(HistoryQuery query) {
     Optional<String> swarm = swarmOf(query);
     return swarm.isEmpty()
@@ -259,7 +264,6 @@ final class HistoryDatabase implements AutoCloseable {
         em -> {
           em.getTransaction().begin();
           try {
-            store.requireIntact();
             store.lock(em);
             T result = work.apply(em);
             em.getTransaction().commit();
@@ -273,6 +277,7 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   <T> T ask(Function<EntityManager, T> work) {
+    store.requireIntact();
     EntityManager em = factory.createEntityManager();
     try {
       return work.apply(em);

@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -28,28 +27,18 @@ import java.util.function.Supplier;
  * the log or a start. Thread-safe.
  */
 public final class HistoryProjector implements HistoryReader, AutoCloseable {
-  private static final int BATCH_ROWS = 1_000;
-
-  /** A transaction costs more than a row; who reads does not wait for it. */
-  private static final long GATHERED_MILLIS = 2_000;
-
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
   private static final long OPEN_MILLIS = 5_000;
 
   /** A reader waits so long for what was applied before it came. */
   private static final long SETTLE_MILLIS = 5_000;
 
-  private static final long LAST_ROWS_MILLIS = 2_000;
   private static final long CLOSE_MILLIS = 5_000;
-
-  /** A batch that fails so often is left out: it may be what is wrong. */
-  private static final int ATTEMPTS = 10;
 
   private final HistorySettings settings;
   private final LongReads longReads = new LongReads();
   private final HistoryFile file;
   private final InstantSource clock;
-  private final Pruning pruning;
+  private final HistoryWriter writer;
   private final Optional<SharedHistory> shared;
   private final Duration firstPause;
   private final ArrivalQueue queue;
@@ -57,10 +46,6 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   private final Thread thread;
   private boolean started;
   private volatile Optional<HistoryFeed> newestFeed = Optional.empty();
-
-  // Of the thread alone:
-  private List<Arrival> pending = List.of();
-  private int attempts;
 
   public HistoryProjector(HistorySettings settings) {
     this(settings, "file:", InstantSource.system(), System::nanoTime, Duration.ofSeconds(1));
@@ -79,7 +64,6 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
       LongSupplier nanoTime,
       Duration firstPause) {
     this.settings = settings;
-    this.pruning = new Pruning(settings, clock, nanoTime);
     this.shared =
         settings
             .shared()
@@ -95,6 +79,9 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     this.clock = clock;
     this.firstPause = firstPause;
     this.queue = new ArrivalQueue(settings.queuedRows());
+    this.writer =
+        new HistoryWriter(
+            settings, file, history, queue, new Pruning(settings, clock, nanoTime), clock);
     this.thread = newThread("waggle-history", this::run);
   }
 
@@ -246,97 +233,13 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   }
 
   private void run() {
-    Duration pause = firstPause;
     try {
-      while (!queue.isClosed()) {
-        if (step()) {
-          pause = firstPause;
-        } else {
-          queue.pause(pause.toMillis());
-          pause = pause.multipliedBy(2);
-          pause = pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
-        }
-      }
-      writeTheLast();
+      writer.run(firstPause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       shared.ifPresent(SharedHistory::close);
       history.close();
-    }
-  }
-
-  private boolean step() throws InterruptedException {
-    try {
-      HistoryDatabase open = open();
-      pruning.ifDue(open);
-      if (pending.isEmpty()) {
-        pending = queue.take(BATCH_ROWS, Pruning.EVERY.toMillis(), GATHERED_MILLIS);
-      }
-      history.requireUnsuspected();
-      write(open);
-      return true;
-    } catch (RuntimeException | Error e) {
-      failed(e);
-      return false;
-    }
-  }
-
-  private HistoryDatabase open() {
-    Optional<HistoryDatabase> open = history.database();
-    if (open.isPresent()) {
-      return open.get();
-    }
-    HistoryDatabase opened = file.open();
-    history.opened(opened);
-    if (shared.isPresent()) {
-      opened.indexGaps();
-    }
-    return opened;
-  }
-
-  private void write(HistoryDatabase open) {
-    if (!pending.isEmpty()) {
-      pruning.written(new Projection(open).write(pending, clock.instant()));
-      if (!history.isFine()) {
-        open.sync();
-        history.worked();
-      }
-      done();
-    }
-  }
-
-  private void done() {
-    pending = List.of();
-    attempts = 0;
-    queue.settled();
-  }
-
-  private void failed(Throwable why) {
-    history.failed(why);
-    if (HistoryFile.isUnusable(why)) {
-      file.setAside(why);
-    }
-    if (!pending.isEmpty() && ++attempts >= ATTEMPTS) {
-      done();
-    }
-  }
-
-  private void writeTheLast() {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LAST_ROWS_MILLIS);
-    try {
-      Optional<HistoryDatabase> open = history.database();
-      while (open.isPresent() && System.nanoTime() < end) {
-        if (pending.isEmpty()) {
-          pending = queue.poll(BATCH_ROWS);
-        }
-        if (pending.isEmpty()) {
-          return;
-        }
-        write(open.get());
-      }
-    } catch (RuntimeException e) {
-      history.failed(e);
     }
   }
 

@@ -9,7 +9,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
 import org.h2.jdbcx.JdbcDataSource;
+import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
 /** What differs between the node's own database and the one that managers share. */
@@ -42,6 +45,7 @@ sealed interface HistoryStore {
     private final JdbcDataSource source = new JdbcDataSource();
 
     private @Nullable Connection witness;
+    private @Nullable MVStore file;
 
     Embedded(String url) {
       source.setUrl(url);
@@ -61,6 +65,8 @@ sealed interface HistoryStore {
       try {
         if (witness == null) {
           witness = source.getConnection();
+          SessionLocal session = (SessionLocal) witness.unwrap(JdbcConnection.class).getSession();
+          file = session.getDatabase().getStore().getMvStore();
         }
         try (Statement statement = witness.createStatement()) {
           statement.execute("select 1");
@@ -80,13 +86,17 @@ sealed interface HistoryStore {
       }
     }
 
+    /** After a failed background write H2 forgets the database, and keeps its file locked. */
     @Override
-    public void release() {
+    public synchronized void release() {
       try (Connection last = source.getConnection();
           Statement statement = last.createStatement()) {
         statement.execute("shutdown");
       } catch (SQLException | RuntimeException e) {
         LOG.log(Level.DEBUG, "the history database was already closed", e);
+      }
+      if (file != null) {
+        file.closeImmediately();
       }
     }
   }

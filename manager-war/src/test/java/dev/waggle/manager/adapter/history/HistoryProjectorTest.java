@@ -450,6 +450,28 @@ class HistoryProjectorTest {
   }
 
   @Test
+  void a_full_disk_loses_no_row_that_fits_the_queue_however_long_and_needs_no_later_entry() {
+    FailingDisk.register();
+    HistoryProjector projector = projector(FailingDisk.SCHEME, 1_000, 1_000);
+    HistoryFeed feed = projector.feed(LINE);
+    feed.applied(log.put(web(1)));
+    awaitRows(projector, 1);
+
+    FailingDisk.FULL.set(true);
+    feed.applied(log.put(web(2)));
+    found(projector); // H2 has the row in memory, and fails to store it later
+    await().atMost(PATIENCE).until(() -> projector.failures() > 0);
+    feed.applied(log.put(web(3)));
+    await().atMost(PATIENCE).until(() -> projector.failures() > 12);
+    FailingDisk.FULL.set(false);
+
+    await().atMost(PATIENCE).until(projector::isWriting);
+    assertThat(awaitRows(projector, 3))
+        .extracting(HistoryRow::action)
+        .containsExactly("update", "update", "create");
+  }
+
+  @Test
   void a_database_that_cannot_be_opened_is_refused_in_one_line_and_taken_up_later()
       throws IOException {
     Files.writeString(home(), "a file where the directory should be");

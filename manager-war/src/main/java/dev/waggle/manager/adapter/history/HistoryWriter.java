@@ -1,0 +1,160 @@
+package dev.waggle.manager.adapter.history;
+
+import dev.waggle.node.DiskSpace;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Moves arrivals from the queue into the database. After a failure it opens the database again, and
+ * repeats the writes that were lost. Confined to the writer thread.
+ */
+final class HistoryWriter {
+  private static final int BATCH_ROWS = 1_000;
+
+  /** A transaction costs more than a row; who reads does not wait for it. */
+  private static final long GATHERED_MILLIS = 2_000;
+
+  private static final long LAST_ROWS_MILLIS = 2_000;
+
+  /** The longest pause, in first pauses. A full disk may have room at any moment. */
+  private static final int LONGEST_PAUSE = 60;
+
+  private static final int LONGEST_PAUSE_IF_FULL = 5;
+
+  /** Batches that fail so often on a disk with room are left out: they may be what is wrong. */
+  private static final int ATTEMPTS = 10;
+
+  private final HistorySettings settings;
+  private final HistoryFile file;
+  private final OpenHistory history;
+  private final ArrivalQueue queue;
+  private final Pruning pruning;
+  private final InstantSource clock;
+  private final RecentWrites recent = new RecentWrites();
+  private List<Arrival> pending = List.of();
+  private int attempts;
+
+  HistoryWriter(
+      HistorySettings settings,
+      HistoryFile file,
+      OpenHistory history,
+      ArrivalQueue queue,
+      Pruning pruning,
+      InstantSource clock) {
+    this.settings = settings;
+    this.file = file;
+    this.history = history;
+    this.queue = queue;
+    this.pruning = pruning;
+    this.clock = clock;
+  }
+
+  /** Returns when the queue is closed. */
+  void run(Duration firstPause) throws InterruptedException {
+    int pauses = 0;
+    while (!queue.isClosed()) {
+      try {
+        step();
+        pauses = 0;
+      } catch (RuntimeException | Error e) {
+        boolean full = isFull(e);
+        failed(e, full);
+        pauses = Math.min(Math.max(1, 2 * pauses), full ? LONGEST_PAUSE_IF_FULL : LONGEST_PAUSE);
+        queue.pause(firstPause.toMillis() * pauses);
+      }
+    }
+    writeTheLast();
+  }
+
+  private void step() throws InterruptedException {
+    HistoryDatabase open = open();
+    if (!history.isFine()) {
+      recover(open);
+    }
+    pruning.ifDue(open);
+    Duration wait =
+        recent.isEmpty() ? Pruning.EVERY : Duration.ofMillis(RecentWrites.CHECKPOINT_MILLIS);
+    pending = queue.take(BATCH_ROWS, wait.toMillis(), GATHERED_MILLIS);
+    history.requireUnsuspected();
+    writePending(open);
+    recent.checkIfDue(open);
+  }
+
+  private HistoryDatabase open() {
+    Optional<HistoryDatabase> open = history.database();
+    if (open.isPresent()) {
+      return open.get();
+    }
+    HistoryDatabase opened = file.open();
+    history.opened(opened);
+    if (settings.shared().isPresent()) {
+      opened.indexGaps();
+    }
+    return opened;
+  }
+
+  /** The projection skips what the database has kept. */
+  private void recover(HistoryDatabase open) {
+    recent.batches().forEach(batch -> write(open, batch));
+    if (pending.isEmpty() && recent.isEmpty()) {
+      pending = queue.poll(BATCH_ROWS);
+    }
+    writePending(open);
+    open.sync();
+    attempts = 0;
+    history.worked();
+  }
+
+  private void writePending(HistoryDatabase open) {
+    if (!pending.isEmpty()) {
+      write(open, pending);
+      recent.add(pending);
+      done();
+    }
+  }
+
+  private void write(HistoryDatabase open, List<Arrival> batch) {
+    pruning.written(new Projection(open).write(batch, clock.instant()));
+  }
+
+  private void done() {
+    pending = List.of();
+    queue.settled();
+  }
+
+  /** H2 does not always name the cause of a failure in the background. */
+  private boolean isFull(Throwable why) {
+    return DiskSpace.isFull(why) || DiskSpace.free(settings.directory()).orElse(1) == 0;
+  }
+
+  private void failed(Throwable why, boolean full) {
+    history.failed(why);
+    if (HistoryFile.isUnusable(why)) {
+      file.setAside(why);
+    }
+    if (!full && ++attempts >= ATTEMPTS) {
+      attempts = 0;
+      recent.clear();
+      done();
+    }
+  }
+
+  private void writeTheLast() {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LAST_ROWS_MILLIS);
+    try {
+      Optional<HistoryDatabase> open = history.database();
+      while (open.isPresent() && System.nanoTime() < end) {
+        pending = queue.poll(BATCH_ROWS);
+        if (pending.isEmpty()) {
+          return;
+        }
+        writePending(open.get());
+      }
+    } catch (RuntimeException e) {
+      history.failed(e);
+    }
+  }
+}

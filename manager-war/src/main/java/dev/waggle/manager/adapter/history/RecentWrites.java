@@ -1,0 +1,57 @@
+package dev.waggle.manager.adapter.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The batches that H2 has committed and may not have stored. It writes its file in the background,
+ * and a full disk loses what it has not written. Confined to the writer thread.
+ */
+final class RecentWrites {
+  /** A checkpoint after each batch would grow the file by a chunk for each reader. */
+  static final long CHECKPOINT_MILLIS = 2_000;
+
+  /** A burst gets its checkpoints earlier, which bounds the memory. */
+  private static final int CHECKPOINT_ROWS = 5_000;
+
+  /** A checkpoint does not wait for a background write, so a batch is kept until its second. */
+  private List<List<Arrival>> older = List.of();
+
+  private List<List<Arrival>> newer = new ArrayList<>();
+  private int newerWeight;
+  private long checkedNanos = System.nanoTime();
+
+  void add(List<Arrival> batch) {
+    newer.add(batch);
+    newerWeight += batch.stream().mapToInt(Arrival::weight).sum();
+  }
+
+  boolean isEmpty() {
+    return older.isEmpty() && newer.isEmpty();
+  }
+
+  /** In the order in which they were written. */
+  List<List<Arrival>> batches() {
+    return Stream.concat(older.stream(), newer.stream()).toList();
+  }
+
+  /** Throws if the database has lost any, and keeps all then. */
+  void checkIfDue(HistoryDatabase open) {
+    long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - checkedNanos);
+    if (!isEmpty() && (waited >= CHECKPOINT_MILLIS || newerWeight >= CHECKPOINT_ROWS)) {
+      open.checkpoint();
+      older = newer;
+      newer = new ArrayList<>();
+      newerWeight = 0;
+      checkedNanos = System.nanoTime();
+    }
+  }
+
+  void clear() {
+    older = List.of();
+    newer = new ArrayList<>();
+    newerWeight = 0;
+  }
+}
