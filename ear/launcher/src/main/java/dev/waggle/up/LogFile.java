@@ -1,0 +1,218 @@
+package dev.waggle.up;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.logging.Formatter;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogManager;
+import java.util.logging.LogRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's log, {@code DATA/log/server.0.log}, with two older files. Records that the disk does
+ * not take wait in memory. The JDK's handler garbles them, and never logs again once a rotation has
+ * failed. Thread-safe.
+ */
+public final class LogFile extends Handler {
+  private static final int FILES = 3;
+  private static final long FILE_BYTES = 10 << 20;
+
+  /** The first records of a fault say most, so later ones are dropped. */
+  static final int WAITING_BYTES = 512 << 10;
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  private final Path directory;
+  private final long fileBytes;
+  private final Consumer<String> console;
+  private final Deque<byte[]> waiting = new ArrayDeque<>();
+  private int waitingBytes;
+  private long dropped;
+  private boolean failing;
+  private boolean closed;
+
+  /** Not a channel: a thread that logs while it is interrupted would close that. */
+  private @Nullable RandomAccessFile file;
+
+  /** For {@code logging.properties}. The temporary directory is {@code DATA/tmp/RUN}. */
+  public LogFile() throws ReflectiveOperationException {
+    this(
+        Path.of(System.getProperty("java.io.tmpdir"), "../../log").normalize(),
+        FILE_BYTES,
+        Class.forName(
+                LogManager.getLogManager().getProperty(LogFile.class.getName() + ".formatter"))
+            .asSubclass(Formatter.class)
+            .getConstructor()
+            .newInstance(),
+        Console::say);
+  }
+
+  LogFile(Path directory, long fileBytes, Formatter formatter, Consumer<String> console) {
+    this.directory = directory;
+    this.fileBytes = fileBytes;
+    this.console = console;
+    setFormatter(formatter);
+  }
+
+  @Override
+  public void publish(LogRecord record) {
+    if (isLoggable(record)) {
+      add(formatted(record));
+    }
+  }
+
+  private byte[] formatted(LogRecord record) {
+    try {
+      return getFormatter().format(record).getBytes(UTF_8);
+    } catch (RuntimeException e) {
+      return (record.getMessage() + "\n").getBytes(UTF_8); // logging must not fail its caller
+    }
+  }
+
+  private synchronized void add(byte[] text) {
+    if (closed) {
+      return;
+    }
+    if (failing && (dropped > 0 || waitingBytes + text.length > WAITING_BYTES)) {
+      dropped++;
+      return;
+    }
+    hold(text);
+    if (!failing) {
+      writeOrWait();
+    }
+  }
+
+  private void hold(byte[] text) {
+    waiting.addLast(text);
+    waitingBytes += text.length;
+  }
+
+  private void writeOrWait() {
+    try {
+      writeWaiting();
+    } catch (IOException e) {
+      failing = true;
+      console.accept("cannot write " + named(0) + "; will retry: " + e.getMessage());
+      Thread retrying = new Thread(this::retry, "log-retry");
+      retrying.setDaemon(true);
+      retrying.setContextClassLoader(LogFile.class.getClassLoader());
+      retrying.start();
+    }
+  }
+
+  private void retry() {
+    try {
+      do {
+        TimeUnit.NANOSECONDS.sleep(RETRY.toNanos());
+      } while (!catchUp());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns whether nothing is left to retry. */
+  private synchronized boolean catchUp() {
+    if (closed || !failing) {
+      return true;
+    }
+    try {
+      writeWaiting();
+      if (dropped > 0) {
+        String gap = dropped + " records are missing here: the log could not be written";
+        hold(formatted(new LogRecord(Level.WARNING, gap)));
+        dropped = 0;
+        writeWaiting();
+      }
+    } catch (IOException e) {
+      return false;
+    }
+    failing = false;
+    console.accept("writing " + named(0) + " again");
+    return true;
+  }
+
+  private void writeWaiting() throws IOException {
+    while (!waiting.isEmpty()) {
+      append(waiting.getFirst());
+      waitingBytes -= waiting.removeFirst().length;
+    }
+  }
+
+  /** All of it or nothing. Its end is looked up each time: an operator may truncate the file. */
+  private void append(byte[] text) throws IOException {
+    RandomAccessFile out = open();
+    long end = out.length();
+    if (end >= fileBytes) {
+      rotate();
+      out = open();
+      end = out.length();
+    }
+    try {
+      out.seek(end);
+      out.write(text);
+    } catch (IOException e) {
+      try {
+        out.setLength(end);
+      } finally {
+        release(); // the operator may delete it to make room
+      }
+      throw e;
+    }
+  }
+
+  private RandomAccessFile open() throws IOException {
+    if (file == null) {
+      file = new RandomAccessFile(named(0).toFile(), "rw");
+    }
+    return file;
+  }
+
+  private void rotate() throws IOException {
+    release();
+    for (int age = FILES - 1; age > 0; age--) {
+      if (Files.exists(named(age - 1))) {
+        Files.move(named(age - 1), named(age), StandardCopyOption.ATOMIC_MOVE);
+      }
+    }
+  }
+
+  private void release() throws IOException {
+    RandomAccessFile open = file;
+    file = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+
+  private Path named(int age) {
+    return directory.resolve("server." + age + ".log");
+  }
+
+  @Override
+  public void flush() {
+    catchUp();
+  }
+
+  @Override
+  public synchronized void close() {
+    catchUp();
+    closed = true;
+    try {
+      release();
+    } catch (IOException e) {
+      console.accept("cannot close " + named(0) + ": " + e.getMessage());
+    }
+  }
+}
