@@ -1,13 +1,12 @@
 package dev.waggle.node.dns;
 
+import dev.waggle.node.WholeFile;
 import dev.waggle.node.dns.ContainerDns.Overlay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +68,7 @@ public final class StandaloneDns {
   }
 
   /** Named by its text and shared: the node does not hear when the last container is removed. */
-  private static Path stored(Path data, String text) {
+  private static synchronized Path stored(Path data, String text) {
     Path directory = data.toAbsolutePath().resolve("resolv");
     Path file =
         directory.resolve(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)) + ".conf");
@@ -79,14 +78,12 @@ public final class StandaloneDns {
         Files.deleteIfExists(file);
       }
       if (!ResolvConf.read(file).equals(text)) {
-        Path fresh = Files.createTempFile(Files.createDirectories(directory), ".", null);
-        Files.writeString(fresh, text);
-        Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        Files.createDirectories(directory);
+        WholeFile.replace(file, text.getBytes(StandardCharsets.UTF_8), WholeFile.PUBLIC);
       }
       return file;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
+      throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
     }
   }
 

@@ -2,15 +2,14 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.node.WholeFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * Small texts in {@code /proc}, {@code /etc} and {@code /run}. Changes throw {@link
@@ -42,11 +41,8 @@ final class HostFiles {
     if (Files.exists(file) && read(file).equals(text)) {
       return false;
     }
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
     try {
-      Files.writeString(fresh, text);
-      Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      WholeFile.replace(file, text.getBytes(StandardCharsets.UTF_8), WholeFile.PUBLIC);
       return true;
     } catch (IOException e) {
       throw new NetworkFailure("cannot write " + file + ": " + e, e);

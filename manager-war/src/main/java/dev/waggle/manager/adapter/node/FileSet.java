@@ -11,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,7 @@ final class FileSet {
       Optional<MembershipFile> kept = MembershipFile.read(directory);
       if (kept.isPresent()) {
         all = kept.get();
-        follow();
+        follow(Set.of());
         return;
       }
     } catch (IOException e) {
@@ -164,18 +165,47 @@ final class FileSet {
 
   private void replace(MembershipFile next) throws IOException {
     Path fresh = next(MembershipFile.NAME);
-    disk.create(fresh, next.toBytes());
-    disk.rename(fresh, directory.resolve(MembershipFile.NAME));
+    Set<String> staged;
+    try {
+      disk.create(fresh, next.toBytes());
+      staged = stageSingleFiles(next);
+      disk.rename(fresh, directory.resolve(MembershipFile.NAME));
+    } catch (IOException e) {
+      discardStaged();
+      throw e;
+    }
     disk.sync(directory);
     all = next;
-    follow();
+    follow(staged);
+  }
+
+  /** Before the commit: a disk with room for only some files must not mix two memberships. */
+  private Set<String> stageSingleFiles(MembershipFile next) throws IOException {
+    Set<String> staged = new HashSet<>();
+    for (String name : next.files().keySet()) {
+      byte[] bytes = next.file(name).orElseThrow();
+      if (!holds(directory.resolve(name), bytes)) {
+        disk.create(next(name), bytes);
+        staged.add(name);
+      }
+    }
+    return staged;
+  }
+
+  private void discardStaged() {
+    try {
+      deleteLeftovers();
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "the next start deletes the staged files", e);
+    }
   }
 
   /** Makes the single files say the same; where that fails, the next start does. */
-  private void follow() {
+  private void follow(Set<String> staged) {
     try {
-      mendSingleFiles();
+      mendSingleFiles(staged);
     } catch (IOException e) {
+      discardStaged();
       LOG.log(
           Level.WARNING,
           "cannot update the files that mirror "
@@ -185,7 +215,7 @@ final class FileSet {
     }
   }
 
-  private void mendSingleFiles() throws IOException {
+  private void mendSingleFiles(Set<String> staged) throws IOException {
     boolean changed = false;
     for (Path file : singleFiles()) {
       if (all.file(nameOf(file)).isEmpty()) {
@@ -196,7 +226,9 @@ final class FileSet {
     for (String name : all.files().keySet()) {
       byte[] bytes = all.file(name).orElseThrow();
       if (!holds(directory.resolve(name), bytes)) {
-        disk.create(next(name), bytes);
+        if (!staged.contains(name)) {
+          disk.create(next(name), bytes);
+        }
         disk.rename(next(name), directory.resolve(name));
         changed = true;
       }

@@ -340,7 +340,8 @@ public final class NodeHome implements AutoCloseable {
       disk.sync(directory);
       finishWipe();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete the swarm state in " + directory, e);
+      throw new UncheckedIOException(
+          "cannot delete the swarm state in " + directory + ": " + HomeCheck.reason(e), e);
     }
   }
 
@@ -453,7 +454,8 @@ public final class NodeHome implements AutoCloseable {
     try {
       change.make();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + names + " in " + node(), e);
+      throw new UncheckedIOException(
+          "cannot write " + names + " in " + node() + ": " + HomeCheck.reason(e), e);
     } finally {
       changes.incrementAndGet();
     }

@@ -18,7 +18,7 @@ public final class ConsoleCertificate {
   static final String FILE = "console.crt";
 
   private final ConsoleOptions options;
-  private final Path kept;
+  private final KeptFile kept;
   private final Function<List<String>, Optional<DoorTls>> ofSwarm;
   private Optional<Object> source = Optional.empty();
   private Optional<ConsoleTls> current = Optional.empty();
@@ -32,7 +32,7 @@ public final class ConsoleCertificate {
   public ConsoleCertificate(
       ConsoleOptions options, Path directory, Function<List<String>, Optional<DoorTls>> ofSwarm) {
     this.options = options;
-    this.kept = directory.resolve(FILE);
+    this.kept = new KeptFile(directory.resolve(FILE));
     this.ofSwarm = ofSwarm;
     if (options.own().isPresent()) {
       refresh();
@@ -83,12 +83,13 @@ public final class ConsoleCertificate {
 
   private void fromSwarm(DoorTls named) {
     if (source.equals(Optional.of(named))) {
+      kept.retry();
       return;
     }
-    Optional<String> before = KeptFile.read(kept);
+    Optional<String> before = kept.read();
     try {
       ConsoleTls next = ConsoleTls.of(named, before);
-      KeptFile.write(kept, next.certificatePem());
+      kept.write(next.certificatePem());
       current = Optional.of(next);
       source = Optional.of(named);
     } catch (GeneralSecurityException e) {

@@ -51,7 +51,7 @@ public final class ConsolePort implements AutoCloseable {
   record Listening(InetSocketAddress address, Optional<String> fingerprint) {}
 
   private final ConsoleOptions options;
-  private final Path kept;
+  private final KeptFile kept;
   private final Supplier<Gate> gate;
   private final KnownSessions sessions;
   private final ConsoleCertificate certificate;
@@ -71,7 +71,7 @@ public final class ConsolePort implements AutoCloseable {
       KnownSessions sessions,
       ConsoleCertificate certificate) {
     this.options = options;
-    this.kept = directory.resolve(FILE);
+    this.kept = new KeptFile(directory.resolve(FILE));
     this.gate = gate;
     this.sessions = sessions;
     this.certificate = certificate;
@@ -85,6 +85,7 @@ public final class ConsolePort implements AutoCloseable {
   }
 
   synchronized void poll() {
+    kept.retry();
     try {
       if (sessions.all().findAny().isPresent()) {
         open();
@@ -142,7 +143,7 @@ public final class ConsolePort implements AutoCloseable {
     sessions.pageKeys().portWasFree();
     int cluster = gate.get().clusterAddress().orElseThrow(ConsolePort::notReady).getPort();
     int first = Math.min(cluster + ABOVE_CLUSTER_PORT, HIGHEST_PORT - PORTS_TRIED + 1);
-    List<String> words = List.of(KeptFile.read(kept).orElse("").strip().split(" "));
+    List<String> words = List.of(kept.read().orElse("").strip().split(" "));
     String before =
         words.size() >= 2 && words.get(0).equals(Integer.toString(cluster)) ? words.get(1) : "";
     Set<String> exposed = new TreeSet<>(words.stream().skip(2).toList());
@@ -157,8 +158,7 @@ public final class ConsolePort implements AutoCloseable {
     for (int port : ports) {
       Optional<InetSocketAddress> free = tryPort(port);
       if (free.isPresent()) {
-        KeptFile.write(
-            kept, (cluster + " " + port + " " + String.join(" ", exposed)).strip() + "\n");
+        kept.write((cluster + " " + port + " " + String.join(" ", exposed)).strip() + "\n");
         return free.get();
       }
       if (before.equals(Integer.toString(port))) {

@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,19 @@ class LoopbackPortTest {
       assertThat(URI.create(manager.link(VIEWER).link())).hasPort(taken.getLocalPort() + 1);
     }
     new ServerSocket(cluster + 5, 1, addresses.get(0)).close();
+  }
+
+  @Test
+  void the_port_is_saved_as_soon_as_its_file_can_be_written() throws IOException {
+    Path file = dir.resolve(ConsolePort.FILE);
+    Path obstacle = Files.createDirectories(file.resolve("obstacle"));
+    manager.link(VIEWER);
+    Files.delete(obstacle);
+    Files.delete(file);
+
+    manager.port.poll();
+
+    assertThat(file).hasContent(cluster + " " + (cluster + 5));
   }
 
   @Test

@@ -19,11 +19,11 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.EngineDescription;
 import dev.waggle.node.Hosting;
+import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -188,8 +188,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
           ContainerView.running(id, directory.process().map(ProcStat::pid).orElse(0L))
               .withPorts(directory.ports()));
     }
-    String why =
-        directory.isOfBoot(bootId) ? "its supervisor was killed" : "the machine was restarted";
+    String why = directory.isOfBoot(bootId) ? directory.whyLost() : "the machine was restarted";
     return Optional.of(ContainerView.exited(id, LOST).withError(Optional.of(why)));
   }
 
@@ -289,10 +288,9 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       if (Files.exists(script) && Arrays.equals(Files.readAllBytes(script), text)) {
         return script; // nothing is written: the disk may be full
       }
-      Path fresh = tasks.resolveSibling(name + ".new");
-      Files.write(fresh, text);
       // A shell reads its script as it goes: the one that runs keeps the old file.
-      return Files.move(fresh, script, StandardCopyOption.ATOMIC_MOVE);
+      WholeFile.replace(script, text, WholeFile.PUBLIC);
+      return script;
     }
   }
 

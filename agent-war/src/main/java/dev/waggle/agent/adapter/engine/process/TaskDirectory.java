@@ -169,6 +169,13 @@ final class TaskDirectory {
     return read(path.resolve("started").resolve("supervisor")).flatMap(ProcStat::parse);
   }
 
+  /** For a task without exit code whose supervisor has gone. */
+  String whyLost() {
+    return Files.exists(path.resolve("started").resolve("supervisor"))
+        ? "its supervisor was killed"
+        : "its supervisor could not start: check the free space of " + path.getParent();
+  }
+
   /** The process of the task itself, once it has begun. */
   Optional<ProcStat> process() {
     return read(path.resolve("started").resolve("task")).flatMap(ProcStat::parse);

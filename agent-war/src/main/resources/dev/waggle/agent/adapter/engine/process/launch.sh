@@ -5,7 +5,8 @@
 dir=$1 where=$2
 shift 2
 read -r stat <"/proc/$$/stat"
-printf '%s\n' "$stat" >"$dir/started/task.new"
+# Without this file the task would get no stop signal.
+printf '%s\n' "$stat" >"$dir/started/task.new" || exit 126
 mv "$dir/started/task.new" "$dir/started/task"
 # The node's protection from the OOM killer is not for its tasks.
 echo 0 2>/dev/null >"/proc/$$/oom_score_adj"

@@ -16,8 +16,11 @@ mkdir "$dir/started" 2>/dev/null || exit 0
 # What ends the task must not end the one who writes down how it ended.
 trap '' HUP INT QUIT TERM USR1 USR2
 
+# The room for the exit code is taken now: when the task ends, the disk may be full.
+echo '   ' >"$dir/exit.new" || exit 1
+
 read -r stat <"/proc/$$/stat"
-printf '%s\n' "$stat" >"$dir/started/supervisor.new"
+printf '%s\n' "$stat" >"$dir/started/supervisor.new" || exit 1
 mv "$dir/started/supervisor.new" "$dir/started/supervisor"
 
 size() {
@@ -25,15 +28,24 @@ size() {
   echo "$1"
 }
 
-# dd passes each piece on as it comes; a call that adds nothing has met the end of the input. What a
-# full disk does not take is lost, and is read all the same: a task whose output nobody reads would end.
+# What a full disk does not take is lost, and is read all the same: a task whose output nobody reads
+# would end. Returns when the file takes output again, and fails at the end of the input.
+skip() {
+  while byte=$(dd bs=1 count=1 | od -An -to1) && [ -n "$byte" ]; do
+    (printf "\nwaggle: output is missing here: the node could not write it\n\\${byte# }" >>"$1") && return
+    dd bs=65536 count=1 >/dev/null
+  done
+  return 1
+}
+
+# dd passes each piece on as it comes; a call that adds nothing has met the end of the input.
 # (true, not the colon: a shell ends where that one cannot open its file.)
 pump() {
-  have=0
-  while true >>"$1"; do
-    have=$(size "$1")
-    if dd bs=65536 count=$(((limit - have) / 65536 + 1)) >>"$1"; then
+  while :; do
+    if true >>"$1" && have=$(size "$1") && dd bs=65536 count=$(((limit - have) / 65536 + 1)) >>"$1"; then
       [ "$(size "$1")" -gt "$have" ] || return 0
+    else
+      skip "$1" || break
     fi
     [ "$(size "$1")" -lt "$limit" ] || mv "$1" "$1.1"
   done 2>/dev/null
@@ -42,8 +54,6 @@ pump() {
 
 # Open to the task's user, who may write to /dev/stdout by its name; nobody else comes into this directory.
 mkfifo -m 622 "$dir/started/out" "$dir/started/err" || exit 1
-# The room for the exit code is taken now: when the task ends, the disk may be full.
-echo '   ' >"$dir/exit.new" || exit 1
 pump "$dir/stdout.log" <"$dir/started/out" &
 out=$!
 pump "$dir/stderr.log" <"$dir/started/err" &

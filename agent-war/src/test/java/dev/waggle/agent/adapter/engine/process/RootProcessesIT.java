@@ -16,11 +16,15 @@ import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only root can show of the process runtime. {@link ProcessEngineTest} has the rest. */
 class RootProcessesIT {
@@ -73,6 +77,48 @@ class RootProcessesIT {
       engine.start(task);
       await().until(() -> engine.inspect(ref).orElseThrow().phase() == Phase.EXITED);
       assertThat(engine.inspect(ref).orElseThrow().exitCode()).isEqualTo(7);
+    }
+  }
+
+  /** Without an inode the file that follows a rotation cannot be created. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void output_is_kept_again_when_the_disk_has_room_and_the_gap_is_marked(boolean noInodes)
+      throws IOException {
+    Path steps = Files.createDirectory(data.resolve("steps"));
+    String script =
+        """
+        cd %s; step() { touch $1.reached; until [ -e $1 ]; do sleep 0.05; done; }
+        echo before; step fill; head -c 1000000 /dev/zero; step free
+        until [ -e end ]; do echo after; sleep 0.05; done"""
+            .formatted(steps);
+    try (SmallDisk disk = SmallDisk.mount(data.resolve("small"), 256)) {
+      Engine engine = new ProcessEngine(disk.path().resolve("tasks"), "boot");
+      AssignedTask task = task(shell(script).withUser(Optional.of("root")));
+      Path log = disk.path().resolve("tasks/" + task.task().id() + "/stdout.log");
+      engine.create(task);
+      engine.start(task);
+      await().until(() -> log.toFile().length() > 0);
+      disk.fill();
+      if (noInodes) {
+        Files.move(log, log.resolveSibling("stdout.log.1"));
+        disk.useUpInodes();
+      }
+      Files.createFile(steps.resolve("fill"));
+      await().until(() -> Files.exists(steps.resolve("free.reached")));
+      disk.free();
+      Files.createFile(steps.resolve("free"));
+
+      try {
+        await()
+            .ignoreException(NoSuchFileException.class)
+            .until(() -> Files.readString(log).contains("after\nafter\n"));
+      } finally {
+        Files.createFile(steps.resolve("end"));
+      }
+      await().until(() -> engine.inspect(TaskRef.of(task)).orElseThrow().phase() == Phase.EXITED);
+      assertThat(Files.readString(log))
+          .containsOnlyOnce("\nwaggle: output is missing here: the node could not write it\n");
     }
   }
 }

@@ -1,0 +1,63 @@
+package dev.waggle.manager.adapter.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.waggle.testing.SmallDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Certificate and key on a disk with room for some of their files. */
+class FullHomeIT {
+  private static final int PAGE = 4096;
+
+  @TempDir private Path temp;
+
+  @Test
+  void a_renewal_changes_all_files_or_none_and_says_why() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(temp, 256);
+        NodeHome home = NodeHome.open(disk.path().resolve("data"), false)) {
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      Map<String, String> before = files(home);
+      int refusals = 0;
+      while (isRefused(home, disk, refusals)) {
+        assertThat(files(home)).isEqualTo(before);
+        assertThat(home.credentials()).contains(Homes.CREDENTIALS);
+        refusals++;
+      }
+
+      assertThat(refusals).isPositive();
+      assertThat(files(home)).containsOnlyKeys(before.keySet());
+      assertThat(files(home).values()).contains("cert 2 longer", "key 2", "root 2");
+    }
+  }
+
+  private static boolean isRefused(NodeHome home, SmallDisk disk, int pagesLeft)
+      throws IOException {
+    Path left = Files.write(disk.path().resolve("left"), new byte[pagesLeft * PAGE]);
+    disk.fill();
+    Files.delete(left);
+    Throwable refusal = catchThrowable(() -> home.replace(Homes.RENEWED, Homes.NEXT));
+    disk.free();
+    if (refusal != null) {
+      assertThat(refusal).hasMessageContaining("No space left on device");
+    }
+    return refusal != null;
+  }
+
+  private static Map<String, String> files(NodeHome home) throws IOException {
+    Map<String, String> all = new TreeMap<>();
+    try (Stream<Path> files = Files.list(home.directory().resolve("node"))) {
+      for (Path file : files.toList()) {
+        all.put(file.getFileName().toString(), Files.readString(file));
+      }
+    }
+    return all;
+  }
+}
