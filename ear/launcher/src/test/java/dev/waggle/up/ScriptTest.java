@@ -95,6 +95,21 @@ class ScriptTest {
 
   @ParameterizedTest
   @CsvSource({
+    "end, needs an ID",
+    "end anna, needs an ID",
+    "end all --keep-made, all keeps nothing",
+    "ls --keep-made, unknown option",
+  })
+  void a_bad_request_to_end_sessions_is_one_line_and_status_2(String words, String line)
+      throws Exception {
+    Ended ended = waggle(List.of(("console " + words + " --data-dir " + directory).split(" ")));
+
+    assertThat(ended.lines()).singleElement().asString().contains(line);
+    assertThat(ended.status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "--role root, is neither viewer nor operator nor administrator",
     "--for 1y, is not a duration",
     "--as a/b, is not a valid name",

@@ -3,14 +3,21 @@ package dev.waggle.manager.adapter.rest.console;
 import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.history.EntryLog;
+import dev.waggle.manager.core.history.HistoryReader;
 import dev.waggle.manager.core.history.Recording;
+import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +51,38 @@ class PastViewsTest {
     assertThat(answer("services", "2026-11-24T07:01:00Z")).contains("\"Replicas\":4");
     log.put(service("web").replicas(5));
     assertThat(answer("services", "2026-11-24T07:01:00Z")).contains("\"Replicas\":5");
+  }
+
+  @Test
+  void beyond_a_few_waiters_a_request_is_refused_and_holds_no_thread() {
+    CompletableFuture<Boolean> release = new CompletableFuture<>();
+    HistoryReader slow =
+        (HistoryReader)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {HistoryReader.class},
+                (proxy, method, arguments) ->
+                    release.join() ? method.invoke(log, arguments) : null);
+    PastViews busy = new PastViews(slow, InstantSource.fixed(EntryLog.START));
+    Map<String, List<String>> at = Map.of("at", List.of("2026-11-24T07:00:01Z"));
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      List<CompletableFuture<Map<String, Object>>> requests =
+          Stream.generate(
+                  () ->
+                      CompletableFuture.supplyAsync(
+                          () -> busy.answer(log.state(), "nodes", at), threads))
+              .limit(20)
+              .toList();
+      await().until(() -> requests.stream().filter(CompletableFuture::isDone).count() >= 12);
+      release.complete(true);
+
+      await().until(() -> requests.stream().allMatch(CompletableFuture::isDone));
+      assertThat(requests).filteredOn(CompletableFuture::isCompletedExceptionally).hasSize(12);
+    } finally {
+      release.complete(true);
+      threads.shutdown();
+    }
   }
 
   @ParameterizedTest
