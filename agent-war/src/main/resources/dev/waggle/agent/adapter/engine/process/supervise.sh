@@ -32,7 +32,7 @@ size() {
 # would end. Returns when the file takes output again, and fails at the end of the input.
 skip() {
   while byte=$(dd bs=1 count=1 | od -An -to1) && [ -n "$byte" ]; do
-    (printf "\nwaggle: output is missing here: the node could not write it\n\\${byte# }" >>"$1") && return
+    (printf '\n%s\n%b' 'waggle: output is missing here: the node could not write it' "\\0${byte# }" >>"$1") && return
     dd bs=65536 count=1 >/dev/null
   done
   return 1

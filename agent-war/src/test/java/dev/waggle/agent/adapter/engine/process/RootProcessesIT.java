@@ -118,7 +118,8 @@ class RootProcessesIT {
       }
       await().until(() -> engine.inspect(TaskRef.of(task)).orElseThrow().phase() == Phase.EXITED);
       assertThat(Files.readString(log))
-          .containsOnlyOnce("\nwaggle: output is missing here: the node could not write it\n");
+          .containsOnlyOnce("\nwaggle: output is missing here: the node could not write it\n")
+          .doesNotContain("\nfter");
     }
   }
 }
