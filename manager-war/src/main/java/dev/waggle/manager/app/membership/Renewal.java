@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
@@ -346,13 +345,9 @@ final class Renewal implements AutoCloseable {
     Optional<ManagerAddress> restored =
         RestoredManager.read(runtime.home().directory(), self.nodeId(), agent.fence())
             .map(RestoredManager::manager);
-    boolean byAgent =
-        self.seat().isEmpty()
-            || runtime.current().group().isEmpty()
-                && agent.fence().map(Fence::epoch).orElse(0L) > self.epoch().count();
     Stream<ManagerAddress> today =
         Stream.concat(restored.stream(), agent.managers().stream())
-            .filter(manager -> byAgent && !manager.nodeId().equals(self.nodeId()));
+            .filter(manager -> self.seat().isEmpty() && !manager.nodeId().equals(self.nodeId()));
     Stream<ManagerAddress> others = Stream.concat(today, self.otherManagers().stream()).distinct();
     Stream<ManagerAddress> own =
         self.seat().stream()

@@ -175,42 +175,15 @@ class RenewalTest {
     assertThat(tried).containsExactly(today.nodeId(), OTHER);
   }
 
-  /** Its agent follows that epoch, whose manager is not among those of the node's identity. */
-  private ManagerAddress follows(long epoch) throws IOException {
-    Path agent = self.home().directory().resolve(AgentDirectory.NAME);
-    ManagerAddress restored = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
-    Files.write(
-        agent.resolve(AgentDirectory.MANAGERS),
-        SummedJson.toBytes(new AgentDirectory.KeptManagers(2, List.of(restored))));
-    Files.write(
-        agent.resolve(AgentDirectory.FENCE),
-        SummedJson.toBytes(new AgentDirectory.KeptFence(2, new Fence(CLUSTER, epoch, 1, 1))));
-    return restored;
-  }
-
-  @Test
-  void a_manager_of_an_earlier_epoch_asks_the_manager_that_its_agent_follows() throws Exception {
-    self.home().save(identity().withSeat(new RaftSeat(SELF + ".1", List.of())));
-    ManagerAddress restored = follows(identity().epoch().count() + 1);
-    List<ManagerAddress> tried = new ArrayList<>();
-    Renewal.Issuer nobody =
-        (manager, identity, key) -> {
-          tried.add(manager);
-          return new JoinOutcome.Unanswered<>("not now");
-        };
-    renewal = new Renewal(self.runtime(), nobody, (grant, held) -> {}, new Random(1));
-
-    renewal.look();
-
-    assertThat(tried).startsWith(restored);
-  }
-
   @Test
   void a_worker_that_goes_back_to_an_earlier_epoch_does_not_renew_in_the_later_one()
       throws Exception {
     NodeIdentity worker = identity().withRole(Role.WORKER, Optional.empty());
     Epoch later = new Epoch(worker.epoch().count() + 1, "later");
-    follows(later.count());
+    Files.write(
+        ToldRole.file(self.home().directory()).resolveSibling(AgentDirectory.FENCE),
+        SummedJson.toBytes(
+            new AgentDirectory.KeptFence(2, new Fence(CLUSTER, later.count(), 1, 1))));
     self.home().save(worker.withEpoch(later));
     renewal.look();
 
