@@ -5,7 +5,8 @@
 /** @typedef {{Reserved: number, Total: number, Text: string}} Amount */
 /**
  * @typedef {{Swarm: string, Manager: string, Health: Health, Headline: string,
- *   Counts: Record<string, number>, Leaderless?: {Since: string, Text: string}}} Frame
+ *   Counts: Record<string, number>, Leaderless?: {Since: string, Text: string},
+ *   Rehearsal?: string}} Frame
  * @typedef {Ref & {Stack?: string, Mode: string, Health: Health, Running: number, Wanted: number,
  *   Replicas?: number, Count: string, Image: string, Why?: string, RollBackTo?: string,
  *   Update?: {State: string, Done: number, Total: number, Text: string}, Ports: string[],

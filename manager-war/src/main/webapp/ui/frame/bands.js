@@ -37,6 +37,11 @@ function trouble() {
   return band("leader", "bad", "circle-x", `No leader since ${clockTime(Since)}.`, text(Text));
 }
 
+function rehearsal() {
+  const notice = connection.frame?.Rehearsal;
+  return notice ? band("rehearsal", "warn", "history", "Rehearsal.", text(notice)) : nothing;
+}
+
 function past() {
   const { at } = route().query;
   if (!at) return nothing;
@@ -80,4 +85,4 @@ function viewOnly({ lowered }) {
 
 /** @param {import("../session.js").Session} who */
 export const bands = (who) =>
-  html`${trouble()}${past()}${route().query.at ? notKnown() : nothing}${viewOnly(who)}${expiry(who)}`;
+  html`${rehearsal()}${trouble()}${past()}${route().query.at ? notKnown() : nothing}${viewOnly(who)}${expiry(who)}`;

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param seat of a manager; empty for a worker
  * @param notOurs lives of the swarm that were begun apart from this one, while it had a leader: it
  *     never gives way to them. Absent in directories of older versions
+ * @param rehearsal whether its swarm is a rehearsal of a restore, in which the agent takes no part
  */
 @RecordBuilder
 public record NodeIdentity(
@@ -31,7 +32,8 @@ public record NodeIdentity(
     Optional<RaftSeat> seat,
     Doors doors,
     Place place,
-    List<Epoch> notOurs)
+    List<Epoch> notOurs,
+    boolean rehearsal)
     implements NodeIdentityBuilder.With {
   /** The highest form that is understood. */
   public static final int FORMAT = 1;
@@ -124,7 +126,9 @@ public record NodeIdentity(
       Optional<RaftSeat> seat,
       Doors doors,
       Place place) {
-    this(format, nodeId, clusterId, role, stage, epoch, managers, seat, doors, place, List.of());
+    this(
+        format, nodeId, clusterId, role, stage, epoch, managers, seat, doors, place, List.of(),
+        false);
   }
 
   /** The managers known to this node, without itself. */

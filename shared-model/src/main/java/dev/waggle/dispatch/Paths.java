@@ -51,6 +51,11 @@ public final class Paths {
   public static final String BACKUP = V1 + "/backup";
   public static final String RESTORE = V1 + "/local/restore";
   public static final String RESTORE_PARTS = RESTORE + "/parts";
+
+  /** A path, not a field: an older node would ignore a field, and restore in earnest. */
+  public static final String REHEARSE = RESTORE + "/rehearsal";
+
+  public static final String REJOIN = V1 + "/local/rejoin";
   public static final String OPENAPI = V1 + "/openapi";
   public static final String EXPLAIN = V1 + "/tasks/{id}/explain";
   public static final String EXPLAIN_SERVICE = V1 + "/services/{id}/explain";

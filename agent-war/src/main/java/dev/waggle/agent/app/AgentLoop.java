@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -74,6 +73,7 @@ final class AgentLoop
   private final Membership membership;
   private final NodeTasks tasks;
   private final DiskWatch disks;
+  private final EpochChoice epochs;
   private final Thread thread = Threads.daemon("waggle-agent", this::run);
   private Optional<Member> member = Optional.empty();
   private Optional<Link> link = Optional.empty();
@@ -110,6 +110,7 @@ final class AgentLoop
     this.membership = new Membership(ports.directory());
     this.tasks = new NodeTasks(ports.store().fence(), kept);
     this.disks = new DiskWatch(config.dataDir(), DiskWatch::measure);
+    this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
     engine.recall(kept);
     ports.networks().onReport(() -> inbox.add(() -> {})); // each turn ends by showing it
   }
@@ -182,6 +183,7 @@ final class AgentLoop
 
   private void step() {
     perform(tasks.tick(now()));
+    perform(epochs.steer(member.map(Member::identity), now()));
     flush();
     engine.tick(nowMillis(), tasks);
     swarm.report(tasks);
@@ -284,7 +286,6 @@ final class AgentLoop
         effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadPart);
     NodeFaults faults = engine.absence().faults(ports.networks().broken(), nowMillis());
     ports.networks().blind(faults.engineAway());
-    swarm.follows(followed());
     if (knowsMembership) {
       ports
           .networks()
@@ -316,18 +317,12 @@ final class AgentLoop
   }
 
   private Optional<String> remarks() {
-    return Stream.concat(
+    return Stream.of(
+            epochs.remark().stream(), // first: the leader reads it, and cuts a long text
             disks.warnings(engine.facts().flatMap(EngineFacts::dataRoot), nowMillis()).stream(),
             remark.filter(said -> nowMillis() < remarkUntilMillis).stream())
+        .flatMap(some -> some)
         .reduce((one, another) -> one + "; " + another);
-  }
-
-  /** A swarm that was made anew on this node is followed at once. */
-  private OptionalLong followed() {
-    OptionalLong only = tasks.follows(now());
-    boolean madeHere =
-        member.filter(m -> m.identity().epoch().count() > only.orElse(Long.MAX_VALUE)).isPresent();
-    return madeHere ? OptionalLong.empty() : only;
   }
 
   /** A member waits for its engine; a node in no swarm that has none is a mistake. */
@@ -375,6 +370,7 @@ final class AgentLoop
   public void told(ManagerMessage message) {
     if (!(message instanceof ManagerMessage.Networks table)) {
       perform(tasks.told(message, now()));
+      member.ifPresent(m -> epochs.heard(m.identity().nodeId(), now()));
     } else if (!AssignmentReducer.isAdmitted(tasks.work(), table.fence())) {
       ports.networks().expectWhole();
     } else if (member.isPresent()
@@ -389,8 +385,8 @@ final class AgentLoop
   }
 
   @Override
-  public void refusedByLaterEpoch() {
-    tasks.refusedByLaterEpoch(now());
+  public void refusedByLaterEpoch(long epoch) {
+    epochs.offered(epoch, now());
   }
 
   @Override

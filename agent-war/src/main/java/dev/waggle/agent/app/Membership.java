@@ -78,11 +78,14 @@ final class Membership {
     complaint = what;
   }
 
-  /** A node is a member from when its join is done until it begins to leave. */
+  /**
+   * A node is a member from when its join is done until it begins to leave. In a rehearsal of a
+   * restore it is none, so that its containers, ports and network rules stay as they are.
+   */
   private Optional<Member> member() {
     return directory
         .identity()
-        .filter(identity -> identity.stage().isMember())
+        .filter(identity -> identity.stage().isMember() && !identity.rehearsal())
         .map(identity -> new Member(identity, directory.credentials()))
         .filter(member -> member.credentials().isPresent() || directory.isSealed());
   }

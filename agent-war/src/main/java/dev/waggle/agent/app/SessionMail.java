@@ -89,8 +89,8 @@ final class SessionMail implements SessionEvents, AutoCloseable {
   }
 
   @Override
-  public void refusedByLaterEpoch() {
-    post(link::refusedByLaterEpoch);
+  public void refusedByLaterEpoch(long epoch) {
+    post(() -> link.refusedByLaterEpoch(epoch));
   }
 
   @Override

@@ -74,6 +74,7 @@ final class SwarmLink implements AutoCloseable {
   private volatile Heartbeat heartbeat =
       new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
   private volatile List<ManagerAddress> known = List.of();
+  private volatile Set<String> shunned = Set.of();
   private volatile Optional<Fence> highest = Optional.empty();
   private volatile Optional<ManagerAddress> own = Optional.empty();
 
@@ -84,7 +85,7 @@ final class SwarmLink implements AutoCloseable {
     void told(ManagerMessage message);
 
     /** A manager of a later epoch of the swarm answers. */
-    void refusedByLaterEpoch();
+    void refusedByLaterEpoch(long epoch);
 
     /** The managers say that this node is no longer part of the swarm. */
     void removed();
@@ -274,6 +275,18 @@ final class SwarmLink implements AutoCloseable {
     follows = only;
   }
 
+  /** No manager is asked at these addresses, but for a restored one that has called. */
+  void shun(Set<String> addresses) {
+    shunned = addresses;
+  }
+
+  /** Ends the session, and knows only this manager from now on. */
+  void turnTo(ManagerAddress manager) {
+    remember(List.of(manager));
+    standBy();
+    resync();
+  }
+
   /** Opens a new session: a message is missing, or something new is to be told. */
   void resync() {
     current.ifPresent(open -> session.ifPresent(s -> s.end(open)));
@@ -325,7 +338,9 @@ final class SwarmLink implements AutoCloseable {
   List<ManagerAddress> knownManagers() {
     Optional<ManagerAddress> restored =
         hello.flatMap(self -> store.restoredManager(self.nodeId(), highest));
-    return Stream.concat(followedManagers().stream(), restored.stream()).distinct().toList();
+    Stream<ManagerAddress> followed =
+        followedManagers().stream().filter(manager -> !shunned.contains(manager.addr()));
+    return Stream.concat(followed, restored.stream()).distinct().toList();
   }
 
   /** Without a restored manager that has only called: it must not reach this node's containers. */
@@ -392,8 +407,8 @@ final class SwarmLink implements AutoCloseable {
     reporter.ended();
   }
 
-  void refusedByLaterEpoch() {
-    listener.refusedByLaterEpoch();
+  void refusedByLaterEpoch(long epoch) {
+    listener.refusedByLaterEpoch(epoch);
   }
 
   void removed() {

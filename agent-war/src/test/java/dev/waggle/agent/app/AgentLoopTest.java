@@ -19,6 +19,7 @@ import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.AssignmentChange;
 import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Farewell;
+import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkTable;
@@ -38,8 +39,12 @@ import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.LastLeader;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.node.RefusedRestores;
+import dev.waggle.node.RefusedRestores.Refusal;
+import dev.waggle.node.RefusedRestores.WayBack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -49,6 +54,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -167,9 +173,7 @@ class AgentLoopTest {
   }
 
   private void say(AssignedTask... tasks) {
-    manager.say(
-        new ManagerMessage.Complete(
-            new AssignmentSet(fence(1, 5), 1, List.of(tasks), List.of(), List.of())));
+    manager.say(complete(fence(1, 5), tasks));
   }
 
   private void awaitSession(int number) {
@@ -252,6 +256,43 @@ class AgentLoopTest {
     awaitReport(id(1), TaskState.RUNNING);
     assertThat(reported(id(1)).orElseThrow().containerStatus().orElseThrow().pid()).isEqualTo(pid);
     assertThat(ProcessHandle.of(pid)).isPresent();
+  }
+
+  @Test
+  void a_node_that_goes_back_from_a_restore_keeps_its_tasks_and_reports_a_refused_one()
+      throws IOException {
+    AssignedTask kept = task(1, TaskState.RUNNING, "sleep 100");
+    join();
+    awaitSession(1);
+    manager.say(complete(new Fence(TestTasks.SWARM, 9, 1, 5), kept));
+    awaitReport(id(1), TaskState.RUNNING);
+    long pid = reported(id(1)).orElseThrow().containerStatus().orElseThrow().pid();
+    await().atMost(BUDGET).until(() -> LastLeader.file(data).read().isPresent());
+
+    try (TestManager original = new TestManager('b')) {
+      manager.answerFromLaterLife(9);
+      Optional<WayBack> back = Optional.of(new WayBack(1, original.address()));
+      RefusedRestores.read(data, NODE)
+          .with(new Refusal(9, manager.address().addr(), Instant.now(), back))
+          .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty()))
+          .write(data);
+      await().atMost(BUDGET).until(() -> !original.heartbeats.isEmpty());
+      assertThat(original.hellos.get(0).life()).hasValue(1);
+      original.say(
+          complete(
+              new Fence(TestTasks.SWARM, 1, 3, 2), kept, task(2, TaskState.RUNNING, "sleep 100")));
+      await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).contains(id(2)));
+
+      assertThat(ProcessHandle.of(pid)).isPresent();
+      assertThat(new AgentDirectory(data).fence().orElseThrow().epoch()).isEqualTo(1);
+      assertThat(original.heartbeats)
+          .anyMatch(beat -> beat.remark().orElse("").contains("restore at drill:2377"));
+    }
+  }
+
+  private static ManagerMessage complete(Fence fence, AssignedTask... tasks) {
+    return new ManagerMessage.Complete(
+        new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of()));
   }
 
   /** As when a class is loaded while the server closes the archive that it is in. */

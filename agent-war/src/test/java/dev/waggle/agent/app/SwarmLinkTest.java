@@ -75,7 +75,7 @@ class SwarmLinkTest {
         }
 
         @Override
-        public void refusedByLaterEpoch() {
+        public void refusedByLaterEpoch(long epoch) {
           told.add("later life");
         }
 
@@ -202,7 +202,7 @@ class SwarmLinkTest {
     ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
     SwarmLink following = following(new OneSession());
     following.holds(Optional.of(new Fence(TestTasks.SWARM, 1, 1, 1)));
-    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored).write(data);
+    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false).write(data);
     assertThat(following.knownManagers()).containsExactly(MANAGER, restored);
 
     following.holds(Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1)));
@@ -213,7 +213,7 @@ class SwarmLinkTest {
   void a_restored_manager_cannot_reach_the_containers_of_a_node_that_follows_another()
       throws Exception {
     ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
-    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored).write(data);
+    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false).write(data);
     List<ManagerAddress> callers = new ArrayList<>();
     following(
         new OneSession() {

@@ -149,6 +149,7 @@ class ScriptTest {
   @CsvSource({
     "backup dir --keep 0, --keep needs a number",
     "restore file --keep 2, unknown option",
+    "restore file --check --rehearse, give either",
     "help frobnicate, unknown command"
   })
   void a_bad_count_or_topic_is_one_line_and_status_2(String typed, String line) throws Exception {

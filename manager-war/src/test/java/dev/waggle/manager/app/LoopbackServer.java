@@ -151,7 +151,8 @@ final class LoopbackServer implements AutoCloseable {
         rejection instanceof ByEngine engine && engine.kind() == EngineKind.UNAVAILABLE
             || rejection instanceof Rejection.ByStore store
                 && store.code() == Rejection.StoreCode.UNAVAILABLE;
-    return unavailable ? 503 : 400;
+    boolean conflict = rejection instanceof ByEngine engine && engine.kind() == EngineKind.CONFLICT;
+    return unavailable ? 503 : conflict ? 409 : 400;
   }
 
   private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {

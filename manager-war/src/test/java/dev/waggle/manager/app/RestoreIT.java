@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
@@ -17,21 +19,30 @@ import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
+import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.LastLeader;
+import dev.waggle.node.RefusedRestores;
 import dev.waggle.node.RestoredManager;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -70,14 +81,15 @@ class RestoreIT {
   }
 
   static RestoreReport restore(LoopbackNode node, byte[] file, String secret) {
+    return node.backups().restore(sent(node, file, secret), node.current());
+  }
+
+  private static RestoreRequest sent(LoopbackNode node, byte[] file, String secret) {
     for (int at = 0; at < file.length; at += 1_000) {
       Payload part = Payload.of(Arrays.copyOfRange(file, at, Math.min(file.length, at + 1_000)));
       node.backups().receive(new BackupPart(file.length, at, Optional.of(part)));
     }
-    return node.backups()
-        .restore(
-            new RestoreRequest(secret, Optional.empty(), Optional.empty(), Optional.empty(), false),
-            node.current());
+    return new RestoreRequest(secret, Optional.empty(), Optional.empty(), Optional.empty(), false);
   }
 
   private static void refused(LoopbackNode node, byte[] file, String secret, String why) {
@@ -155,25 +167,189 @@ class RestoreIT {
         .until(() -> calledBy(worker).equals(Optional.of(second.clusterAddress())));
   }
 
+  /** A swarm whose manager is off, and a restore of it that does not know its worker. */
+  private final class Drill {
+    private LoopbackNode real = node("m1");
+    private LoopbackNode worker = node("w1");
+    private final LoopbackNode drill = node("m2");
+    private final byte[] file;
+
+    Drill(boolean autolock) {
+      real.init(false, autolock);
+      file = backup(real, Optional.of(PASSPHRASE));
+      worker.join(real, Role.WORKER);
+      real.close();
+      restore(drill, file, PASSPHRASE);
+    }
+
+    void call() {
+      worker.backups().follow(new Followed.Call(drill.clusterAddress(), OptionalLong.empty()));
+    }
+
+    void realSwarmReturns() {
+      real = tracked(real.restarted());
+      await().atMost(PATIENCE).until(() -> real.current().thisNodeLeads());
+    }
+
+    void workerRestarts() {
+      worker = tracked(worker.restarted());
+      await().atMost(PATIENCE).until(() -> worker.local().state() == LocalSwarm.State.ACTIVE);
+    }
+  }
+
+  private static void agentFollows(LoopbackNode node, long epoch) throws IOException {
+    Fence fence = new Fence(node.identity().orElseThrow().clusterId(), epoch, 1, 1);
+    Path agent = Files.createDirectories(node.directory().resolve(AgentDirectory.NAME));
+    Path next =
+        Files.write(
+            agent.resolve("next"),
+            EngineJson.log().toJsonBytes(new AgentDirectory.KeptFence(1, fence)));
+    Files.move(next, agent.resolve(AgentDirectory.FENCE), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static long epoch(LoopbackNode node) {
+    return node.identity().orElseThrow().epoch().count();
+  }
+
+  private static void awaitWarning(LoopbackNode node, String... parts) {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThat(String.join("\n", node.local().warnings())).contains(parts));
+  }
+
   @Test
-  void a_worker_whose_swarm_runs_refuses_the_call_of_a_restored_manager() {
+  void a_refusal_lasts_and_a_later_restore_of_the_same_backup_needs_nobody() {
+    Drill scene = new Drill(false);
+    scene.realSwarmReturns();
+    assertThatThrownBy(scene::call).hasMessageContaining("this node's swarm is running");
+
+    scene.real.close();
+    scene.workerRestarts();
+    assertThatThrownBy(scene::call).hasMessageContaining("waggle rejoin");
+    assertThat(calledBy(scene.worker)).isEmpty();
+    awaitWarning(scene.worker, "refused", scene.drill.clusterAddress());
+
+    LoopbackNode earnest = node("m3");
+    restore(earnest, scene.file, PASSPHRASE);
+    scene
+        .worker
+        .backups()
+        .follow(new Followed.Call(earnest.clusterAddress(), OptionalLong.empty()));
+    assertThat(calledBy(scene.worker)).contains(earnest.clusterAddress());
+  }
+
+  @Test
+  void a_call_during_an_outage_is_refused_when_the_leader_is_back_and_the_restore_says_why() {
+    Drill scene = new Drill(false);
+    scene.call();
+    assertThat(calledBy(scene.worker)).isPresent();
+    scene.realSwarmReturns();
+
+    await().atMost(PATIENCE).until(() -> calledBy(scene.worker).isEmpty());
+    awaitWarning(scene.worker, "refused", scene.drill.clusterAddress());
+    awaitWarning(scene.drill, "restored from a backup", scene.real.clusterAddress());
+    assertThat(scene.drill.local().toString()).doesNotContain("--force-new-cluster");
+  }
+
+  @Test
+  void a_worker_that_heard_its_leader_after_the_restore_follows_only_when_it_is_told_to()
+      throws IOException {
+    Drill scene = new Drill(false);
+    LoopbackNode worker = scene.worker;
+    String drill = scene.drill.clusterAddress();
+    agentFollows(worker, 1);
+    LastLeader.file(worker.directory())
+        .write(new LastLeader(LastLeader.FORMAT, worker.id(), 1, Instant.now()));
+    Followed.Call hourOld = new Followed.Call(drill, OptionalLong.of(3_600));
+    assertThatThrownBy(() -> worker.backups().follow(hourOld)).hasMessageContaining("newer data");
+    assertThat(calledBy(worker)).isEmpty();
+
+    worker.backups().rejoin(new RejoinRequest(drill, false));
+    worker.backups().follow(hourOld);
+    assertThat(calledBy(worker)).contains(drill);
+  }
+
+  @Test
+  void a_rehearsal_beside_the_running_swarm_can_never_be_followed() {
+    LoopbackNode real = node("m1");
+    real.init(false);
+    LoopbackNode worker = node("w1");
+    worker.join(real, Role.WORKER);
+    real.current().submit(ServiceCommands.create(NetworkFixtures.on("web", 0), Optional.empty()));
+    byte[] file = backup(real, Optional.of(PASSPHRASE));
+    LoopbackNode first = node("m2");
+    first.backups().rehearse(sent(first, file, PASSPHRASE), first.current());
+    real.close();
+
+    LoopbackNode copy = tracked(first.restarted());
+    await().atMost(PATIENCE).until(() -> copy.current().thisNodeLeads());
+    awaitWarning(copy, "rehearsal");
+    copy.current().submit(ServiceCommands.create(NetworkFixtures.on("new", 2), Optional.empty()));
+    assertThat(copy.current().read().serviceNamed("web")).isPresent();
+    assertThatThrownBy(() -> backup(copy, Optional.of(PASSPHRASE)))
+        .hasMessageContaining("rehearsal");
+    assertThatThrownBy(() -> copy.init(true)).hasMessageContaining("rehearsal");
+    assertThatThrownBy(() -> node("w2").join(copy, Role.WORKER)).hasMessageContaining("rehearsal");
+    assertThatThrownBy(
+            () -> worker.backups().rejoin(new RejoinRequest(copy.clusterAddress(), false)))
+        .hasMessageContaining("no manager of this node's swarm");
+    assertThat(calledBy(worker)).isEmpty();
+    assertThat(copy.current().read().tasks().size()).isZero();
+  }
+
+  @Test
+  void a_worker_that_has_followed_goes_back_and_the_original_swarm_renews_it() throws IOException {
     LoopbackNode old = node("m1");
     old.init(false);
-    byte[] file = backup(old, Optional.of(PASSPHRASE));
     LoopbackNode worker = node("w1");
     worker.join(old, Role.WORKER);
+    byte[] file = backup(old, Optional.of(PASSPHRASE));
     old.close();
     LoopbackNode drill = node("m2");
     restore(drill, file, PASSPHRASE);
-    worker.backups().follow(new Followed.Call(drill.clusterAddress()));
-    assertThat(calledBy(worker)).isPresent();
-    LoopbackNode back = tracked(old.restarted());
-    await().atMost(PATIENCE).until(() -> back.current().thisNodeLeads());
+    await().atMost(PATIENCE).until(() -> calledBy(worker).isPresent());
+    Files.write(
+        worker.directory().resolve(AgentDirectory.NAME).resolve(AgentDirectory.MANAGERS),
+        EngineJson.log()
+            .toJsonBytes(
+                new AgentDirectory.KeptManagers(1, drill.identity().orElseThrow().managers())));
+    agentFollows(worker, epoch(drill));
+    await().atMost(PATIENCE).until(() -> epoch(worker) == epoch(drill));
 
-    assertThatThrownBy(() -> worker.backups().follow(new Followed.Call(drill.clusterAddress())))
-        .hasMessageContaining("this node's swarm is running");
+    LoopbackNode real = tracked(old.restarted());
+    await().atMost(PATIENCE).until(() -> real.current().thisNodeLeads());
+    assertThatThrownBy(
+            () -> worker.backups().rejoin(new RejoinRequest(drill.clusterAddress(), true)))
+        .hasMessageContaining("not of an earlier swarm");
+    CompletableFuture<Void> back =
+        CompletableFuture.runAsync(
+            () -> worker.backups().rejoin(new RejoinRequest(real.clusterAddress(), true)));
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                RefusedRestores.read(worker.directory(), worker.id()).of(epoch(drill)).isPresent());
+    agentFollows(worker, 1);
+    back.join();
+    renew(worker);
+    assertThat(epoch(worker)).isEqualTo(1);
     assertThat(calledBy(worker)).isEmpty();
-    await().atMost(PATIENCE).until(() -> drill.local().toString().contains("split in two"));
+  }
+
+  @Test
+  void a_worker_whose_manager_is_locked_waits_for_it() {
+    Drill scene = new Drill(true);
+    LoopbackNode locked = tracked(scene.real.restarted());
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThatThrownBy(scene::call).hasMessageContaining("online and locked"));
+    assertThat(calledBy(scene.worker)).isEmpty();
+
+    locked.close();
+    scene.call();
+    assertThat(calledBy(scene.worker)).isPresent();
   }
 
   @Test

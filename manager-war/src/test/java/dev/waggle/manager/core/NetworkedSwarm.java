@@ -59,6 +59,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -109,6 +110,11 @@ public final class NetworkedSwarm {
     public boolean kernelAnswers = true;
     public boolean locked;
     public Optional<String> notReady = Optional.empty();
+    public Optional<String> remark = Optional.empty();
+
+    /** The only epoch that it follows; empty if any. */
+    public OptionalLong follows = OptionalLong.empty();
+
     public NodeFaults faults = NodeFaults.NONE;
     private Optional<SessionId> session = Optional.empty();
     private long applied;
@@ -258,7 +264,7 @@ public final class NetworkedSwarm {
                   Optional.empty(),
                   agent.notReady,
                   List.of(),
-                  Optional.empty(),
+                  agent.remark,
                   agent.report.map(report -> report.withApplied(agent.applied)))
               .with(agent.faults);
       agent.session.ifPresent(
@@ -277,7 +283,9 @@ public final class NetworkedSwarm {
             Optional.of(name + ":3"),
             NodeDescription.EMPTY.withHostname(Optional.of(name)));
     leader.open(
-        hello.withTable(Optional.of(agent.table).filter(any -> agent.offers).map(TableDigest::of)),
+        hello
+            .following(agent.follows)
+            .withTable(Optional.of(agent.table).filter(any -> agent.offers).map(TableDigest::of)),
         agent.source.orElse(name),
         verdict -> {
           if (verdict instanceof Verdict.Accepted<ManagerMessage> accepted

@@ -55,6 +55,11 @@ public record Cluster(
         .orElse(this);
   }
 
+  /** Whether {@code waggle restore --rehearse} has made this swarm. */
+  public boolean rehearses() {
+    return bookkeeping.restoration().filter(Restoration::rehearsal).isPresent();
+  }
+
   public Cluster withoutJoinTokens() {
     return withJoinTokens(Optional.empty());
   }
@@ -195,8 +200,17 @@ public record Cluster(
    * @param takenAt when its backup was taken
    * @param restoredAt empty until the restored manager has led
    * @param holding whether nothing is decided about tasks, because nodes have not rejoined yet
+   * @param rival host and port of a manager of the backup's swarm that was seen with a leader
+   * @param rehearsal whether this is only a copy to look at
    */
-  public record Restoration(Instant takenAt, Optional<Instant> restoredAt, boolean holding) {}
+  @RecordBuilder
+  public record Restoration(
+      Instant takenAt,
+      Optional<Instant> restoredAt,
+      boolean holding,
+      Optional<String> rival,
+      boolean rehearsal)
+      implements ClusterRestorationBuilder.With {}
 
   /**
    * Settings that the reference system does not have.

@@ -48,12 +48,19 @@ public abstract sealed class ManagerFailure extends RuntimeException {
 
   /** It is in a later epoch of the swarm than this node follows. */
   public static final class LaterEpoch extends ManagerFailure {
+    private final long epoch;
+
     public LaterEpoch(long epoch) {
       super(
-          "the swarm was recreated with --force-new-cluster (epoch "
+          "the swarm was recreated with --force-new-cluster or from a backup (epoch "
               + epoch
-              + "): this node joins it after a minute without a leader in its old swarm",
+              + "): this node joins it after a minute without a leader in its old swarm, unless it has refused that restore",
           null);
+      this.epoch = epoch;
+    }
+
+    long epoch() {
+      return epoch;
     }
   }
 

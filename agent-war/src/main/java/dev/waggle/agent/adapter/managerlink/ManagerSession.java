@@ -248,7 +248,7 @@ public final class ManagerSession implements AutoCloseable {
     } catch (ManagerFailure.Removed e) {
       return isHeard(e) ? Ending.REMOVED : Ending.NO_SESSION;
     } catch (ManagerFailure.LaterEpoch e) {
-      events.refusedByLaterEpoch();
+      events.refusedByLaterEpoch(e.epoch());
       complaints.say("not connected to a manager yet: " + e.getMessage(), Level.INFO);
     } catch (ManagerFailure.Refused e) {
       complaints.say("the managers refuse this node: " + e.getMessage(), Level.ERROR);

@@ -41,7 +41,7 @@ public interface SessionEvents {
   boolean isHeard(Optional<Fence> from);
 
   /** A manager answers that is in a later epoch of the swarm than this node follows. */
-  void refusedByLaterEpoch();
+  void refusedByLaterEpoch(long epoch);
 
   /** A manager's state does not list this node's key. That manager may only be behind. */
   void unlisted();

@@ -255,6 +255,19 @@ public final class NodeTasks {
     followed.refused(now.millis());
   }
 
+  /** The later epoch that has answered is not to be followed. */
+  public void stayInEpoch() {
+    followed.led();
+  }
+
+  /** Lowers the fence to the start of that epoch. No task stops before its leader has spoken. */
+  public List<Effect> goBack(long epoch) {
+    Optional<Fence> start = work.highest().map(held -> new Fence(held.swarm(), epoch, 0, 0));
+    work = AssignedWork.resumed(start, work.tasks());
+    followed.led();
+    return List.of(new Effect.StoreFence(start));
+  }
+
   /** The only epoch of the swarm whose managers this node follows now; empty if any is. */
   public OptionalLong follows(Tick now) {
     return followed.only(work.highest(), now.millis());

@@ -572,7 +572,7 @@ class ManagerSessionTest {
     public void unlisted() {}
 
     @Override
-    public void refusedByLaterEpoch() {
+    public void refusedByLaterEpoch(long epoch) {
       refusals.incrementAndGet();
     }
 

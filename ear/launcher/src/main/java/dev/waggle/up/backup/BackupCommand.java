@@ -1,10 +1,10 @@
 package dev.waggle.up.backup;
 
-import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.spec.Payload;
@@ -67,7 +67,7 @@ public final class BackupCommand {
             command.backup(Path.of(target), byUnlockKey);
           }
         }
-        case "rejoin" -> command.rejoin(target);
+        case "rejoin" -> command.rejoin(target, given.containsKey("back"));
         default -> {
           if (given.containsKey("check")) {
             command.check(Path.of(target));
@@ -183,18 +183,26 @@ public final class BackupCommand {
             option.apply("advertise-addr"),
             option.apply("data-path-addr"),
             option.apply("force").isPresent());
-    RestoreReport report =
-        EngineJson.api().fromJson(node.post(Paths.RESTORE, request), RestoreReport.class);
-    out.print(RestoreText.of(report, backup.header().takenAt()));
+    boolean rehearse = option.apply("rehearse").isPresent();
+    byte[] answer = node.post(rehearse ? Paths.REHEARSE : Paths.RESTORE, request);
+    RestoreReport report = EngineJson.api().fromJson(answer, RestoreReport.class);
+    Instant takenAt = backup.header().takenAt();
+    out.print(
+        rehearse ? RestoreText.ofRehearsal(report, takenAt) : RestoreText.of(report, takenAt));
   }
 
   private String secret(BackupFile backup) throws Failure {
     return passphrase.read(backup.header().byUnlockKey() ? "Unlock key" : "Passphrase");
   }
 
-  void rejoin(String address) throws Failure {
-    node.post(Paths.FOLLOWED, new Followed.Call(address));
-    out.println("This node rejoins the swarm at " + address + " in a minute or more.");
+  void rejoin(String address, boolean back) throws Failure {
+    node.post(Paths.REJOIN, new RejoinRequest(address, back));
+    out.println(
+        back
+            ? "This node goes back to the swarm at "
+                + address
+                + ", and keeps the containers that this swarm still wants."
+            : "This node rejoins the swarm at " + address + " in a minute or more.");
   }
 
   /** Outside the heap, which is small here. */

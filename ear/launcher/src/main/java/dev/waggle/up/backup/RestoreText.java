@@ -1,6 +1,7 @@
 package dev.waggle.up.backup;
 
 import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.meta.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,13 +12,7 @@ final class RestoreText {
 
   static String of(RestoreReport report, Instant takenAt) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "The swarm is restored as of %s: %s, %s, %s."
-            .formatted(
-                takenAt,
-                count(report.services(), "service"),
-                count(report.secrets(), "secret"),
-                count(report.configs(), "config")));
+    lines.add("The swarm is restored as of " + takenAt + ": " + content(report) + ".");
     lines.add("This node is its only manager, at " + report.addr() + ".");
     if (!report.nodes().isEmpty()) {
       lines.add("");
@@ -43,6 +38,25 @@ final class RestoreText {
     return String.join("\n", lines) + "\n";
   }
 
+  static String ofRehearsal(RestoreReport report, Instant takenAt) {
+    return """
+        This is a rehearsal. The backup of %s can be restored: %s, %s.
+        It starts no task and calls no node, and no node can join or follow it.
+        Look at it with: docker service ls, secret ls, config ls, or waggle console
+        End it with: docker swarm leave --force
+        """
+        .formatted(takenAt, content(report), count(report.nodes().size(), "node"));
+  }
+
+  private static String content(RestoreReport report) {
+    return String.join(
+        ", ",
+        count(report.services(), "service"),
+        count(report.secrets(), "secret"),
+        count(report.configs(), "config"));
+  }
+
+  /** An old backup holds host names as the nodes reported them, with any character. */
   private static String line(RestoreReport.Found node) {
     String state =
         node.problem()
@@ -55,7 +69,7 @@ final class RestoreText {
                 node.manager()
                     ? "rejoins, and has a manager's rights until you demote it"
                     : "rejoins in about a minute");
-    return node.id() + "  " + node.hostname() + ": " + state;
+    return Printable.line(node.id() + "  " + node.hostname() + ": " + state);
   }
 
   private static String count(long number, String thing) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.node.backup.BackupHeader;
 import dev.waggle.node.backup.BackupWriter;
@@ -104,6 +106,17 @@ class BackupCommandTest {
     assertThat(dir).isDirectoryNotContaining("glob:**.part");
     command().check(file);
     assertThat(printed.toString(UTF_8)).contains("is an intact backup of 1970");
+  }
+
+  @Test
+  void the_host_names_of_an_old_backup_cannot_command_the_terminal() {
+    RestoreReport.Found node =
+        new RestoreReport.Found(
+            new NodeId("n".repeat(25)), "web\u001b[2J\nforged", false, Optional.of("no\rroute"));
+    String text =
+        RestoreText.of(new RestoreReport("m:2377", 0, 0, 0, false, List.of(node)), Instant.EPOCH);
+
+    assertThat(text).contains("web").doesNotContain("\u001b", "\r", "\nforged");
   }
 
   private void takes(Series series, int day, String status, byte[] body) throws Exception {

@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.manager.adapter.rest.write.ServiceWrite;
 import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.cluster.Rehearsals;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.ServiceList;
@@ -90,7 +91,7 @@ public class ServicesResource {
     ServiceId id = proposals.submit(write.command());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("ID", id.value());
-    answer.put("Warnings", write.warnings());
+    answer.put("Warnings", write.warning(rehearsal()).warnings());
     return Response.status(201).entity(answer).build();
   }
 
@@ -111,8 +112,12 @@ public class ServicesResource {
     List<String> changes =
         proposals.stale().services().get(updated).map(ServiceWarnings::ofChange).orElse(List.of());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-    answer.put("Warnings", write.warning(changes).warnings());
+    answer.put("Warnings", write.warning(changes).warning(rehearsal()).warnings());
     return answer;
+  }
+
+  private List<String> rehearsal() {
+    return Rehearsals.notice(proposals.stale()).stream().toList();
   }
 
   /** The state is read first, so a node that cannot serve asks no registry. */

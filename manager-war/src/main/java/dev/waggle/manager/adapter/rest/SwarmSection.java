@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.manager.core.backup.RefusedCalls;
 import dev.waggle.manager.core.backup.RestoreHold;
 import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.LocalSwarm;
@@ -8,14 +9,17 @@ import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.payload.OutdatedUsers;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +79,9 @@ public class SwarmSection {
       warn(section, ManagerNodes.TWO_MANAGERS_WARNING);
     }
     RestoreHold.warning(state).ifPresent(warning -> warn(section, warning));
+    Map<NodeId, ShownStatus> others = new TreeMap<>(view.shown());
+    view.leaderNode().ifPresent(others::remove); // it has a warning of its own
+    RefusedCalls.reported(others).ifPresent(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
     OutdatedUsers.warnings(state, Instant.now()).forEach(warning -> warn(section, warning));

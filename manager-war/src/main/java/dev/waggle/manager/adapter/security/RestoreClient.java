@@ -6,6 +6,8 @@ import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.core.backup.CallList.Outcome;
+import dev.waggle.manager.core.backup.CallList.Reply;
 import dev.waggle.model.id.NodeId;
 import java.io.IOException;
 import java.security.cert.CertificateException;
@@ -26,6 +28,8 @@ public final class RestoreClient {
   private static final int OK = 200;
   private static final int NO_CONTENT = 204;
   private static final int NOT_FOUND = 404;
+  private static final int CONFLICT = 409;
+  private static final int UNAVAILABLE = 503;
 
   private final ManagerCall managers;
   private final ManagerCall nodes;
@@ -44,16 +48,28 @@ public final class RestoreClient {
     return new Answered(new ManagerAddress(node(answer), address), read(answer, ManagerLife.class));
   }
 
+  /** Whether the manager at that host and port lists the key that this client shows. */
+  public boolean isListed(String address) throws IOException, InterruptedException {
+    return managers.at(address).get("/_ping").status() != UNAVAILABLE;
+  }
+
   /** Whose commands that node takes. */
   public Followed followed(NodeId node, String address) throws IOException, InterruptedException {
     return read(from(node, nodes.at(address).get(Paths.FOLLOWED)), Followed.class);
   }
 
   /** Tells the node where the restored manager is. */
-  public void call(NodeId node, String address, Followed.Call call)
+  public Reply call(NodeId node, String address, Followed.Call call)
       throws IOException, InterruptedException {
     byte[] body = EngineJson.api().toJsonBytes(call);
-    requireSuccess(from(node, nodes.at(address).post(Paths.FOLLOWED, body)));
+    ManagerCall.Answer answer = from(node, nodes.at(address).post(Paths.FOLLOWED, body));
+    if (answer.status() == CONFLICT || answer.status() == UNAVAILABLE) {
+      return new Reply(
+          answer.status() == CONFLICT ? Outcome.REFUSED : Outcome.DEFERRED,
+          JoinClient.message(answer));
+    }
+    requireSuccess(answer);
+    return new Reply(Outcome.ACCEPTED, "");
   }
 
   private static ManagerCall.Answer from(NodeId node, ManagerCall.Answer answer)

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.node.backup.BackupFile;
@@ -25,10 +26,12 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** This node's part in backups. The content of a backup is a snapshot, as the log stores it. */
-public final class Backups implements BackupDesk {
+public final class Backups implements BackupDesk, AutoCloseable {
   private static final Logger LOG = System.getLogger(Backups.class.getName());
 
   /** File, plaintext and state are in the heap together. */
@@ -36,6 +39,8 @@ public final class Backups implements BackupDesk {
 
   private final Restorer restorer;
   private final Rejoin rejoin;
+  private final RestoreCalls calls;
+  private final Consumer<List<String>> warnings;
   private final Upload upload = new Upload(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
 
   /** The owner of this node's membership. */
@@ -44,10 +49,16 @@ public final class Backups implements BackupDesk {
     void requireEmpty();
 
     /** Returns when this node leads the restored swarm. After a failure it is in no swarm. */
-    RestoreReport restore(RestoredState backup, RestoreRequest request);
+    RestoreReport restore(RestoredState backup, RestoreRequest request, boolean rehearse);
   }
 
-  public Backups(Restorer restorer, Rejoin rejoin) {
+  /**
+   * @param warnings told what {@code docker info} is to say of restores
+   */
+  public Backups(
+      Restorer restorer, Rejoin rejoin, RestoreCalls calls, Consumer<List<String>> warnings) {
+    this.calls = calls;
+    this.warnings = warnings;
     this.restorer = restorer;
     this.rejoin = rejoin;
   }
@@ -92,8 +103,18 @@ public final class Backups implements BackupDesk {
 
   @Override
   public RestoreReport restore(RestoreRequest request, Proposals proposals) {
+    return restore(request, proposals, false);
+  }
+
+  @Override
+  public RestoreReport rehearse(RestoreRequest request, Proposals proposals) {
+    return restore(request, proposals, true);
+  }
+
+  private RestoreReport restore(RestoreRequest request, Proposals proposals, boolean rehearse) {
     restorer.requireEmpty();
-    RestoreReport report = restorer.restore(read(upload.take(), request.passphrase()), request);
+    RestoreReport report =
+        restorer.restore(read(upload.take(), request.passphrase()), request, rehearse);
     try {
       proposals.submit(BackupCommands.restored());
     } catch (RejectedException e) {
@@ -101,6 +122,7 @@ public final class Backups implements BackupDesk {
           Level.WARNING,
           "the swarm is restored, but its history may not say so: " + e.getMessage());
     }
+    poll();
     return report;
   }
 
@@ -133,11 +155,29 @@ public final class Backups implements BackupDesk {
 
   @Override
   public void follow(Followed.Call call) {
-    rejoin.follow(call.addr());
+    rejoin.follow(call);
   }
 
-  /** To be called every few seconds. */
+  @Override
+  public void rejoin(RejoinRequest request) {
+    rejoin.rejoin(request);
+  }
+
+  /** To be called every few seconds. Throws nothing: it would not be called again. */
   public void poll() {
     upload.expire(System.nanoTime());
+    try {
+      calls.poll();
+      rejoin.poll();
+      warnings.accept(Stream.concat(rejoin.warning().stream(), calls.warning().stream()).toList());
+    } catch (RuntimeException e) {
+      LOG.log(Level.DEBUG, "cannot look after a restore, retrying", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+    rejoin.close();
   }
 }

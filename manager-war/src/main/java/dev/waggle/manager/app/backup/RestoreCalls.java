@@ -1,39 +1,51 @@
 package dev.waggle.manager.app.backup;
 
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.Followed;
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.core.backup.BackupCommands;
+import dev.waggle.manager.core.backup.CallList;
 import dev.waggle.manager.core.slot.NodeStanding;
-import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
-import dev.waggle.node.Threads;
+import dev.waggle.model.spec.Role;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The calls by which the leader of a restored swarm tells its address to the nodes, which know only
- * the old managers. Nodes that are Down are called, too: they may return at any time.
+ * the old managers. They end for good when an old manager says that it has a leader. A worker's
+ * word for that is checked, or one worker could keep all others from rejoining.
  */
 public final class RestoreCalls implements AutoCloseable {
   private static final Logger LOG = System.getLogger(RestoreCalls.class.getName());
   private static final long AWAITED_SECONDS = 5;
   private static final long DOWN_SECONDS = 30;
 
+  /** Of the managers that refusing nodes name, so many are asked. */
+  private static final int MOST_NAMED = 32;
+
   private final CurrentManager current;
   private final Supplier<Optional<NodeIdentity>> self;
   private final Supplier<ReloadableTls> tls;
-  private Optional<Thread> round = Optional.empty();
+  private final Rounds rounds = new Rounds();
+  private final Map<Epoch, CallList> lists = new ConcurrentHashMap<>();
   private volatile long dueNanos = System.nanoTime();
 
   public RestoreCalls(
@@ -44,65 +56,113 @@ public final class RestoreCalls implements AutoCloseable {
   }
 
   /** Starts a round of calls if one is due. Does not block. */
-  public synchronized void poll() {
-    List<Node> absent =
-        current
-            .known()
-            .filter(any -> current.thisNodeLeads())
-            .map(RestoreCalls::absent)
-            .orElse(List.of());
-    Optional<Followed.Call> call =
-        self.get().map(node -> new Followed.Call(node.doors().advertise()));
-    if (!absent.isEmpty()
-        && call.isPresent()
-        && System.nanoTime() - dueNanos >= 0
-        && round.filter(Thread::isAlive).isEmpty()) {
-      round = Optional.of(Threads.daemon("waggle-restore", () -> call(absent, call.get())));
-      round.get().start();
+  void poll() {
+    List<Node> absent = absent();
+    Optional<NodeIdentity> node = self.get();
+    if (!absent.isEmpty() && node.isPresent() && System.nanoTime() - dueNanos >= 0) {
+      rounds.startIfIdle(() -> round(node.get(), absent));
     }
   }
 
-  private static List<Node> absent(ClusterState state) {
-    if (state.cluster().flatMap(cluster -> cluster.bookkeeping().restoration()).isEmpty()) {
-      return List.of();
-    }
-    return state.nodes().stream()
-        .filter(node -> NodeStanding.isAwaited(node) || node.status().state() == NodeState.DOWN)
-        .filter(node -> !NodeStanding.hasLeft(state, node.id()))
-        .collect(Collectors.toCollection(ArrayList::new));
+  /** For {@code docker info}: why nodes do not rejoin. */
+  Optional<String> warning() {
+    return current
+        .known()
+        .flatMap(CallList::rivalWarning)
+        .or(() -> self.get().flatMap(node -> list(node).warning(absent())));
   }
 
-  private void call(List<Node> absent, Followed.Call call) {
-    // A round has a time limit, and the same nodes must not always be the last.
-    Collections.shuffle(absent);
+  private List<Node> absent() {
+    return current
+        .known()
+        .filter(any -> current.thisNodeLeads())
+        .map(state -> CallList.absent(state, Instant.now()))
+        .orElse(List.of());
+  }
+
+  /** What nodes have answered holds only for the epoch that has called them. */
+  private CallList list(NodeIdentity node) {
+    lists.keySet().retainAll(Set.of(node.epoch()));
+    return lists.computeIfAbsent(node.epoch(), any -> new CallList());
+  }
+
+  private void round(NodeIdentity node, List<Node> absent) {
     try {
       RestoreClient client = new RestoreClient(tls.get());
-      Queries.ofAll(
-              absent,
-              node ->
-                  Queries.ofNode(
-                      node,
-                      address -> {
-                        client.call(node.id(), address, call);
-                        return address;
-                      }))
-          .forEach(
-              (node, result) ->
-                  result
-                      .problem()
-                      .ifPresent(
-                          why ->
-                              LOG.log(Level.DEBUG, "cannot call node {0}: {1}", node.id(), why)));
-    } catch (RuntimeException e) {
-      LOG.log(Level.DEBUG, "cannot call the absent nodes, retrying", e);
+      // The calls come first: the original swarm learns of this one only from workers that refuse.
+      List<Node> refusing = call(client, node, list(node).order(absent));
+      Stream<String> old =
+          absent.stream()
+              .filter(one -> one.role() == Role.MANAGER)
+              .flatMap(one -> one.bookkeeping().clusterAddr().stream());
+      noteRival(client, node, Stream.concat(old, managersOf(client, refusing)));
+    } finally {
+      boolean awaited = absent.stream().anyMatch(NodeStanding::isAwaited);
+      dueNanos =
+          System.nanoTime() + TimeUnit.SECONDS.toNanos(awaited ? AWAITED_SECONDS : DOWN_SECONDS);
     }
-    boolean awaited = absent.stream().anyMatch(NodeStanding::isAwaited);
-    dueNanos =
-        System.nanoTime() + TimeUnit.SECONDS.toNanos(awaited ? AWAITED_SECONDS : DOWN_SECONDS);
+  }
+
+  private void noteRival(RestoreClient client, NodeIdentity node, Stream<String> managers) {
+    Queries.managers(client, managers).stream()
+        .filter(one -> one.life().hasLeader() && !one.life().epoch().equals(node.epoch()))
+        .findFirst()
+        .map(one -> BackupCommands.rivalSeen(one.manager().addr()))
+        .ifPresent(current::submit);
+  }
+
+  private static Stream<String> managersOf(RestoreClient client, List<Node> refusing) {
+    return Queries.ofAll(
+            refusing, one -> Queries.ofNode(one, addr -> client.followed(one.id(), addr)))
+        .values()
+        .stream()
+        .flatMap(result -> result.answer().stream())
+        .flatMap(said -> said.managers().stream().map(ManagerAddress::addr))
+        .distinct()
+        .limit(MOST_NAMED);
+  }
+
+  /** Returns those that have refused. */
+  private List<Node> call(RestoreClient client, NodeIdentity node, List<Node> nodes) {
+    Followed.Call call =
+        new Followed.Call(node.doors().advertise(), OptionalLong.of(age().toSeconds()));
+    CallList list = list(node);
+    List<Node> refusing = new ArrayList<>();
+    Queries.ofAll(
+            nodes,
+            one -> {
+              list.calling(one.id());
+              return Queries.ofNode(one, addr -> client.call(one.id(), addr, call));
+            })
+        .forEach(
+            (one, result) -> {
+              result.answer().ifPresent(reply -> list.replied(one.id(), reply));
+              if (result
+                  .answer()
+                  .filter(reply -> reply.outcome() == CallList.Outcome.REFUSED)
+                  .isPresent()) {
+                refusing.add(one);
+              }
+              result
+                  .problem()
+                  .ifPresent(
+                      why -> LOG.log(Level.DEBUG, "cannot call node {0}: {1}", one.id(), why));
+            });
+    return refusing;
+  }
+
+  /** A restore that was killed before it noted its time counts from now. */
+  private Duration age() {
+    Optional<Instant> restoredAt =
+        CallList.restoration(current.stale()).flatMap(Cluster.Restoration::restoredAt);
+    if (restoredAt.isEmpty()) {
+      current.submit(BackupCommands.restored());
+    }
+    return restoredAt.map(then -> Duration.between(then, Instant.now())).orElse(Duration.ZERO);
   }
 
   @Override
-  public synchronized void close() {
-    round.ifPresent(thread -> Threads.end(Duration.ofSeconds(3), thread));
+  public void close() {
+    rounds.close();
   }
 }

@@ -5,6 +5,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.raft.RaftGroup;
+import dev.waggle.manager.core.backup.CallList;
 import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.EpochRule.Told;
 import dev.waggle.manager.core.cluster.FormerManagers;
@@ -118,7 +119,11 @@ final class EpochWatch implements AutoCloseable {
     Optional<String> superseded =
         rule.superseded(rule.leader() == EpochRule.Leader.NONE ? withLocked(told, unreached) : told)
             .or(() -> ownState(self.nodeId()).filter(removed -> !rule.led()));
-    runtime.status().otherSwarm(superseded.isPresent() ? Optional.empty() : rule.twoSwarms(told));
+    // A restored swarm has its own words for that.
+    boolean explained = runtime.current().known().flatMap(CallList::rivalWarning).isPresent();
+    runtime
+        .status()
+        .otherSwarm(superseded.isPresent() || explained ? Optional.empty() : rule.twoSwarms(told));
     return superseded;
   }
 

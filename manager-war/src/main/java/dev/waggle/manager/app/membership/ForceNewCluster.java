@@ -8,6 +8,7 @@ import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.LogBackup;
 import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.Rehearsals;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.ClusterState;
@@ -54,6 +55,9 @@ final class ForceNewCluster {
         self.seat()
             .orElseThrow(
                 () -> new RejectedException(Rejection.unavailable(LocalSwarm.WORKER_CANNOT_TELL)));
+    if (self.rehearsal()) {
+      throw new RejectedException(Rehearsals.refusal("it cannot become the real swarm"));
+    }
     requireNobodyBetter(self);
     requireWholeLog();
     Doors doors =

@@ -31,6 +31,7 @@ final class LocalStatus {
   private volatile Optional<Stuck> stuck = Optional.empty();
   private volatile String error = "";
   private volatile List<String> warnings = List.of();
+  private volatile List<String> restores = List.of();
   private volatile Optional<String> otherSwarm = Optional.empty();
 
   private volatile Map<NodeId, List<ManagerAddress>> told = Map.of();
@@ -66,6 +67,18 @@ final class LocalStatus {
     otherSwarm = seen;
   }
 
+  /** What is to be said of restores: one that this node has refused, or is part of. */
+  void restores(List<String> now) {
+    log(now, restores);
+    restores = List.copyOf(now);
+  }
+
+  private static void log(List<String> now, List<String> before) {
+    now.stream()
+        .filter(warning -> !before.contains(warning))
+        .forEach(warning -> LOG.log(Level.WARNING, warning));
+  }
+
   /** The join that is under way; empty when none is any more. */
   void joining(Optional<PendingJoin> join) {
     joining = join;
@@ -93,9 +106,7 @@ final class LocalStatus {
 
   /** What {@code docker info} shows beside the node's part in the swarm. */
   void warn(List<String> now) {
-    now.stream()
-        .filter(warning -> !warnings.contains(warning))
-        .forEach(warning -> LOG.log(Level.WARNING, warning));
+    log(now, warnings);
     warnings = List.copyOf(now);
   }
 
@@ -120,7 +131,7 @@ final class LocalStatus {
    */
   LocalSwarm describe(Optional<NodeIdentity> self, CurrentManager current) {
     return self.map(inSwarm -> inside(inSwarm, current))
-        .map(shown -> shown.withWarnings(otherSwarm.stream().toList()))
+        .map(shown -> shown.withWarnings(otherSwarm.stream().toList()).withWarnings(restores))
         .map(
             shown ->
                 shown.nodeId().equals(unlisted) ? shown.withWarnings(List.of(UNLISTED)) : shown)

@@ -290,7 +290,7 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   }
 
   /** Restores in turn with init, join and leave. */
-  Backups.Restorer restorer(SwarmRestore restore, Runnable then) {
+  Backups.Restorer restorer(SwarmRestore restore) {
     return new Backups.Restorer() {
       @Override
       public void requireEmpty() {
@@ -298,16 +298,16 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
       }
 
       @Override
-      public RestoreReport restore(RestoredState backup, RestoreRequest request) {
+      public RestoreReport restore(RestoredState backup, RestoreRequest request, boolean rehearse) {
         Future<RestoreReport> done =
             thread.submit(
                 () -> {
                   requireInactive();
-                  return restore.restore(backup, request);
+                  return rehearse
+                      ? restore.rehearse(backup, request)
+                      : restore.restore(backup, request);
                 });
-        RestoreReport report = await(done, RESTORE_SECONDS, continues("restore"));
-        then.run();
-        return report;
+        return await(done, RESTORE_SECONDS, continues("restore"));
       }
     };
   }

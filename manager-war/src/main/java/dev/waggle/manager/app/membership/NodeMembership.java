@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.PeerRule;
+import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.app.backup.Backups;
 import dev.waggle.manager.app.backup.Rejoin;
 import dev.waggle.manager.app.backup.RestoreCalls;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -48,7 +50,6 @@ public final class NodeMembership implements AutoCloseable {
   private final NodeLifecycle lifecycle;
   private final EpochWatch epochs;
   private final Renewal renewal;
-  private final RestoreCalls calls;
   private final Backups backups;
 
   /**
@@ -102,11 +103,12 @@ public final class NodeMembership implements AutoCloseable {
                     runtime, addresses::now, addresses::isGone, admission, seats::moved)),
             new AgentReadiness(new AgentDirectory(home.directory())),
             thread);
-    this.calls = new RestoreCalls(runtime.current(), runtime::identity, runtime::heldTls);
     this.backups =
         new Backups(
-            lifecycle.restorer(new SwarmRestore(runtime, addresses, leadership), calls::poll),
-            new Rejoin(home, runtime::heldTls));
+            lifecycle.restorer(new SwarmRestore(runtime, addresses, leadership)),
+            new Rejoin(home, new RejoinOwner()),
+            new RestoreCalls(runtime.current(), runtime::identity, runtime::heldTls),
+            runtime.status()::restores);
     RoleSwitch roles = new RoleSwitch(runtime, promotion);
     this.renewal =
         new Renewal(
@@ -171,6 +173,26 @@ public final class NodeMembership implements AutoCloseable {
     }
   }
 
+  private final class RejoinOwner implements Rejoin.Owner {
+    @Override
+    public ReloadableTls tls() {
+      return runtime.heldTls();
+    }
+
+    @Override
+    public boolean replace(NodeIdentity expected, NodeIdentity next) {
+      Supplier<Boolean> change =
+          () -> {
+            boolean same = runtime.home().identity().equals(Optional.of(expected));
+            if (same) {
+              runtime.replaced(next);
+            }
+            return same;
+          };
+      return CompletableFuture.supplyAsync(change, thread).join();
+    }
+  }
+
   private static void pause(Duration howLong) {
     try {
       Thread.sleep(howLong.toMillis());
@@ -207,7 +229,6 @@ public final class NodeMembership implements AutoCloseable {
   private void poll() {
     lifecycle.look();
     backups.poll();
-    calls.poll();
   }
 
   /** Backup and restore. */
@@ -286,6 +307,6 @@ public final class NodeMembership implements AutoCloseable {
     renewal.close();
     epochs.close();
     lifecycle.close();
-    calls.close();
+    backups.close();
   }
 }

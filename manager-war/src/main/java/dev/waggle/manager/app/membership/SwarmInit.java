@@ -70,11 +70,7 @@ final class SwarmInit {
                 identity.clusterId(),
                 request.spec(),
                 networks,
-                new NewCluster.Authority(
-                    authority.keyPem(),
-                    authority.root().pem(),
-                    authority.root().tlsInfo(),
-                    JoinToken.createPair(authority.root(), RANDOM)),
+                stored(authority),
                 node(identity, availability, credentials)));
     Optional<String> unlockKey = unlockKey(request);
     try {
@@ -91,6 +87,15 @@ final class SwarmInit {
       undo();
       throw e;
     }
+  }
+
+  /** A new CA as the state keeps it, with new join tokens. */
+  static NewCluster.Authority stored(CertificateAuthority authority) {
+    return new NewCluster.Authority(
+        authority.keyPem(),
+        authority.root().pem(),
+        authority.root().tlsInfo(),
+        JoinToken.createPair(authority.root(), RANDOM));
   }
 
   private static NewNode node(

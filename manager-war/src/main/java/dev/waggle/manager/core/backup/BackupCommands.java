@@ -2,6 +2,7 @@ package dev.waggle.manager.core.backup;
 
 import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.Rehearsals;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
@@ -43,6 +44,9 @@ public final class BackupCommands {
     if (state.cluster().isEmpty()) {
       return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
     }
+    if (state.cluster().get().rehearses()) {
+      return Verdict.refused(Rehearsals.refusal("it cannot be backed up"));
+    }
     if (request.passphrase().isPresent()) {
       String text = request.passphrase().get();
       return text.length() < SHORTEST || text.length() > LONGEST
@@ -70,11 +74,15 @@ public final class BackupCommands {
     return (draft, context) -> {
       change(
           draft,
-          was ->
-              new Cluster.Restoration(
-                  was.takenAt(),
-                  was.restoredAt().or(() -> Optional.of(context.wallClock())),
-                  was.holding()));
+          was -> was.withRestoredAt(was.restoredAt().or(() -> Optional.of(context.wallClock()))));
+      return Verdict.accepted(draft.state().cluster().orElseThrow().id());
+    };
+  }
+
+  /** Notes that the backup's swarm still runs, with a manager at that host and port. */
+  public static Command<ClusterId> rivalSeen(String addr) {
+    return (draft, context) -> {
+      change(draft, was -> was.withRival(Optional.of(addr)));
       return Verdict.accepted(draft.state().cluster().orElseThrow().id());
     };
   }

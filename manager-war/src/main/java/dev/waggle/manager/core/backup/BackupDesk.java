@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Followed;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import java.util.function.Consumer;
@@ -32,9 +33,15 @@ public interface BackupDesk {
    */
   RestoreReport restore(RestoreRequest request, Proposals proposals);
 
+  /** The same, but as a {@link Rehearsal}. */
+  RestoreReport rehearse(RestoreRequest request, Proposals proposals);
+
   /** Whose commands this node takes. */
   Followed followed();
 
-  /** Lets this node's agent try a restored manager, unless its own managers have a leader. */
+  /** Lets this node's agent try a restored manager, unless its own swarm lives. */
   void follow(Followed.Call call);
+
+  /** Makes this node follow the manager that the operator names. */
+  void rejoin(RejoinRequest request);
 }

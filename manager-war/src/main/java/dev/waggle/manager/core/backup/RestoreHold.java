@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * that were given out after the backup, and the allocator would give out exactly those again.
  *
  * <p>It ends when each node is Down or removed, or has rejoined, applied its network table, and
- * stopped the containers that the backup does not know.
+ * stopped the containers that the backup does not know. In a {@link Rehearsal} it never ends.
  */
 public final class RestoreHold implements Decider {
   /** So long nodes that have rejoined may take: one with a fault must not hold the swarm. */
@@ -48,8 +48,7 @@ public final class RestoreHold implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     holding = holds(draft.state());
     if (holding && isOver(draft.state(), context.clusterMillis())) {
-      BackupCommands.change(
-          draft, was -> new Cluster.Restoration(was.takenAt(), was.restoredAt(), false));
+      BackupCommands.change(draft, was -> was.withHolding(false));
       holding = false;
       draft.markEverything(); // the held deciders have missed all changes so far
     }
@@ -59,7 +58,7 @@ public final class RestoreHold implements Decider {
   }
 
   private boolean isOver(ClusterState state, long nowMillis) {
-    if (state.nodes().stream().anyMatch(NodeStanding::isAwaited)) {
+    if (rehearses(state) || state.nodes().stream().anyMatch(NodeStanding::isAwaited)) {
       return false;
     }
     long since = rejoinedMillis.orElse(nowMillis);
@@ -91,9 +90,13 @@ public final class RestoreHold implements Decider {
         .isPresent();
   }
 
+  private static boolean rehearses(ClusterState state) {
+    return state.cluster().filter(Cluster::rehearses).isPresent();
+  }
+
   /** For {@code docker info}; empty unless the swarm is held. */
   public static Optional<String> warning(ClusterState state) {
-    if (!holds(state)) {
+    if (!holds(state) || rehearses(state)) {
       return Optional.empty();
     }
     List<String> names =

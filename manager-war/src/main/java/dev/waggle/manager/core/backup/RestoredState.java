@@ -90,14 +90,17 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
         .filter(ConsoleSession.class::isInstance)
         .forEach(draft::remove);
     Cluster cluster = draft.state().cluster().orElseThrow();
-    Cluster.Restoration begun = new Cluster.Restoration(takenAt, Optional.empty(), true);
+    Cluster.Restoration begun =
+        new Cluster.Restoration(takenAt, Optional.empty(), true, Optional.empty(), false);
     draft.put(cluster.withBookkeeping(cluster.bookkeeping().withRestoration(Optional.of(begun))));
-    long term = backup.appliedTerm();
+    return applied(draft, context);
+  }
+
+  static ClusterState applied(Draft draft, DecisionContext context) {
+    ClusterState base = draft.base();
+    long term = base.appliedTerm();
     return StateReducer.apply(
-            backup,
-            backup.appliedIndex() + 1,
-            term,
-            draft.toTransaction(term, context.clusterMillis()))
+            base, base.appliedIndex() + 1, term, draft.toTransaction(term, context.clusterMillis()))
         .state();
   }
 

@@ -144,6 +144,9 @@ public final class ClusterCommands {
 
   private static Verdict<Admitted> admit(
       Cluster cluster, NewNode joining, Draft draft, DecisionContext context) {
+    if (cluster.rehearses()) {
+      return Verdict.refused(Rehearsals.refusal("no node can join it"));
+    }
     Optional<Node> known = draft.state().nodes().get(joining.id());
     if (known.isPresent()) {
       return Verdict.accepted(new Admitted(joining.id(), known.get().bookkeeping().raftId()));

@@ -72,7 +72,7 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
         + other.life().count()
         + ", this one in epoch "
         + epoch.count()
-        + "). To use the new swarm, run \"docker swarm leave --force\" here, which deletes this"
+        + "), or restored from a backup. To use the new swarm, run \"docker swarm leave --force\" here, which deletes this"
         + " manager's data, and join again; or demote this node on a manager of the new swarm."
         + " If this manager has newer data that you need, stop the managers of the new swarm,"
         + " then restart the managers of the old one: they continue without the new swarm.";
@@ -113,7 +113,7 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
                     + other.life().count()
                     + ") and this manager (epoch "
                     + epoch.count()
-                    + ") are in different swarms, because --force-new-cluster was run while they"
+                    + ") are in different swarms, because --force-new-cluster or waggle restore was run while they"
                     + " could not reach each other. Keep one swarm: run \"docker swarm leave"
                     + " --force\" on each node of the other, then join those nodes again.");
   }

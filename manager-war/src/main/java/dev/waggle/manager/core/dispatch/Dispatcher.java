@@ -101,6 +101,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       if (followsEarlierLife(hello, draft.state())) {
         return notYet(hello, draft.state(), context);
       }
+      if (RejoinBarrier.leavesToRival(draft.state(), hello)) {
+        return Verdict.refused(RejoinBarrier.RIVAL);
+      }
       Optional<Node> node = draft.state().nodes().get(hello.nodeId());
       if (node.isEmpty()) {
         return stranger(draft.state(), hello.nodeId());

@@ -283,7 +283,10 @@ public final class HistoryRows {
     if (old.restoration().filter(begun -> begun.restoredAt().isEmpty()).isPresent()) {
       now.restoration()
           .filter(done -> done.restoredAt().isPresent())
-          .ifPresent(done -> words.add(RESTORED + done.takenAt()));
+          .ifPresent(
+              done ->
+                  words.add(
+                      RESTORED + done.takenAt() + (done.rehearsal() ? ", as a rehearsal" : "")));
     }
     List<RemoteClient> known = old.clients().stream().map(RemoteClient::withoutRoot).toList();
     now.clients().stream()

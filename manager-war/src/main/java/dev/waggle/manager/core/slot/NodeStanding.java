@@ -2,6 +2,7 @@ package dev.waggle.manager.core.slot;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.spec.Availability;
@@ -29,6 +30,20 @@ public final class NodeStanding {
   /** It may run tasks, and use addresses, that the restored swarm does not know. */
   public static boolean isAwaited(Node node) {
     return node.status().message().filter(AWAITED::equals).isPresent();
+  }
+
+  /**
+   * The swarm was restored, and the node has not been part of it since. One that is Down has been
+   * if it has a certificate of this epoch.
+   */
+  public static boolean missesRestore(ClusterState state, Node node) {
+    Optional<Cluster.Bookkeeping> restored =
+        state.cluster().map(Cluster::bookkeeping).filter(kept -> kept.restoration().isPresent());
+    return restored.isPresent()
+        && (isAwaited(node)
+            || node.status().state() == NodeState.DOWN
+                && !hasLeft(state, node.id())
+                && node.bookkeeping().certifiedEpoch().orElse(0) != restored.get().epoch());
   }
 
   /** It was killed, and has announced its next start. */

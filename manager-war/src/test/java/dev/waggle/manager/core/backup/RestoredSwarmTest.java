@@ -10,6 +10,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.history.HistoryRows;
@@ -20,14 +21,22 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Role;
+import dev.waggle.node.RefusedRestores;
 import dev.waggle.testing.NetworkFixtures;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** After a restore no running task is replaced, and no address that a node uses is given out. */
@@ -147,6 +156,75 @@ class RestoredSwarmTest {
     assertThat(state("n4")).isEqualTo(NodeState.DOWN);
     assertThat(RestoreHold.holds(swarm.state())).isFalse();
     swarm.done(NodeCommands.remove(Clusters.id("n4"), false));
+  }
+
+  private List<Node> called(Duration later) {
+    return CallList.absent(swarm.state(), Clusters.WALL_CLOCK.plus(later));
+  }
+
+  @Test
+  void a_swarm_that_has_seen_the_original_lead_calls_nobody_and_takes_only_who_is_told_to_rejoin() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.pass(320);
+    assertThat(called(Duration.ZERO)).map(Node::hostname).containsExactly("n3");
+
+    swarm.done(BackupCommands.rivalSeen("old:2377"));
+    swarm.newLeader();
+    n3.runs = true;
+    swarm.pass(20);
+    assertThat(called(Duration.ZERO)).isEmpty();
+    assertThat(List.of(state("n2"), state("n3"))).containsExactly(NodeState.READY, NodeState.DOWN);
+    assertThat(CallList.rivalWarning(swarm.state()).orElseThrow()).contains("old:2377");
+
+    n3.follows = OptionalLong.of(swarm.state().cluster().orElseThrow().bookkeeping().epoch());
+    swarm.pass(6);
+    assertThat(state("n3")).isEqualTo(NodeState.READY);
+    assertThat(CallList.rivalWarning(swarm.state())).isEmpty();
+  }
+
+  @Test
+  void a_forgotten_restore_stops_calling_after_a_week() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.done(BackupCommands.restored());
+    swarm.pass(320);
+
+    assertThat(called(Duration.ofDays(6))).hasSize(1);
+    assertThat(called(Duration.ofDays(8))).isEmpty();
+  }
+
+  @Test
+  void a_thousand_nodes_are_all_called_in_three_rounds_that_reach_480_each() {
+    swarm.joinAtOnce(IntStream.rangeClosed(4, 1_001).mapToObj(i -> "n" + i).toList());
+    ClusterState large = swarm.state();
+    List<Node> absent = large.nodes().stream().toList();
+    CallList list = new CallList();
+    Set<NodeId> reached = new HashSet<>();
+    for (int round = 0; round < 3; round++) {
+      for (Node node : list.order(absent).subList(0, 480)) {
+        list.calling(node.id());
+        if (reached.add(node.id()) && reached.size() % 2 == 0) { // the others never answer
+          list.replied(node.id(), new CallList.Reply(CallList.Outcome.ACCEPTED, ""));
+        }
+      }
+    }
+    assertThat(reached).hasSize(absent.size());
+  }
+
+  @Test
+  void the_original_swarm_warns_of_a_restore_that_a_worker_has_refused() {
+    NodeId id = Clusters.nodeId("n3");
+    RefusedRestores.Refusal refusal =
+        new RefusedRestores.Refusal(9, "[fd00::9]:2377", Clusters.WALL_CLOCK, Optional.empty());
+    RefusedRestores refused = new RefusedRestores(2, id, List.of(refusal));
+    n3.remark = refused.remark(Clusters.WALL_CLOCK).map(said -> said + "; its disk is 95% full");
+    swarm.pass(6);
+
+    ShownStatus shown = new ShownStatus(NodeState.READY, swarm.remark("n3"));
+    assertThat(RefusedCalls.reported(Map.of(id, shown)).orElseThrow())
+        .contains(id.value(), "[fd00::9]:2377")
+        .doesNotContain("disk");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import jakarta.inject.Inject;
@@ -68,6 +69,19 @@ public class BackupResource {
   @Path(Paths.RESTORE)
   public RestoreReport restore(byte[] body) {
     return desk.restore(RequestBody.decode(body, RestoreRequest.class), proposals);
+  }
+
+  @POST
+  @Path(Paths.REHEARSE)
+  public RestoreReport rehearse(byte[] body) {
+    return desk.rehearse(RequestBody.decode(body, RestoreRequest.class), proposals);
+  }
+
+  @POST
+  @Path(Paths.REJOIN)
+  public Response rejoin(byte[] body) {
+    desk.rejoin(RequestBody.decode(body, RejoinRequest.class));
+    return Response.noContent().build();
   }
 
   @GET

@@ -30,6 +30,7 @@ import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.object.Cluster;
@@ -160,6 +161,18 @@ final class WaggleOperations {
             "Restores the swarm from the parts that were sent. It needs the API socket.")
         .takes(RestoreRequest.class)
         .answers(RestoreReport.class);
+    api.post(
+            Paths.REHEARSE,
+            "rehearseRestore",
+            "Restores the parts that were sent as another swarm, which starts no task and calls no node. It needs the API socket.")
+        .takes(RestoreRequest.class)
+        .answers(RestoreReport.class);
+    api.post(
+            Paths.REJOIN,
+            "rejoinSwarm",
+            "Makes this node follow a restored manager, or go back from one. It needs the API socket.")
+        .takes(RejoinRequest.class)
+        .answersNothing(204);
   }
 
   private static void membership(OpenApi api) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.cluster.Rehearsals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  *
  * @param manager the one that answers
  * @param headline whether the swarm is well
+ * @param rehearsal present if the swarm is a rehearsal of a restore: what that means
  */
 public record Frame(
     String swarm,
@@ -19,7 +21,8 @@ public record Frame(
     Health health,
     String headline,
     Counts counts,
-    Optional<NoLeader> leaderless) {
+    Optional<NoLeader> leaderless,
+    Optional<String> rehearsal) {
   /**
    * The numbers of the navigation.
    *
@@ -69,7 +72,8 @@ public record Frame(
             survey.secrets().size(),
             survey.configs().size(),
             problems.stream().filter(found -> found.health().isProblem()).count()),
-        leaderless);
+        leaderless,
+        Rehearsals.notice(survey.state()));
   }
 
   private static String services(Survey survey) {

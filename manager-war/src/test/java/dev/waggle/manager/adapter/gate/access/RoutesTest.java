@@ -61,6 +61,8 @@ class RoutesTest {
       POST   /waggle/v1/clients                   none          -
       POST   /waggle/v1/backup                    none          -
       POST   /waggle/v1/local/restore             none          -
+      POST   /waggle/v1/local/restore/rehearsal   none          -
+      POST   /waggle/v1/local/rejoin              none          -
       POST   /waggle/v1/followed                  none          -
       GET    /services/x                          administrator L
       POST   /services/x/update                   administrator L

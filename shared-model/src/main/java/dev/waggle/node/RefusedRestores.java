@@ -1,0 +1,82 @@
+package dev.waggle.node;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Copies;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * {@code <data>/refused.json}: the restores that this node follows only after {@code waggle
+ * rejoin}. The manager WAR writes it, the agent reads it.
+ *
+ * @param node the node that has refused; the file may outlast its membership
+ * @param refusals the oldest first
+ */
+public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
+  /** The first words of {@link #remark}, by which the leader knows it. */
+  public static final String REMARK = "refused to follow a restore at ";
+
+  private static final int FORMAT = 2;
+  private static final int MOST = 64;
+  private static final Duration SHOWN = Duration.ofDays(1);
+
+  /**
+   * One restore.
+   *
+   * @param addr host and port of its manager
+   * @param back present if the node had followed it, and was told to go back
+   */
+  public record Refusal(long epoch, String addr, Instant at, Optional<WayBack> back) {}
+
+  /** The earlier epoch that the node returns to, and a manager of it. */
+  public record WayBack(long epoch, ManagerAddress manager) {}
+
+  public RefusedRestores {
+    refusals = Copies.of(refusals);
+  }
+
+  public static RefusedRestores read(Path data, NodeId self) {
+    return file(data)
+        .read()
+        .filter(kept -> kept.node.equals(self))
+        .orElseGet(() -> new RefusedRestores(FORMAT, self, List.of()));
+  }
+
+  public void write(Path data) throws IOException {
+    file(data).writeDurably(this);
+  }
+
+  private static SummedFile<RefusedRestores> file(Path data) {
+    return new SummedFile<>(data.resolve("refused.json"), RefusedRestores.class);
+  }
+
+  public Optional<Refusal> of(long epoch) {
+    return refusals.stream().filter(one -> one.epoch == epoch).findFirst();
+  }
+
+  public RefusedRestores with(Refusal next) {
+    List<Refusal> others = without(next.epoch).refusals;
+    Stream<Refusal> kept = others.stream().skip(Math.max(0, others.size() + 1 - MOST));
+    return new RefusedRestores(FORMAT, node, Stream.concat(kept, Stream.of(next)).toList());
+  }
+
+  public RefusedRestores without(long epoch) {
+    return new RefusedRestores(
+        FORMAT, node, refusals.stream().filter(one -> one.epoch != epoch).toList());
+  }
+
+  /** For people: the last refused call, for a day. */
+  public Optional<String> remark(Instant now) {
+    return refusals.stream()
+        .filter(one -> one.back.isEmpty() && now.isBefore(one.at.plus(SHOWN)))
+        .reduce((earlier, later) -> later)
+        .map(last -> REMARK + last.addr + " (" + last.at.truncatedTo(ChronoUnit.SECONDS) + ")");
+  }
+}
