@@ -249,7 +249,9 @@ class RestoreIT {
     await().atMost(PATIENCE).until(() -> calledBy(scene.worker).isEmpty());
     awaitWarning(scene.worker, "refused", scene.drill.clusterAddress());
     awaitWarning(scene.drill, "restored from a backup", scene.real.clusterAddress());
-    assertThat(scene.drill.local().toString()).doesNotContain("--force-new-cluster");
+    await()
+        .atMost(PATIENCE)
+        .until(() -> !scene.drill.local().toString().contains("--force-new-cluster"));
   }
 
   @Test

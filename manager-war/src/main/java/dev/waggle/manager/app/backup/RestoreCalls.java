@@ -18,13 +18,15 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -45,7 +47,7 @@ public final class RestoreCalls implements AutoCloseable {
   private final Supplier<Optional<NodeIdentity>> self;
   private final Supplier<ReloadableTls> tls;
   private final Rounds rounds = new Rounds();
-  private final Map<Epoch, CallList> lists = new ConcurrentHashMap<>();
+  private final Map<Epoch, CallList> lists = new HashMap<>();
   private volatile long dueNanos = System.nanoTime();
 
   public RestoreCalls(
@@ -69,7 +71,7 @@ public final class RestoreCalls implements AutoCloseable {
     return current
         .known()
         .flatMap(CallList::rivalWarning)
-        .or(() -> self.get().flatMap(node -> list(node).warning(absent())));
+        .or(() -> self.get().flatMap(node -> ask(node, list -> list.warning(absent()))));
   }
 
   private List<Node> absent() {
@@ -78,6 +80,14 @@ public final class RestoreCalls implements AutoCloseable {
         .filter(any -> current.thisNodeLeads())
         .map(state -> CallList.absent(state, Instant.now()))
         .orElse(List.of());
+  }
+
+  private synchronized <T> T ask(NodeIdentity node, Function<CallList, T> question) {
+    return question.apply(list(node));
+  }
+
+  private synchronized void tell(NodeIdentity node, Consumer<CallList> news) {
+    news.accept(list(node));
   }
 
   /** What nodes have answered holds only for the epoch that has called them. */
@@ -90,7 +100,7 @@ public final class RestoreCalls implements AutoCloseable {
     try {
       RestoreClient client = new RestoreClient(tls.get());
       // The calls come first: the original swarm learns of this one only from workers that refuse.
-      List<Node> refusing = call(client, node, list(node).order(absent));
+      List<Node> refusing = call(client, node, ask(node, list -> list.order(absent)));
       Stream<String> old =
           absent.stream()
               .filter(one -> one.role() == Role.MANAGER)
@@ -126,17 +136,16 @@ public final class RestoreCalls implements AutoCloseable {
   private List<Node> call(RestoreClient client, NodeIdentity node, List<Node> nodes) {
     Followed.Call call =
         new Followed.Call(node.doors().advertise(), OptionalLong.of(age().toSeconds()));
-    CallList list = list(node);
     List<Node> refusing = new ArrayList<>();
     Queries.ofAll(
             nodes,
             one -> {
-              list.calling(one.id());
+              tell(node, list -> list.calling(one.id()));
               return Queries.ofNode(one, addr -> client.call(one.id(), addr, call));
             })
         .forEach(
             (one, result) -> {
-              result.answer().ifPresent(reply -> list.replied(one.id(), reply));
+              result.answer().ifPresent(reply -> tell(node, list -> list.replied(one.id(), reply)));
               if (result
                   .answer()
                   .filter(reply -> reply.outcome() == CallList.Outcome.REFUSED)

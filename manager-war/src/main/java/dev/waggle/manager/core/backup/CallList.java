@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Whom the leader of a restored swarm calls, and in which order. A round of calls has a time limit
  * and may not reach all, so those that have not accepted come first, and among them those that have
- * waited longest. Thread-safe.
+ * waited longest. Not thread-safe.
  */
 public final class CallList {
   /** After that a node needs {@code waggle rejoin}: a forgotten restore must not lie in wait. */
@@ -76,7 +76,7 @@ public final class CallList {
   }
 
   /** The next round. A node that has refused is left out: an older one would forget that it has. */
-  public synchronized List<Node> order(List<Node> absent) {
+  public List<Node> order(List<Node> absent) {
     return absent.stream()
         .filter(node -> !has(node, Outcome.REFUSED))
         .sorted(
@@ -91,16 +91,16 @@ public final class CallList {
   }
 
   /** A call begins; it may never be answered. */
-  public synchronized void calling(NodeId node) {
+  public void calling(NodeId node) {
     turns.put(node, ++turn);
   }
 
-  public synchronized void replied(NodeId node, Reply reply) {
+  public void replied(NodeId node, Reply reply) {
     replies.put(node, reply);
   }
 
   /** The words of the first of these that has answered and not accepted. */
-  public synchronized Optional<String> warning(List<Node> absent) {
+  public Optional<String> warning(List<Node> absent) {
     for (Node node : absent) {
       Reply last = replies.get(node.id());
       if (last != null && last.outcome() != Outcome.ACCEPTED) {
