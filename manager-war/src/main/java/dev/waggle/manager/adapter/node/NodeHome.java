@@ -7,6 +7,7 @@ import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.Role;
+import dev.waggle.node.DiskSpace;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
@@ -115,9 +116,8 @@ public final class NodeHome implements AutoCloseable {
     for (String name : MEMBERSHIP) {
       Disk.ensureDirectory(home.resolve(name));
     }
-    if (Files.exists(home.resolve(WIPING))) {
-      opened.finishWipe();
-    }
+    WipeMarker.dropIfOutdated(home, disk);
+    opened.resumeWipe();
     opened.files.open(older);
     opened.keys.forget();
     opened.keys.tidy();
@@ -269,6 +269,7 @@ public final class NodeHome implements AutoCloseable {
   }
 
   public synchronized void save(PendingJoin join) {
+    changing(Set.of(PENDING_JOIN), this::resumeWipe);
     change(Map.of(PENDING_JOIN, Optional.of(EngineJson.log().toJsonBytes(join))));
   }
 
@@ -288,6 +289,7 @@ public final class NodeHome implements AutoCloseable {
     Map<String, Optional<byte[]>> all = credentialFiles(credentials);
     all.put(NodeDirectory.IDENTITY, json(identity));
     all.put(PENDING_JOIN, Optional.empty());
+    changing(all.keySet(), this::resumeWipe);
     changing(all.keySet(), () -> keys.change(all, setting, files::begin));
   }
 
@@ -304,6 +306,9 @@ public final class NodeHome implements AutoCloseable {
    * @throws HomeRefused if it is gone although there is a log, which nothing else can read
    */
   public synchronized byte[] raftKey() {
+    if (files.get(RAFT_WIPING).isPresent()) {
+      changing(Set.of(RAFT_WIPING), this::finishWipeOfRaft);
+    }
     Path file = node().resolve(RAFT_KEY);
     Optional<byte[]> known = keys.get(RAFT_KEY);
     if (known.isPresent()) {
@@ -345,6 +350,13 @@ public final class NodeHome implements AutoCloseable {
     }
   }
 
+  /** Before anything new is stored, or the next start would delete that too. */
+  private void resumeWipe() throws IOException {
+    if (Files.exists(directory.resolve(WIPING))) {
+      finishWipe();
+    }
+  }
+
   private void finishWipe() throws IOException {
     try {
       files.clear();
@@ -381,7 +393,10 @@ public final class NodeHome implements AutoCloseable {
     try {
       finishWipeOfRaft();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete " + raftDirectory(), e);
+      // The change is stored, so it counts. The rest is done before the next log gets its key.
+      if (!DiskSpace.isFull(e)) {
+        throw new UncheckedIOException("cannot delete " + raftDirectory(), e);
+      }
     }
   }
 

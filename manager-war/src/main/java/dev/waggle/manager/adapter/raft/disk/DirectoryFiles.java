@@ -166,7 +166,12 @@ public final class DirectoryFiles implements LogFiles {
   private void appendAt(String name, ByteBuffer bytes, long end) throws IOException {
     FileChannel file = channel(name);
     try {
-      FileWrites.write(file, bytes, end);
+      int first = ends.containsKey(name) ? Zeros.unsafeStart(end, bytes.remaining()) : 0;
+      if (first > 0) {
+        FileWrites.write(file, bytes.slice(bytes.position(), first), end);
+        FileWrites.force(file, false);
+      }
+      FileWrites.write(file, bytes.duplicate().position(bytes.position() + first), end + first);
       FileWrites.force(file, false);
       ends.replace(name, end + bytes.remaining());
     } catch (IOException e) {

@@ -9,7 +9,18 @@ final class Zeros {
 
   private static final int LAST_RUN = 4;
 
+  private static final int SECTOR = 512;
+
   private Zeros() {}
+
+  /**
+   * How many bytes of a write over zeros must be on the disk before the rest: those in front of the
+   * next sector, if they are too few for a run. Their loss alone would look like damage.
+   */
+  static int unsafeStart(long at, int length) {
+    int left = (int) (SECTOR - at % SECTOR);
+    return left < RUN && left < length ? left : 0;
+  }
 
   /**
    * Whether a run of zeros begins at one of the offsets from {@code from} to {@code to}.

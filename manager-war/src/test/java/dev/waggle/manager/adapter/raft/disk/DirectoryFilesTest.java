@@ -1,10 +1,12 @@
 package dev.waggle.manager.adapter.raft.disk;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.testing.DiskWatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +36,20 @@ class DirectoryFilesTest {
   void what_is_appended_is_forced() throws IOException {
     assertThat(DiskWatch.during(dir, () -> files.append("entries", bytes())))
         .containsExactly("write entries", "force entries");
+  }
+
+  /** A power cut could keep the second sector alone, and so few zeros look like damage. */
+  @Test
+  void the_first_bytes_of_a_write_into_the_reserve_reach_the_disk_before_the_next_sector()
+      throws IOException {
+    files.append("entries", ByteBuffer.allocate(1024));
+    files.resumeAt("entries", 500);
+    ByteBuffer record = ByteBuffer.wrap("r".repeat(100).getBytes(US_ASCII));
+
+    assertThat(DiskWatch.during(dir, () -> files.append("entries", record)))
+        .containsExactly("write entries", "force entries", "write entries", "force entries");
+    assertThat(Files.readString(dir.resolve("entries")))
+        .isEqualTo("\0".repeat(500) + "r".repeat(100) + "\0".repeat(424));
   }
 
   @Test

@@ -1,0 +1,24 @@
+package dev.waggle.manager.adapter.node;
+
+import dev.waggle.node.NodeDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Up to version 0.2, a node could found or join a swarm beside the marker of a failed wipe. */
+final class WipeMarker {
+  private WipeMarker() {}
+
+  /** Deletes a marker that is older than the node's identity. */
+  static void dropIfOutdated(Path home, Disk disk) throws IOException {
+    Path marker = home.resolve(NodeHome.WIPING);
+    Path node = home.resolve(NodeDirectory.NAME);
+    Path identity = node.resolve(NodeDirectory.IDENTITY);
+    if (Files.exists(marker)
+        && Files.exists(identity)
+        && Files.getLastModifiedTime(identity).compareTo(Files.getLastModifiedTime(marker)) > 0) {
+      disk.delete(marker);
+      disk.sync(home);
+    }
+  }
+}

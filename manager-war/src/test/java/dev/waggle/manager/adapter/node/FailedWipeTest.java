@@ -1,0 +1,116 @@
+package dev.waggle.manager.adapter.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A wipe that a full disk has interrupted never deletes what the node stores afterwards. */
+class FailedWipeTest {
+  @TempDir private Path data;
+  private final FillingDisk disk = new FillingDisk();
+
+  /** An empty file needs no block. */
+  private static final class FillingDisk extends Disk {
+    private boolean full;
+    private boolean fullAfterDelete;
+
+    @Override
+    void create(Path file, byte[] bytes) throws IOException {
+      if (bytes.length > 0 && full) {
+        throw new IOException("No space left on device");
+      }
+      super.create(file, bytes);
+    }
+
+    @Override
+    void delete(Path file) throws IOException {
+      if (fullAfterDelete && file.endsWith("entries")) {
+        full = true;
+      }
+      super.delete(file);
+    }
+  }
+
+  private NodeHome open() {
+    return NodeHome.open(data, false, disk, Homes.MACHINE);
+  }
+
+  private void failToWipe(NodeHome home) {
+    disk.full = true;
+    assertThatThrownBy(home::wipe).isInstanceOf(UncheckedIOException.class);
+    disk.full = false;
+  }
+
+  private static Path writeLog(NodeHome home) throws IOException {
+    home.raftKey();
+    return Files.writeString(home.raftDirectory().resolve("entries"), "acknowledged");
+  }
+
+  @Test
+  void a_later_swarm_survives_the_next_start() throws IOException {
+    Path log;
+    try (NodeHome home = open()) {
+      failToWipe(home);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      log = writeLog(home);
+    }
+    try (NodeHome home = open()) {
+      assertThat(home.credentials()).contains(Homes.CREDENTIALS);
+      assertThat(log).exists();
+    }
+  }
+
+  @Test
+  void a_later_join_survives_the_next_start() {
+    try (NodeHome home = open()) {
+      failToWipe(home);
+      home.save(Homes.JOIN);
+    }
+    try (NodeHome home = open()) {
+      assertThat(home.pendingJoin()).contains(Homes.JOIN);
+    }
+  }
+
+  @Test
+  void a_swarm_that_an_older_version_stored_beside_the_marker_survives() throws IOException {
+    Path log;
+    try (NodeHome home = open()) {
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      log = writeLog(home);
+    }
+    Path marker = Files.createFile(data.resolve(NodeHome.WIPING));
+    Files.setLastModifiedTime(marker, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));
+    try (NodeHome home = open()) {
+      assertThat(home.credentials()).contains(Homes.CREDENTIALS);
+      assertThat(log).exists();
+      assertThat(marker).doesNotExist();
+    }
+  }
+
+  @Test
+  void a_change_of_role_counts_once_it_is_stored_and_its_new_log_survives() throws IOException {
+    Path log;
+    try (NodeHome home = open()) {
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      writeLog(home);
+      disk.fullAfterDelete = true;
+      home.become(Homes.RENEWED, Homes.NEXT);
+      assertThat(disk.full).isTrue();
+      disk.fullAfterDelete = false;
+      disk.full = false;
+      log = writeLog(home);
+    }
+    try (NodeHome home = open()) {
+      assertThat(home.credentials()).contains(Homes.NEXT);
+      assertThat(log).exists();
+    }
+  }
+}
