@@ -2,6 +2,7 @@ package dev.waggle.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.it.container.ListeningPorts;
 import java.io.IOException;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Links, sessions and roles. The last scene leaves anna signed in. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class AccessScenes {
+  private static final String OWN = "/waggle/v1/console/session";
+
   private final Shop shop;
   private final Browser browser;
 
@@ -145,6 +148,40 @@ abstract class AccessScenes {
     browser.shows("#connection", "Live");
   }
 
+  @Test
+  @Order(6)
+  void what_a_session_made_ends_with_it_and_the_history_names_its_maker() throws Exception {
+    int follower = shop.swarm.leader() % UpSwarm.NODES.size() + 1;
+    Curl mona = new Curl(shop.swarm.link(follower, "mona", "administrator"));
+    Curl bob = mona.invite("bob");
+    Curl carl = bob.invite("carl");
+    Curl dora = carl.invite("dora");
+    String config = "{\"Name\":\"of-bob\",\"Data\":\"eA==\"}";
+    assertThat(bob.send("POST", "/configs/create", config).statusCode()).isEqualTo(201);
+    shop.swarm.send("DELETE", "/configs/of-bob", "");
+    Browser.soon("bob's row")
+        .untilAsserted(
+            () ->
+                assertThat(shop.swarm.get("/waggle/v1/history?name=of-bob").toString())
+                    .contains("bob (by mona) @ "));
+    assertThat(bob.send("DELETE", OWN, "").statusCode()).isEqualTo(204);
+
+    assertThat(shop.swarm.console(follower, "ls")).containsPattern(mona.id + " .* dora, carl\n");
+    assertThat(shop.swarm.console(follower, "end", carl.id, "--keep-made").strip())
+        .isEqualTo("Ended carl, administrator.");
+    assertThat(dora.send("GET", OWN, "").statusCode()).isEqualTo(200);
+
+    browser.visit("settings");
+    browser.click("End the session of mona");
+    browser.shows("dialog[open]", "that it made", "dora (administrator)");
+    browser.assertAccessible("end-session");
+    browser.click("End session");
+
+    Browser.soon("dora's end").until(() -> dora.send("GET", OWN, "").statusCode() == 401);
+    assertThat(shop.swarm.console(follower, "ls")).contains("anna").doesNotContain("mona");
+    browser.visit("services");
+  }
+
   /** A program that has opened a link. Java does not resolve the names below localhost. */
   private static final class Curl {
     private final HttpClient client =
@@ -153,17 +190,22 @@ abstract class AccessScenes {
             .cookieHandler(new CookieManager())
             .build();
     private final URI link;
+    private final String id;
     private String key = "none";
 
     Curl(String link) throws Exception {
       this.link = URI.create(link.replaceFirst("\\w+\\.localhost", "127.0.0.1"));
       HttpResponse<String> opened =
-          send(
-              "POST",
-              "/waggle/v1/console/session",
-              "{\"Code\":\"" + this.link.getFragment() + "\"}");
+          send("POST", OWN, "{\"Code\":\"" + this.link.getFragment() + "\"}");
       assertThat(opened.statusCode()).as(opened.body()).isEqualTo(201);
-      key = new ObjectMapper().readTree(opened.body()).path("Key").asText();
+      JsonNode session = new ObjectMapper().readTree(opened.body());
+      id = session.path("ID").asText();
+      key = session.path("Key").asText();
+    }
+
+    Curl invite(String name) throws Exception {
+      String grant = send("POST", "/waggle/v1/console/links", "{\"Name\":\"" + name + "\"}").body();
+      return new Curl(new ObjectMapper().readTree(grant).path("Link").asText());
     }
 
     HttpResponse<String> send(String method, String path, String json) throws Exception {

@@ -71,20 +71,15 @@ final class UpSwarm implements AutoCloseable {
 
   /** A link from {@code bin/waggle console} on that node. */
   String link(int node, String name, String role) {
-    return linkIn(
-        new Command(
-                List.of(
-                    SCRIPT.toString(),
-                    "console",
-                    "--data-dir",
-                    data(node).toString(),
-                    "--as",
-                    name,
-                    "--role",
-                    role),
-                environment())
-            .run()
-            .required());
+    return linkIn(console(node, "--as", name, "--role", role));
+  }
+
+  /** What {@code bin/waggle console} prints on that node. */
+  String console(int node, String... arguments) {
+    List<String> words = new ArrayList<>(List.of(SCRIPT.toString(), "console"));
+    words.addAll(List.of(arguments));
+    words.addAll(List.of("--data-dir", data(node).toString()));
+    return new Command(words, environment()).run().required();
   }
 
   private Path data(int node) {
