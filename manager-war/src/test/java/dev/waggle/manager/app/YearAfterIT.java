@@ -108,8 +108,16 @@ class YearAfterIT {
     NodeCredentials before = held(prompt);
     follow(prompt);
     assertThat(held(prompt).key()).as("which the earlier epoch lists").isEqualTo(before.key());
-    assertThat(prompt.identity().orElseThrow().epoch())
-        .isEqualTo(leader.identity().orElseThrow().epoch());
+    // The files are there before the node has fsynced them, and reads its identity anew.
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                prompt
+                    .identity()
+                    .orElseThrow()
+                    .epoch()
+                    .equals(leader.identity().orElseThrow().epoch()));
 
     NodeId gone = NodeCertificate.of(abandoned).identity().nodeId();
     run(20);
