@@ -95,11 +95,13 @@ final class EpochChoice {
     return effects;
   }
 
-  /** A swarm that was made anew on this node is followed at once. */
+  /** A swarm that was made anew on this node is followed at once, unless the node goes back. */
   private OptionalLong followed(Optional<NodeIdentity> self, Tick now) {
     OptionalLong only = tasks.follows(now);
     boolean madeHere =
-        self.filter(node -> node.epoch().count() > only.orElse(Long.MAX_VALUE)).isPresent();
+        self.map(node -> node.epoch().count())
+            .filter(own -> own > only.orElse(Long.MAX_VALUE) && refusal(own).isEmpty())
+            .isPresent();
     return madeHere ? OptionalLong.empty() : only;
   }
 

@@ -18,9 +18,11 @@ import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.AssignmentChange;
 import dev.waggle.dispatch.AssignmentSet;
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
@@ -141,11 +143,15 @@ class AgentLoopTest {
   }
 
   private void join(String renewal) throws IOException {
+    join(renewal, TestTasks.worker(manager.address()));
+  }
+
+  private void join(String renewal, NodeIdentity self) throws IOException {
     Map<String, Payload> files = new TreeMap<>();
     for (String pem : List.of("cert.pem", "key.pem", "ca.pem")) {
       files.put(pem, Payload.of((pem + renewal).getBytes(StandardCharsets.UTF_8)));
     }
-    byte[] identity = EngineJson.log().toJsonBytes(TestTasks.worker(manager.address()));
+    byte[] identity = EngineJson.log().toJsonBytes(self);
     files.put(NodeDirectory.IDENTITY, Payload.of(identity));
     write(new MembershipFile(MembershipFile.FORMAT, true, files));
   }
@@ -262,7 +268,7 @@ class AgentLoopTest {
   void a_node_that_goes_back_from_a_restore_keeps_its_tasks_and_reports_a_refused_one()
       throws IOException {
     AssignedTask kept = task(1, TaskState.RUNNING, "sleep 100");
-    join();
+    join("", TestTasks.worker(manager.address()).withEpoch(new Epoch(9, "restored")));
     awaitSession(1);
     manager.say(complete(new Fence(TestTasks.SWARM, 9, 1, 5), kept));
     awaitReport(id(1), TaskState.RUNNING);
