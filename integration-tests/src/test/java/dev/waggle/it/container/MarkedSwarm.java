@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.waggle.it.container.UnixHttp.Answer;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,9 +68,11 @@ final class MarkedSwarm {
   /** Autolock, and services that fail in their templates, pulls, starts, mounts and checks. */
   void fail() throws IOException {
     JsonNode swarm = api.get("/swarm").json();
-    accepted(
-        "/swarm/update?version=" + swarm.at("/Version/Index"),
-        swarm.get("Spec").toString().replace("Managers\":false", "Managers\":true"));
+    ObjectNode spec = (ObjectNode) swarm.get("Spec");
+    spec.putObject("EncryptionConfig").put("AutoLockManagers", true);
+    ObjectNode logs = spec.putObject("TaskDefaults").putObject("LogDriver");
+    logs.put("Name", "json-file").putObject("Options").put("tag", "~default");
+    accepted("/swarm/update?version=" + swarm.at("/Version/Index"), spec.toString());
     specMarks.add(api.get("/swarm/unlockkey").json().get("UnlockKey").asText().substring(9));
     swarm.get("JoinTokens").forEach(it -> specMarks.add(it.asText().replaceFirst(".*-", "")));
 
@@ -121,6 +124,8 @@ final class MarkedSwarm {
                   assertThat(ended(service.getKey()))
                       .anySatisfy(err -> assertThat(err).contains(service.getValue())));
     }
+    // The engine repeats the command with its line break.
+    assertThat(ended("start").get(0)).contains("command " + SPEC).doesNotContainPattern("\\p{Cc}");
     for (Map.Entry<String, String> end :
         Map.of("paused", "paused", "rolled", "rollback").entrySet()) {
       await().atMost(PATIENCE).until(() -> updateState(end.getKey()).contains(end.getValue()));

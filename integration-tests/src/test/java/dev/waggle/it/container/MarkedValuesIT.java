@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.container.RouteWalk.Caller;
 import dev.waggle.it.engine.PrivateEngine;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -35,7 +36,7 @@ class MarkedValuesIT {
   /** Docker's API, and the one route of Waggle that has a task's error as it is. */
   private static final Pattern WITH_SPECS =
       Pattern.compile(
-          "/(services|tasks|configs|swarm|events|system/df|waggle/v1/tasks/\\{id}/explain)(/.*)?");
+          "/(services|tasks|configs|swarm|info|events|system/df|waggle/v1/tasks/\\{id}/explain)(/.*)?");
 
   /** What is searched for every mark, and what only for those that nobody may read. */
   private final Map<String, String> open = new LinkedHashMap<>();
@@ -58,6 +59,7 @@ class MarkedValuesIT {
         swarm.fail();
         swarm.refuse(node.clusterAddress());
         walk(node, swarm);
+        operate(person("operator", node, swarm));
         readFiles(node);
       } finally {
         node.leave();
@@ -90,7 +92,7 @@ class MarkedValuesIT {
 
   private void walk(NodeProcess node, MarkedSwarm swarm) throws IOException {
     Caller root = new Caller(UnixDomainSocketAddress.of(node.socket()), "Host: docker\r\n");
-    Caller viewer = viewer(node, swarm);
+    Caller viewer = person("viewer", node, swarm);
     await()
         .until(() -> viewer.send("GET", "/waggle/v1/history?limit=1000", "").contains("rollback"));
     RouteWalk walk = new RouteWalk(node.door());
@@ -109,7 +111,8 @@ class MarkedValuesIT {
       }
     }
     assertThat(unanswered).as("routes of viewers that the walk does not reach").isEmpty();
-    for (String target : List.of("/metrics", "/health", "/info")) {
+    forAdministrators.put("root /info", root.send("GET", "/info", ""));
+    for (String target : List.of("/metrics", "/health")) {
       open.put("root " + target, root.send("GET", target, ""));
     }
     for (String service : walk.ids("services")) {
@@ -137,8 +140,22 @@ class MarkedValuesIT {
     }
   }
 
-  private static Caller viewer(NodeProcess node, MarkedSwarm swarm) throws IOException {
-    JsonNode link = node.door().post("/waggle/v1/console/links", "{\"Role\":\"viewer\"}").json();
+  /** An operator's changes, carried out or refused, answer with no more than a viewer reads. */
+  private void operate(Caller operator) throws IOException {
+    for (String service : List.of("paused", "start")) {
+      for (String change : List.of("{'Rollback':true}", "{'Force':true}", "{'Replicas':0}")) {
+        String target = "/waggle/v1/services/" + service + "/update";
+        open.put(target + change, operator.send("POST", target, marked(change)));
+      }
+    }
+    assertThat(open.get("/waggle/v1/services/start/update{'Force':true}"))
+        .startsWith("HTTP/1.1 200");
+  }
+
+  private static Caller person(String role, NodeProcess node, MarkedSwarm swarm)
+      throws IOException {
+    JsonNode link =
+        node.door().post("/waggle/v1/console/links", marked("{'Role':'" + role + "'}")).json();
     URI page = URI.create(link.get("Link").asText());
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", page.getPort());
     String host = "Host: " + page.getAuthority() + "\r\n";
@@ -162,14 +179,21 @@ class MarkedValuesIT {
   private void readFiles(NodeProcess node) throws IOException {
     int round = open.containsKey("output 0") ? 1 : 0;
     open.put("output " + round, node.said());
-    try (Stream<Path> files = Files.walk(node.data())) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String name = node.data().relativize(file).toString();
-        if (name.matches("(log|history|raft|node)/.*")) {
-          open.put("file " + name + " " + round, Files.readString(file, ISO_8859_1));
-        }
-      }
-    }
+    // A running node renames files while they are listed.
+    await()
+        .ignoreExceptionsMatching(
+            e -> e instanceof IOException || e instanceof UncheckedIOException)
+        .untilAsserted(
+            () -> {
+              try (Stream<Path> files = Files.walk(node.data())) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                  String name = node.data().relativize(file).toString();
+                  if (name.matches("(log|history|raft|node)/.*")) {
+                    open.put("file " + name + " " + round, Files.readString(file, ISO_8859_1));
+                  }
+                }
+              }
+            });
   }
 
   private static List<String> found(Map<String, String> texts, List<String> marks) {
