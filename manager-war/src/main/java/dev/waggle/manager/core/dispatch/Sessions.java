@@ -27,6 +27,9 @@ final class Sessions {
   /** As a sequence: the first beat shows no progress. */
   private static final long NO_BEAT_YET = Long.MAX_VALUE;
 
+  /** A new epoch is above all that agents report, so a made-up one must leave room. */
+  private static final long HIGHEST_EPOCH = 1L << 40;
+
   /** In the order in which they were last heard. */
   private final Map<NodeId, Session> byNode = new LinkedHashMap<>();
 
@@ -112,7 +115,9 @@ final class Sessions {
    */
   boolean beat(NodeId node, Heartbeat beat, long sent, long nowMillis) {
     Session session = held(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
-    beat.refused().ifPresent(held -> highestEpoch = Math.max(highestEpoch, held.epoch()));
+    beat.refused()
+        .filter(held -> held.epoch() <= HIGHEST_EPOCH)
+        .ifPresent(held -> highestEpoch = Math.max(highestEpoch, held.epoch()));
     // While a large service starts, some message is on its way at every beat.
     boolean isBehind =
         beat.sequence() < sent && beat.sequence() <= session.sequence() && beat.refused().isEmpty();

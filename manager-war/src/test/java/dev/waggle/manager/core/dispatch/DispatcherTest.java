@@ -610,4 +610,15 @@ class DispatcherTest {
         .isEqualTo(NodeState.READY);
     world.open(hello);
   }
+
+  @Test
+  void a_worker_cannot_leave_a_new_cluster_without_a_higher_epoch() {
+    SessionId session = world.open(node("w1"));
+    for (long epoch : new long[] {5_000_000_000L, Long.MAX_VALUE}) {
+      Fence held = new Fence(new ClusterId("c".repeat(25)), epoch, 1, 1);
+      Heartbeat refuses = new Heartbeat(0, Optional.of(held), Optional.empty(), List.of());
+      world.dispatcher.heartbeat(node("w1"), session, refuses, 1, world.now);
+    }
+    assertThat(world.dispatcher.highestEpoch()).isEqualTo(5_000_000_000L);
+  }
 }
