@@ -19,12 +19,14 @@ public record Confinement(UnaryOperator<String> read) {
    * Why the kernel has refused the rules, if a user namespace explains it. Only some kernels forbid
    * changing a packet's headers there, so the namespace alone says nothing.
    *
-   * @param refusal what {@code nft} said, in English
+   * @param refusal what the trial said, in English
    */
-  public Optional<String> ofRules(String refusal) {
+  public Optional<String> of(KernelTrial trial, String refusal) {
     String map = read.apply("proc/self/uid_map").strip();
     boolean confined = !map.isEmpty() && !map.matches("0\\s+0\\s+4294967295");
-    return confined && refusal.contains("Operation not permitted")
+    return confined
+            && trial.equals(KernelTrial.RULES)
+            && refusal.contains("Operation not permitted")
         ? Optional.of(
             "this kernel lets no unprivileged container (LXC, Incus) rewrite packets: use a VM, or"
                 + " --networks local if the swarm has only this machine")

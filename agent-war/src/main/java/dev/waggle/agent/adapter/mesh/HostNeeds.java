@@ -1,22 +1,17 @@
 package dev.waggle.agent.adapter.mesh;
 
-import dev.waggle.agent.core.mesh.SampleRules;
+import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.node.Confinement;
+import dev.waggle.node.KernelTrial;
+import dev.waggle.node.MeshPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/**
- * What a host must have for the mesh. It is tried in a network namespace that ends with the trial.
- */
+/** What a host must have for the mesh: privileges, {@link MeshPrograms} and a kernel that fits. */
 final class HostNeeds {
   static final Confinement CONFINEMENT =
       new Confinement(file -> HostFiles.read(Path.of("/", file)));
@@ -24,47 +19,27 @@ final class HostNeeds {
   private static final int NET_ADMIN = 12;
   private static final int SYS_ADMIN = 21;
 
-  /** Programs with Debian's packages. */
-  private static final Map<String, String> PROGRAMS =
-      new TreeMap<>(
-          Map.of(
-              "ip",
-              "iproute2",
-              "bridge",
-              "iproute2",
-              "nft",
-              "nftables",
-              "conntrack",
-              "conntrack",
-              "dnsmasq",
-              "dnsmasq-base"));
-
   private HostNeeds() {}
 
   /** What is missing, and what to type. */
   static Optional<String> lack() {
     return lack(hasCapability(NET_ADMIN), program -> Programs.find(program).isPresent())
-        .or(
-            () ->
-                refusal("ip", "link add trial type vxlan id 1 dstport 4789", "")
-                    .map(
-                        why ->
-                            "overlay networks need the kernel's VXLAN ("
-                                + why
-                                + "): modprobe vxlan"))
-        .or(
-            () ->
-                refusal("nft", "-f -", SampleRules.script()).map(why -> noRules(why, CONFINEMENT)));
+        .or(HostNeeds::lackOfKernel);
   }
 
-  static String noRules(String why, Confinement confinement) {
+  private static Optional<String> lackOfKernel() {
+    return KernelTrial.REQUIRED.stream()
+        .flatMap(trial -> refusal(trial).map(why -> failed(trial, why, CONFINEMENT)).stream())
+        .findFirst();
+  }
+
+  static String failed(KernelTrial trial, String why, Confinement confinement) {
     return confinement
-        .ofRules(why)
+        .of(trial, why)
         .map(cause -> "no overlay networks: " + cause)
         .orElse(
-            "overlay networks need the kernel's nftables modules ("
-                + why
-                + "): modprobe nf_tables");
+            "overlay networks need the kernel's %s (%s): modprobe %s"
+                .formatted(trial.subject(), why, trial.module()));
   }
 
   static Optional<String> lack(boolean privileged, Predicate<String> installed) {
@@ -75,27 +50,17 @@ final class HostNeeds {
               + " Docker Engine with --networks local. Without either, use"
               + " --publish mode=host,published=N,target=N");
     }
-    List<Map.Entry<String, String>> missing =
-        PROGRAMS.entrySet().stream().filter(one -> !installed.test(one.getKey())).toList();
-    return missing.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "overlay networks need "
-                + missing.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "))
-                + ": apt-get install "
-                + missing.stream()
-                    .map(Map.Entry::getValue)
-                    .distinct()
-                    .collect(Collectors.joining(" ")));
+    return MeshPrograms.missing(installed)
+        .map(it -> "overlay networks need " + it.names() + ": apt-get install " + it.packages());
   }
 
   static boolean kernelHasWireGuard() {
-    return refusal("ip", "link add trial type wireguard", "").isEmpty();
+    return refusal(KernelTrial.WIREGUARD).isEmpty();
   }
 
   /** The kernel is asked, and nothing is committed. */
   static boolean kernelHasTimeouts() {
-    return Programs.run("nft --check -f -", SampleRules.timeout()).isWell();
+    return Programs.run("nft --check -f -", MeshRules.timeoutTrial()).isWell();
   }
 
   /**
@@ -113,18 +78,16 @@ final class HostNeeds {
   }
 
   /** Where no trial is possible, the first network shows what is missing. */
-  private static Optional<String> refusal(String program, String arguments, String input) {
+  private static Optional<String> refusal(KernelTrial trial) {
     if (!hasCapability(SYS_ADMIN) || Programs.find("unshare").isEmpty()) {
       return Optional.empty();
     }
-    List<String> command = new ArrayList<>(List.of("unshare", "--net", Programs.path(program)));
-    command.addAll(List.of(arguments.split(" ")));
-    Programs.Ended trial = Programs.run(command, input);
-    return trial
+    Programs.Ended ended = Programs.run(trial.command(Programs::path), trial.input());
+    return ended
         .err()
         .lines()
         .findFirst()
-        .filter(line -> !trial.isWell() && !line.startsWith("unshare:"));
+        .filter(line -> !ended.isWell() && !line.startsWith("unshare:"));
   }
 
   private static boolean hasCapability(int bit) {

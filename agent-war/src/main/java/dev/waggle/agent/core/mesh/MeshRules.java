@@ -26,7 +26,7 @@ public final class MeshRules {
   public static final List<String> FAMILIES = List.of("ip", "ip6", "bridge", "arp");
 
   /** Five days, which is also the kernel's default. */
-  static final String TIMEOUT =
+  private static final String TIMEOUT =
       "ct timeout long { protocol tcp; l3proto ip; policy = { established : 432000 }; }";
 
   static final String ANY_BRIDGE = quoted(Devices.BRIDGES + "*");
@@ -110,6 +110,11 @@ public final class MeshRules {
   /** The command that marks the connections which a subnet has opened under an older version. */
   public static String adoption(String subnet) {
     return "conntrack -U -s %1$s --mark %2$s/%2$s".formatted(subnet, Marks.OVERLAY);
+  }
+
+  /** For {@code nft -f}: the one thing that the rules can do without. */
+  public static String timeoutTrial() {
+    return "table ip " + RuleTable.NAME + "-trial {\n" + TIMEOUT + "\n}\n";
   }
 
   /** Each comes just before the engine's own rules. */

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.node.Confinement;
+import dev.waggle.node.KernelTrial;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class HostNeedsTest {
   @Test
   void missing_programs_are_named_with_their_packages() {
     assertThat(HostNeeds.lack(true, Set.of("ip", "bridge", "conntrack")::contains))
-        .contains("overlay networks need dnsmasq, nft: apt-get install dnsmasq-base nftables");
+        .contains("overlay networks need nft, dnsmasq: apt-get install nftables dnsmasq-base");
     assertThat(HostNeeds.lack(true, program -> true)).isEmpty();
   }
 
@@ -27,10 +28,11 @@ class HostNeedsTest {
     Confinement container = new Confinement(file -> "         0     100000      65536\n");
     Confinement machine = new Confinement(file -> "         0          0 4294967295\n");
 
-    assertThat(HostNeeds.noRules(denied, container))
+    assertThat(HostNeeds.failed(KernelTrial.RULES, denied, container))
         .contains("LXC", "VM", "--networks local")
         .doesNotContain("modprobe");
-    assertThat(HostNeeds.noRules("Error: No such file", container)).contains("modprobe nf_tables");
-    assertThat(HostNeeds.noRules(denied, machine)).contains("modprobe nf_tables");
+    assertThat(HostNeeds.failed(KernelTrial.RULES, "Error: No such file", container))
+        .contains("modprobe nf_tables");
+    assertThat(HostNeeds.failed(KernelTrial.RULES, denied, machine)).contains("modprobe nf_tables");
   }
 }

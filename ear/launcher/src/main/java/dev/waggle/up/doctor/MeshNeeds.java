@@ -6,53 +6,18 @@ import static dev.waggle.up.doctor.Finding.unknown;
 import static dev.waggle.up.doctor.Finding.warn;
 
 import dev.waggle.node.Confinement;
+import dev.waggle.node.KernelTrial;
+import dev.waggle.node.MeshPrograms;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/**
- * The checks of what mesh mode needs: programs, kernel modules and settings. The kernel is tried in
- * a network namespace that ends with the trial, because no list of modules says what is built in or
- * forbidden.
- */
+/** The checks of what mesh mode needs: programs, kernel modules and settings. */
 final class MeshNeeds {
   private static final String KERNEL = "kernel";
   private static final String SETTINGS = "settings";
   private static final double NEARLY_FULL = 0.9;
-
-  /** With Debian's packages. */
-  private static final List<Map.Entry<String, String>> PROGRAMS =
-      List.of(
-          Map.entry("ip", "iproute2"),
-          Map.entry("bridge", "iproute2"),
-          Map.entry("nft", "nftables"),
-          Map.entry("conntrack", "conntrack"),
-          Map.entry("dnsmasq", "dnsmasq-base"));
-
-  /** One rule for each module of nftables that the mesh uses, and one that rewrites a header. */
-  private static final String RULES =
-      """
-      table ip trial {
-        chain translated {
-          type nat hook postrouting priority 100;
-          numgen inc mod 2 0 ct mark 1 masquerade
-        }
-        chain filtered {
-          type filter hook input priority 0;
-          fib daddr type local meta l4proto tcp reject with tcp reset
-          ip saddr set 192.0.2.1
-        }
-      }
-      table bridge trial {
-        chain framed {
-          type filter hook forward priority 0;
-          meta mark set 1
-        }
-      }
-      """;
 
   private final Machine machine;
   private final Confinement confinement;
@@ -74,23 +39,14 @@ final class MeshNeeds {
   }
 
   private Finding programs() {
-    List<Map.Entry<String, String>> missing =
-        PROGRAMS.stream().filter(one -> machine.program(one.getKey()).isEmpty()).toList();
-    if (missing.isEmpty()) {
-      return ok("programs", names(PROGRAMS));
-    }
-    return fail(
-        "programs",
-        "overlay networks and published ports need " + names(missing),
-        "apt-get install --no-install-recommends "
-            + missing.stream()
-                .map(Map.Entry::getValue)
-                .distinct()
-                .collect(Collectors.joining(" ")));
-  }
-
-  private static String names(List<Map.Entry<String, String>> programs) {
-    return programs.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "));
+    return MeshPrograms.missing(program -> machine.program(program).isPresent())
+        .map(
+            missing ->
+                fail(
+                    "programs",
+                    "overlay networks and published ports need " + missing.names(),
+                    "apt-get install --no-install-recommends " + missing.packages()))
+        .orElse(ok("programs", MeshPrograms.ALL.names()));
   }
 
   private List<Finding> kernel() {
@@ -104,21 +60,19 @@ final class MeshNeeds {
     Optional<String> noTrial =
         machine.program("ip").isEmpty() || machine.program("nft").isEmpty()
             ? Optional.of("install ip and nft first")
-            : tried("ip", "link", "");
+            : tried(KernelTrial.NAMESPACE);
     if (noTrial.isPresent()) {
       return List.of(unknown(KERNEL, "the modules cannot be tried: " + noTrial.get()));
     }
     List<Finding> findings = new ArrayList<>();
-    lack("bridge", tried("ip", "link add trial type bridge", "")).ifPresent(findings::add);
-    lack("veth", tried("ip", "link add trial type veth", "")).ifPresent(findings::add);
-    lack("vxlan", tried("ip", "link add trial type vxlan id 1 dstport 4789", ""))
-        .ifPresent(findings::add);
-    Optional<String> noRules = tried("nft", "-f -", RULES);
-    noRules
-        .flatMap(confinement::ofRules)
-        .map(cause -> fail(KERNEL, cause))
-        .or(() -> lack("nf_tables", noRules))
-        .ifPresent(findings::add);
+    for (KernelTrial trial : KernelTrial.REQUIRED) {
+      Optional<String> refusal = tried(trial);
+      refusal
+          .flatMap(why -> confinement.of(trial, why))
+          .map(cause -> fail(KERNEL, cause))
+          .or(() -> lack(trial.module(), refusal))
+          .ifPresent(findings::add);
+    }
     if (!machine.has("proc/sys/net/bridge")) {
       // Not loaded here: it sends the frames of all bridges to the firewall.
       lack("br_netfilter", machine.refusal(List.of("modprobe", "--dry-run", "br_netfilter"), ""))
@@ -131,11 +85,9 @@ final class MeshNeeds {
     return findings;
   }
 
-  private Optional<String> tried(String program, String arguments, String input) {
-    List<String> command = new ArrayList<>(List.of("unshare", "--net"));
-    command.add(machine.program(program).orElseThrow().toString());
-    command.addAll(List.of(arguments.split(" ")));
-    return machine.refusal(command, input);
+  private Optional<String> tried(KernelTrial trial) {
+    return machine.refusal(
+        trial.command(program -> machine.program(program).orElseThrow().toString()), trial.input());
   }
 
   private Optional<Finding> lack(String module, Optional<String> refusal) {
@@ -153,7 +105,7 @@ final class MeshNeeds {
   }
 
   private Finding wireGuard() {
-    boolean inKernel = tried("ip", "link add trial type wireguard", "").isEmpty();
+    boolean inKernel = tried(KernelTrial.WIREGUARD).isEmpty();
     List<String> missing = new ArrayList<>();
     if (machine.program("wg").isEmpty()) {
       missing.add("wireguard-tools");

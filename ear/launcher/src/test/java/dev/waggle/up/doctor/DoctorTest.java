@@ -105,6 +105,15 @@ class DoctorTest {
     assertThat(text(new MeshNeeds(machine).check())).contains("\n reboot\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({"table arp", "table ip6", "ct zone", "type route", "counter"})
+  void a_kernel_fails_that_refuses_any_of_the_nodes_rules(String rule) throws IOException {
+    programs("", "ip", "bridge", "nft", "conntrack", "dnsmasq", "wg", "modprobe");
+    programs("! grep -q '" + rule + "' || { echo Not supported >&2; exit 1; }", "unshare");
+    assertThat(text(new MeshNeeds(machine).check()))
+        .contains("FAIL kernel no nf_tables (Not supported)", "1 failed");
+  }
+
   @Test
   void a_kernel_that_cannot_be_tried_is_neither_ok_nor_broken() throws IOException {
     programs("", "ip", "bridge", "nft", "conntrack", "dnsmasq");

@@ -1,5 +1,7 @@
 package dev.waggle.agent.core.mesh;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.NetworkRow;
@@ -12,22 +14,30 @@ import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.node.KernelTrial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
-/** The rules of a small swarm, by which a host is tried before it is given a task. */
-public final class SampleRules {
-  private SampleRules() {}
-
-  /** For {@code nft -f}: the one thing that the rules can do without. */
-  public static String timeout() {
-    return "table ip " + RuleTable.NAME + "-trial {\n" + MeshRules.TIMEOUT + "\n}\n";
+/** The doctor cannot run the agent's code, so both try a host with a file that this test checks. */
+class SampleRulesTest {
+  @Test
+  void hosts_are_tried_with_the_rules_that_the_agent_writes() throws IOException {
+    String script = script();
+    Path fresh = Files.writeString(Path.of("target", "trial.nft"), script).toAbsolutePath();
+    assertThat(KernelTrial.RULES.input())
+        .withFailMessage(
+            "The rules have changed: cp %s shared-model/src/main/resources/dev/waggle/node/", fresh)
+        .isEqualTo(script);
   }
 
-  /** For {@code nft -f}: all that they need. */
-  public static String script() {
+  /** The rules of a small swarm, for {@code nft -f}. */
+  private static String script() {
     String id = "0".repeat(Ids.LENGTH);
     NodeId self = new NodeId(id);
     NodeRow node =

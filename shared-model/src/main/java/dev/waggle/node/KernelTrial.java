@@ -1,0 +1,62 @@
+package dev.waggle.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * A command that shows whether the kernel has something that the mesh needs: no list of modules
+ * says what is built in or forbidden. The agent and the doctor run the same trials.
+ *
+ * @param subject what the agent's message calls it
+ * @param module what to load if the command fails
+ * @param words the command, separated by blanks
+ */
+public record KernelTrial(String subject, String module, String words, String input) {
+  /** The rules of a small swarm. The agent's {@code SampleRulesTest} keeps the file up to date. */
+  public static final KernelTrial RULES =
+      new KernelTrial("nftables modules", "nf_tables", "nft -f -", resource("trial.nft"));
+
+  /** A host that fails one of these has no overlay networks. */
+  public static final List<KernelTrial> REQUIRED =
+      List.of(
+          device("bridges", "bridge", ""),
+          device("veth devices", "veth", ""),
+          device("VXLAN", "vxlan", " id 1 dstport 4789"),
+          RULES);
+
+  public static final KernelTrial WIREGUARD = device("WireGuard", "wireguard", "");
+
+  /** Needs no module. If it fails, the others prove nothing. */
+  public static final KernelTrial NAMESPACE = new KernelTrial("namespaces", "", "ip link", "");
+
+  /**
+   * Runs the trial in a network namespace that ends with it.
+   *
+   * @param path where a program is installed
+   */
+  public List<String> command(UnaryOperator<String> path) {
+    List<String> all = List.of(words.split(" "));
+    return Stream.concat(
+            Stream.of("unshare", "--net", path.apply(all.get(0))), all.stream().skip(1))
+        .toList();
+  }
+
+  private static KernelTrial device(String subject, String type, String options) {
+    return new KernelTrial(subject, type, "ip link add trial type " + type + options, "");
+  }
+
+  private static String resource(String name) {
+    try (InputStream in = Objects.requireNonNull(KernelTrial.class.getResourceAsStream(name))) {
+      return new String(in.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
