@@ -3,16 +3,8 @@ package dev.waggle.node;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.SocketTimeoutException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -21,11 +13,10 @@ import java.util.stream.Stream;
 /**
  * An HTTP client for a unix socket: one connection for each request, each with a timeout.
  *
- * <p>The launcher uses it before the server starts, from {@code http.jar}. So this class and {@link
- * HttpAnswer} may use only the JDK.
+ * <p>The launcher uses it before the server starts, from {@code http.jar}. So this class, {@link
+ * LocalHttpExchange} and {@link HttpAnswer} may use only the JDK.
  */
 public final class LocalHttp {
-  private static final int MOST_BYTES = 16 << 20;
   private static final Duration PING = Duration.ofSeconds(10);
 
   private final Path socket;
@@ -69,7 +60,19 @@ public final class LocalHttp {
   private HttpAnswer exchange(
       String method, String path, String json, Duration limit, String... headers)
       throws IOException {
-    long deadline = System.nanoTime() + limit.toNanos();
+    try (LocalHttpExchange exchange = send(method, path, json, limit, headers)) {
+      return exchange.answer();
+    }
+  }
+
+  /**
+   * Sends a request. The caller reads the response, which may have any size, and closes it.
+   *
+   * @param limit until the end of the response
+   */
+  public LocalHttpExchange send(
+      String method, String path, String json, Duration limit, String... headers)
+      throws IOException {
     byte[] body = json.getBytes(UTF_8);
     String head =
         method
@@ -80,49 +83,10 @@ public final class LocalHttp {
             + (body.length > 0 ? "Content-Type: application/json\r\n" : "")
             + (method.equals("POST") ? "Content-Length: " + body.length + "\r\n" : "")
             + "\r\n";
-    try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-        Selector selector = Selector.open()) {
-      channel.connect(UnixDomainSocketAddress.of(socket));
-      channel.configureBlocking(false);
-      SelectionKey key = channel.register(selector, SelectionKey.OP_WRITE);
-      ByteBuffer request = ByteBuffer.allocate(head.length() + body.length);
-      request.put(head.getBytes(US_ASCII)).put(body).flip();
-      while (request.hasRemaining()) {
-        await(selector, deadline);
-        channel.write(request);
-      }
-      key.interestOps(SelectionKey.OP_READ);
-      return answer(channel, selector, deadline);
-    }
-  }
-
-  private static HttpAnswer answer(SocketChannel channel, Selector selector, long deadline)
-      throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    ByteBuffer buffer = ByteBuffer.allocate(64 << 10);
-    while (!HttpAnswer.isComplete(bytes)) {
-      await(selector, deadline);
-      int read = channel.read(buffer.clear());
-      if (read < 0) {
-        break;
-      }
-      bytes.write(buffer.array(), 0, read);
-      if (bytes.size() > MOST_BYTES) {
-        throw new IOException("the answer is larger than " + MOST_BYTES + " bytes");
-      }
-    }
-    return HttpAnswer.parse(bytes.toByteArray());
-  }
-
-  private static void await(Selector selector, long deadline) throws IOException {
-    long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
-    if (left <= 0) {
-      throw new SocketTimeoutException("no answer in time");
-    }
-    selector.select(left);
-    if (Thread.currentThread().isInterrupted()) {
-      throw new InterruptedIOException("interrupted while waiting for the answer");
-    }
-    selector.selectedKeys().clear();
+    ByteBuffer request = ByteBuffer.allocate(head.length() + body.length);
+    request.put(head.getBytes(US_ASCII)).put(body);
+    LocalHttpExchange exchange = new LocalHttpExchange(limit);
+    exchange.send(socket, request.array());
+    return exchange;
   }
 }

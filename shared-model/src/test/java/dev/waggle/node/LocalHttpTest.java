@@ -7,13 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.testing.FakeNode;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Timeout(120)
 class LocalHttpTest {
+  private static final String CHUNKED = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @TempDir Path directory;
@@ -97,6 +103,46 @@ class LocalHttpTest {
   void a_socket_without_a_server_is_an_io_error() {
     LocalHttp http = new LocalHttp(socket());
     assertThatThrownBy(() -> http.get("/x", LIMIT)).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void the_timeout_covers_the_connect_to_a_server_whose_backlog_is_full() throws IOException {
+    try (ServerSocketChannel hung = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      hung.bind(UnixDomainSocketAddress.of(socket()), 1);
+      LocalHttp http = new LocalHttp(socket());
+      for (int request = 0; request < 4; request++) {
+        assertThatThrownBy(() -> http.get("/x", Duration.ofMillis(50)))
+            .isInstanceOf(SocketTimeoutException.class);
+      }
+    }
+  }
+
+  @Test
+  void only_a_streamed_answer_may_have_any_size() throws IOException {
+    String chunk = "100001\r\n" + "x".repeat(0x100001) + "\r\n";
+    String large = CHUNKED + chunk.repeat(16) + "0\r\n\r\n";
+    try (FakeNode node = new FakeNode(socket(), request -> large);
+        LocalHttpExchange exchange = node.client().send("GET", "/x", "", LIMIT)) {
+      long size = 0;
+      for (byte[] part = exchange.read(); part.length > 0; part = exchange.read()) {
+        size += part.length;
+      }
+      assertThat(size).isEqualTo(16 * 0x100001);
+      assertThatThrownBy(() -> node.client().get("/x", LIMIT)).hasMessageContaining("larger than");
+    }
+  }
+
+  @Test
+  void chunks_that_end_anywhere_before_the_last_are_no_answer() throws IOException {
+    String whole = CHUNKED + "3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n";
+    AtomicReference<String> cut = new AtomicReference<>("");
+    try (FakeNode node = new FakeNode(socket(), request -> cut.get())) {
+      for (int length = 1; length < whole.length(); length++) {
+        cut.set(whole.substring(0, length));
+        assertThatThrownBy(() -> node.client().get("/x", LIMIT), cut.get())
+            .hasMessageMatching("the answer (was cut off|is not HTTP)");
+      }
+    }
   }
 
   private Path socket() {

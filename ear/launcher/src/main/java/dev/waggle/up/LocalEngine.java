@@ -1,9 +1,6 @@
 package dev.waggle.up;
 
-import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.node.HttpAnswer;
-import dev.waggle.node.LocalHttp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,26 +10,23 @@ import java.util.Optional;
 final class LocalEngine {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
-  private final LocalHttp http;
+  private final DockerClient engine;
 
   LocalEngine(Path socket) {
-    this.http = new LocalHttp(socket);
+    this.engine = new DockerClient(socket, LIMIT);
   }
 
   /** What is there to run tasks on. */
   record Capacity(long ncpu, long memTotal) {}
 
   boolean answers() {
-    return http.answersPing();
+    return engine.answersPing();
   }
 
   /** Empty if no engine answers. */
   Optional<Capacity> capacity() {
     try {
-      HttpAnswer answer = http.get("/info", LIMIT);
-      return answer.isSuccess()
-          ? Optional.of(EngineJson.api().fromJson(answer.body(), Capacity.class))
-          : Optional.empty();
+      return Optional.of(engine.get("/info", Capacity.class));
     } catch (IOException | MalformedJsonException e) {
       return Optional.empty();
     }

@@ -11,8 +11,6 @@ import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.object.JoinTokens;
-import dev.waggle.node.HttpAnswer;
-import dev.waggle.node.LocalHttp;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -29,14 +27,14 @@ final class SwarmApi {
   /** Longer than the 20 s that a join waits for the managers. */
   private static final Duration MEMBERSHIP = Duration.ofSeconds(60);
 
-  private static final int UNAVAILABLE = 503;
-
   private final Path socket;
-  private final LocalHttp http;
+  private final DockerClient quick;
+  private final DockerClient patient;
 
   SwarmApi(Path socket) {
     this.socket = socket;
-    this.http = new LocalHttp(socket);
+    this.quick = new DockerClient(socket, QUICK);
+    this.patient = new DockerClient(socket, MEMBERSHIP);
   }
 
   /** A refusal, with the server's own words. */
@@ -78,14 +76,12 @@ final class SwarmApi {
 
   private record Replicated(Optional<Long> replicas) {}
 
-  private record Message(String message) {}
-
   Path socket() {
     return socket;
   }
 
   boolean answers() {
-    return http.answersPing();
+    return quick.answersPing();
   }
 
   Membership membership() throws Refused {
@@ -151,7 +147,7 @@ final class SwarmApi {
 
   /** Removes it; its tasks end after that. */
   void removeService(String name) throws Refused {
-    call(() -> http.delete("/services/" + name, QUICK));
+    call("/services/" + name, quick::delete);
   }
 
   /** All tasks of all services; none once what was removed has ended. */
@@ -168,17 +164,11 @@ final class SwarmApi {
   }
 
   ClientGrant addClient(ClientRequest request) throws Refused {
-    String json = EngineJson.api().toJson(request);
-    return decoded(
-        Paths.CLIENTS, call(() -> http.post(Paths.CLIENTS, json, MEMBERSHIP)), ClientGrant.class);
+    return call(Paths.CLIENTS, path -> patient.post(path, request, ClientGrant.class));
   }
 
   LinkGrant consoleLink(LinkRequest request) throws Refused {
-    String json = EngineJson.api().toJson(request);
-    return decoded(
-        Paths.CONSOLE_LINKS,
-        call(() -> http.post(Paths.CONSOLE_LINKS, json, MEMBERSHIP)),
-        LinkGrant.class);
+    return call(Paths.CONSOLE_LINKS, path -> patient.post(path, request, LinkGrant.class));
   }
 
   List<SessionsCommand.Session> sessions() throws Refused {
@@ -186,7 +176,7 @@ final class SwarmApi {
   }
 
   void endSessions(String which) throws Refused {
-    call(() -> http.delete(Paths.CONSOLE_SESSIONS + which, MEMBERSHIP));
+    call(Paths.CONSOLE_SESSIONS + which, patient::delete);
   }
 
   List<ClientSummary> clients() throws Refused {
@@ -194,62 +184,30 @@ final class SwarmApi {
   }
 
   void revokeClient(String name) throws Refused {
-    call(() -> http.delete(Paths.CLIENTS + "/" + name, MEMBERSHIP));
+    call(Paths.CLIENTS + "/" + name, patient::delete);
   }
 
   private <T> T read(String path, Class<T> type) throws Refused {
-    return decoded(path, call(() -> http.get(path, QUICK)), type);
-  }
-
-  private static <T> T decoded(String path, byte[] body, Class<T> type) throws Refused {
-    try {
-      return EngineJson.api().fromJson(body, type);
-    } catch (MalformedJsonException e) {
-      throw new Refused("cannot read the answer to " + path + ": " + e.getMessage());
-    }
+    return call(path, at -> quick.get(at, type));
   }
 
   private <T> List<T> list(String path, Class<T> element) throws Refused {
-    byte[] body = call(() -> http.get(path, QUICK));
-    try {
-      return EngineJson.api().listFromJson(body, element);
-    } catch (MalformedJsonException e) {
-      throw new Refused("cannot read the answer to " + path + ": " + e.getMessage());
-    }
+    return call(path, at -> quick.list(at, element));
   }
 
   private void send(String path, Map<String, ?> body) throws Refused {
-    String json = EngineJson.api().toJson(body);
-    call(() -> http.post(path, json, MEMBERSHIP));
+    call(path, at -> patient.post(at, body));
   }
 
-  private interface Call {
-    HttpAnswer run() throws IOException;
-  }
-
-  private byte[] call(Call call) throws Refused {
-    HttpAnswer answer;
+  private <T> T call(String path, DockerClient.Call<T> call) throws Refused {
     try {
-      answer = call.run();
+      return call.at(path);
+    } catch (DockerClient.ErrorResponse e) {
+      throw e.isUnavailable() ? new Silent(e.getMessage()) : new Refused(e.getMessage());
     } catch (IOException e) {
       throw new Silent("no answer on " + socket + ": " + e.getMessage());
-    }
-    if (answer.status() == UNAVAILABLE) {
-      throw new Silent(message(answer));
-    }
-    if (!answer.isSuccess()) {
-      throw new Refused(message(answer));
-    }
-    return answer.body();
-  }
-
-  private static String message(HttpAnswer answer) {
-    Optional<String> said;
-    try {
-      said = Optional.of(EngineJson.api().fromJson(answer.body(), Message.class).message());
     } catch (MalformedJsonException e) {
-      said = Optional.empty();
+      throw new Refused("cannot read the answer to " + path + ": " + e.getMessage());
     }
-    return said.filter(text -> !text.isBlank()).orElse("status " + answer.status());
   }
 }

@@ -12,6 +12,7 @@ import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
+import dev.waggle.up.DockerClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,18 +58,16 @@ final class RunningNode {
 
   private record Any(Optional<String> target, Optional<String> addr) {}
 
-  private record Message(String message) {}
-
   private final NodeOptions options;
   private final Path socket;
-  private final LocalHttp http;
+  private final DockerClient api;
   private final boolean answers;
 
   RunningNode(NodeOptions options) {
     this.options = options;
     this.socket = options.data().resolve("waggle.sock");
-    this.http = new LocalHttp(socket);
-    this.answers = http.answersPing();
+    this.api = new DockerClient(socket, LIMIT);
+    this.answers = api.answersPing();
   }
 
   boolean runs() {
@@ -81,7 +80,7 @@ final class RunningNode {
     }
     try {
       List<Finding> findings = new ArrayList<>(health());
-      Info info = EngineJson.api().fromJson(get("/info"), Info.class);
+      Info info = api.get("/info", Info.class);
       info.swarm()
           .warnings()
           .orElse(List.of())
@@ -137,7 +136,8 @@ final class RunningNode {
   }
 
   private List<Finding> health() throws IOException {
-    byte[] body = http.get("/health/ready", LIMIT).body();
+    // A node that is not ready sends its checks with status 503.
+    byte[] body = new LocalHttp(socket).get("/health/ready", LIMIT).body();
     List<Finding> findings = new ArrayList<>();
     for (Check check : EngineJson.api().fromJson(body, Health.class).checks()) {
       if (!check.status().equals("UP")) {
@@ -145,7 +145,7 @@ final class RunningNode {
         findings.add(fail(NODE, "not ready: " + why, docker("info")));
       }
     }
-    String metrics = new String(get("/metrics"), UTF_8);
+    String metrics = new String(api.get("/metrics"), UTF_8);
     if (metrics.lines().anyMatch(line -> line.matches("waggle_agent_connected(\\{.*})? 0"))) {
       findings.add(
           fail(NODE, "no session with the leader, so this node gets no tasks", docker("info")));
@@ -170,7 +170,7 @@ final class RunningNode {
   private List<Finding> nodes() {
     List<Listed> nodes;
     try {
-      nodes = EngineJson.api().listFromJson(get("/nodes"), Listed.class);
+      nodes = api.list("/nodes", Listed.class);
     } catch (IOException e) {
       return List.of(fail("swarm", String.valueOf(e.getMessage()), docker("info")));
     }
@@ -200,7 +200,7 @@ final class RunningNode {
   boolean hasNoServiceOnOverlays() {
     try {
       return answers
-          && EngineJson.api().listFromJson(get("/services"), Service.class).stream()
+          && api.list("/services", Service.class).stream()
               .allMatch(
                   service ->
                       isNone(service.endpoint().flatMap(Ports::virtualIps))
@@ -213,14 +213,6 @@ final class RunningNode {
 
   private static boolean isNone(Optional<List<Any>> some) {
     return some.orElse(List.of()).isEmpty();
-  }
-
-  private byte[] get(String path) throws IOException {
-    HttpAnswer answer = http.get(path, LIMIT);
-    if (!answer.isSuccess()) {
-      throw new IOException(EngineJson.api().fromJson(answer.body(), Message.class).message());
-    }
-    return answer.body();
   }
 
   private String docker(String command) {

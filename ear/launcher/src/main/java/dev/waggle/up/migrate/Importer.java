@@ -1,9 +1,7 @@
 package dev.waggle.up.migrate;
 
-import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.node.HttpAnswer;
-import dev.waggle.node.LocalHttp;
+import dev.waggle.up.DockerClient;
 import dev.waggle.up.migrate.Step.Action;
 import dev.waggle.up.migrate.Step.Write;
 import java.io.IOException;
@@ -20,7 +18,6 @@ import java.util.Set;
  */
 final class Importer {
   private static final int ATTEMPTS = 3;
-  private static final int UNAVAILABLE = 503;
 
   /** A plan for any state of this swarm. */
   interface Planner {
@@ -35,11 +32,11 @@ final class Importer {
    */
   record Outcome(List<Step> done, List<Step> refused) {}
 
-  private final LocalHttp http;
+  private final DockerClient docker;
   private final SwarmReader reader;
 
   Importer(Path socket) {
-    this.http = new LocalHttp(socket);
+    this.docker = new DockerClient(socket, SwarmReader.TIMEOUT);
     this.reader = new SwarmReader(socket);
   }
 
@@ -115,25 +112,19 @@ final class Importer {
   }
 
   private void send(Write write) throws Failure {
-    String problem;
     try {
-      HttpAnswer answer =
-          write.body().isPresent()
-              ? http.post(
-                  write.path(), EngineJson.api().toJson(write.body().get()), SwarmReader.TIMEOUT)
-              : http.delete(write.path(), SwarmReader.TIMEOUT);
-      if (answer.isSuccess()) {
-        return;
-      }
-      problem = SwarmReader.message(answer);
-      if (answer.status() != UNAVAILABLE) {
-        throw new Failure.Refused(problem);
+      if (write.body().isPresent()) {
+        docker.post(write.path(), write.body().get());
+      } else {
+        docker.delete(write.path());
       }
     } catch (IOException e) {
-      problem = String.valueOf(e.getMessage());
+      if (e instanceof DockerClient.ErrorResponse error && !error.isUnavailable()) {
+        throw new Failure.Refused(SwarmReader.message(e));
+      }
+      throw new Failure(
+          "the import was interrupted (%s): run it again when the swarm answers, and it does the rest"
+              .formatted(SwarmReader.message(e)));
     }
-    throw new Failure(
-        "the import was interrupted (%s): run it again when the swarm answers, and it does the rest"
-            .formatted(problem));
   }
 }

@@ -3,7 +3,6 @@ package dev.waggle.up.migrate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
 
-import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.net.OverlayLabels;
@@ -12,8 +11,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.NetworkSpec;
-import dev.waggle.node.HttpAnswer;
-import dev.waggle.node.LocalHttp;
+import dev.waggle.up.DockerClient;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -40,8 +38,6 @@ final class SwarmReader {
 
   private record Identified(String id) {}
 
-  private record Message(String message) {}
-
   private record Task(
       String id,
       Instant createdAt,
@@ -67,11 +63,11 @@ final class SwarmReader {
   private record Attached(String id, NetworkSpec spec) {}
 
   private final Path socket;
-  private final LocalHttp http;
+  private final DockerClient docker;
 
   SwarmReader(Path socket) {
     this.socket = socket;
-    this.http = new LocalHttp(socket);
+    this.docker = new DockerClient(socket, TIMEOUT);
   }
 
   /** The objects, without asking for tasks. */
@@ -185,37 +181,25 @@ final class SwarmReader {
   }
 
   private <T> T one(String path, Class<T> type) throws Failure {
-    return get(path, body -> EngineJson.api().fromJson(body, type));
+    return get(path, at -> docker.get(at, type));
   }
 
   private <T> List<T> list(String path, Class<T> type) throws Failure {
-    return get(path, body -> EngineJson.api().listFromJson(body, type));
+    return get(path, at -> docker.list(at, type));
   }
 
-  private <T> T get(String path, Function<byte[], T> decode) throws Failure {
-    String problem;
+  private <T> T get(String path, DockerClient.Call<T> call) throws Failure {
     try {
-      HttpAnswer answer = http.get(path, TIMEOUT);
-      if (answer.isSuccess()) {
-        return decode.apply(answer.body());
-      }
-      problem = message(answer);
+      return call.at(path);
     } catch (IOException | MalformedJsonException e) {
-      problem = String.valueOf(e.getMessage());
+      throw new Failure(
+          "cannot read %s from %s: %s. Check that a manager runs there, and that you may use its socket"
+              .formatted(path.replaceFirst("\\?.*", ""), socket, message(e)));
     }
-    throw new Failure(
-        "cannot read %s from %s: %s. Check that a manager runs there, and that you may use its socket"
-            .formatted(path.replaceFirst("\\?.*", ""), socket, problem));
   }
 
-  /** The server's own words for a refusal. */
-  static String message(HttpAnswer answer) {
-    String status = "status " + answer.status();
-    try {
-      String said = EngineJson.api().fromJson(answer.body(), Message.class).message();
-      return said.isBlank() ? status : said.replaceFirst("^rpc error: code = \\w+ desc = ", "");
-    } catch (MalformedJsonException e) {
-      return status;
-    }
+  /** Without the prefix that Docker's gRPC adds. */
+  static String message(Exception failure) {
+    return String.valueOf(failure.getMessage()).replaceFirst("^rpc error: code = \\w+ desc = ", "");
   }
 }

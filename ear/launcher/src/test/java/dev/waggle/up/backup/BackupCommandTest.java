@@ -102,6 +102,11 @@ class BackupCommandTest {
     assertThatThrownBy(() -> command().backup(file, false)).hasMessage("no leader");
     sent.join();
 
+    sent = responds("500 No", "{}".getBytes(UTF_8));
+    assertThatThrownBy(() -> command().backup(file, false))
+        .hasMessage("the node responded with status 500: see its log");
+    sent.join();
+
     assertThat(file).hasBinaryContent(first);
     assertThat(dir).isDirectoryNotContaining("glob:**.part");
     command().check(file);

@@ -1,0 +1,177 @@
+package dev.waggle.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** One connection of {@link LocalHttp}. It streams the response, and joins its chunks. */
+public final class LocalHttpExchange implements AutoCloseable {
+  private static final int PART_BYTES = 64 << 10;
+  private static final int MOST_BYTES = 16 << 20;
+  private static final int LONGEST_LINE = 64 << 10;
+  private static final long UNTIL_CLOSED = Long.MAX_VALUE;
+
+  private final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+  private final InputStream in = new BufferedInputStream(Channels.newInputStream(channel));
+  private final CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
+  private int status;
+  private boolean moreChunks;
+
+  /** Bytes of the body, or of the current chunk. */
+  private long left = UNTIL_CLOSED;
+
+  /** The timeout closes the channel. That also ends a connect to a server whose backlog is full. */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  LocalHttpExchange(Duration limit) throws IOException {
+    timedOut.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(this::hangUp);
+  }
+
+  void send(Path socket, byte[] request) throws IOException {
+    try {
+      channel.connect(UnixDomainSocketAddress.of(socket));
+      Channels.newOutputStream(channel).write(request);
+    } catch (IOException e) {
+      close();
+      throw explained(e);
+    }
+  }
+
+  /** Waits for the head of the response. */
+  public int status() throws IOException {
+    if (status == 0) {
+      readHead();
+    }
+    return status;
+  }
+
+  /**
+   * The next part of the body; empty at its end.
+   *
+   * @throws IOException if the body is cut off, or the time is over
+   */
+  public byte[] read() throws IOException {
+    status();
+    if (left == 0 && moreChunks) {
+      left = number(line().split(";", 2)[0], 16);
+      moreChunks = left > 0;
+      if (!moreChunks) {
+        line(); // a server that cannot write its last line would log an error
+      }
+    }
+    int wanted = (int) Math.min(left, PART_BYTES);
+    byte[] part = bytes(wanted);
+    if (left != UNTIL_CLOSED) {
+      if (part.length < wanted) {
+        throw cutOff();
+      }
+      left -= wanted;
+      if (left == 0 && moreChunks) {
+        line();
+      }
+    }
+    return part;
+  }
+
+  /** The whole response, with a body of at most 16 MiB. */
+  public HttpAnswer answer() throws IOException {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    for (byte[] part = read(); part.length > 0; part = read()) {
+      body.write(part);
+      if (body.size() > MOST_BYTES) {
+        throw new IOException("the answer is larger than " + MOST_BYTES + " bytes");
+      }
+    }
+    return new HttpAnswer(status, body.toByteArray());
+  }
+
+  private void readHead() throws IOException {
+    String start = new String(bytes("HTTP/1.1 200".length()), ISO_8859_1);
+    if (!start.matches("HTTP/1\\.\\d [1-9]\\d\\d")) {
+      throw new IOException(
+          start.isEmpty() ? "the connection was closed" : "the answer is not HTTP");
+    }
+    line();
+    for (String header = line(); !header.isEmpty(); header = line()) {
+      String[] field = header.toLowerCase(Locale.ROOT).split(":\\s*", 2);
+      if (field.length == 2 && field[0].equals("content-length")) {
+        left = number(field[1], 10);
+      }
+      moreChunks |= field[0].equals("transfer-encoding");
+    }
+    left = moreChunks ? 0 : left;
+    status = Integer.parseInt(start.substring("HTTP/1.1 ".length()));
+  }
+
+  private String line() throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (byte[] next = bytes(1); next.length > 0; next = bytes(1)) {
+      if (next[0] == '\n') {
+        return line.toString().strip();
+      }
+      if (line.append((char) next[0]).length() > LONGEST_LINE) {
+        throw new IOException("the answer is not HTTP");
+      }
+    }
+    throw cutOff();
+  }
+
+  private byte[] bytes(int count) throws IOException {
+    try {
+      return in.readNBytes(count);
+    } catch (IOException e) {
+      throw explained(e);
+    }
+  }
+
+  private static long number(String text, int radix) throws IOException {
+    try {
+      long number = Long.parseLong(text.strip(), radix);
+      if (number >= 0) {
+        return number;
+      }
+    } catch (NumberFormatException e) {
+      // Reported below.
+    }
+    throw cutOff();
+  }
+
+  private static IOException cutOff() {
+    return new IOException("the answer was cut off");
+  }
+
+  private IOException explained(IOException failure) {
+    if (failure instanceof ClosedByInterruptException) {
+      return new InterruptedIOException("interrupted while waiting for the answer");
+    }
+    return timedOut.getNow(false) ? new SocketTimeoutException("no answer in time") : failure;
+  }
+
+  private void hangUp() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    timedOut.complete(false);
+  }
+}
