@@ -79,7 +79,7 @@ class ReleasedSchemaTest {
           "ManagerMessage.Packed",
           "goes to agents that ask for it",
           "StoredObject.ConsoleSession",
-          "is stored only in format 3, which waits for all managers (StateFormat)",
+          "is stored only in format 3, which waits for all managers (Feature.CONSOLE_SESSIONS)",
           "ObjectKind.CONSOLE_SESSION",
           "names only objects of that kind");
 

@@ -3,6 +3,7 @@ package dev.waggle.model.object;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.AnswerForm;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.ClusterSpec;
@@ -30,10 +31,7 @@ public record Cluster(
     Bookkeeping bookkeeping)
     implements StoredObject, AnswerForm<Cluster>, ClusterBuilder.With {
   /** The newest format of the state that this version reads. */
-  public static final long FORMAT = 4;
-
-  /** The format that has sessions of the console, and superseded secrets and configs. */
-  public static final long SESSIONS_FORMAT = 3;
+  public static final long FORMAT = Feature.newestFormat();
 
   public Cluster {
     defaultAddrPool = defaultAddrPool.map(Copies::of);
@@ -75,8 +73,7 @@ public record Cluster(
    * @param rootRotation the root that is being brought in
    * @param lastForcedRotation {@code ForceRotate} that was last acted on
    * @param epoch counts forced new clusters
-   * @param format of the state, which leaders write: 2 since it has overlay networks, 3 or 4 since
-   *     it has held what only that format knows
+   * @param format of the state, which leaders raise when they enable a {@link Feature}
    * @param nextRaftNumber next {@code n} for a Raft id {@code <node id>.<n>}
    * @param removedNodes node id to the cluster time until which its certificate stays refused
    * @param settings settings of our own

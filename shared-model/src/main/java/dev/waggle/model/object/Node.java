@@ -1,6 +1,7 @@
 package dev.waggle.model.object;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.NodeSpec;
@@ -40,6 +41,19 @@ public record Node(
   /** The role that the node has now; {@code spec().wantedRole()} is the one it should have. */
   public Role role() {
     return bookkeeping.observedRole();
+  }
+
+  /** Whether it is a manager, or is to become one. */
+  public boolean mayLead() {
+    return role() == Role.MANAGER || spec.wantedRole() == Role.MANAGER;
+  }
+
+  /** Whether the version that it last reported has the feature. */
+  public boolean supports(Feature feature) {
+    // The features without a format came with the version that reports its trust.
+    return feature.hasFormat()
+        ? bookkeeping.readsFormat().orElse(0) >= feature.format()
+        : bookkeeping.trust().isPresent();
   }
 
   /** Node without the part that only answers carry. */

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.session.SessionChange;
 import dev.waggle.manager.core.session.SessionCommands;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.node.HttpAnswer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -95,7 +96,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
     }
     if (status == 404) {
       return Rejection.failedPrecondition(
-          SessionCommands.FEATURE
+          Feature.CONSOLE_SESSIONS.subject()
               + " needs a version that supports it on every manager: upgrade the leader");
     }
     String message;

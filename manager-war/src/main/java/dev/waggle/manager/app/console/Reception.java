@@ -3,7 +3,7 @@ package dev.waggle.manager.app.console;
 import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.core.cluster.LocalSwarm;
-import dev.waggle.manager.core.cluster.StateFormat;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.session.Asker;
@@ -19,6 +19,7 @@ import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleSession;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -76,7 +77,7 @@ public final class Reception implements ConsoleDesk {
     requireNoWorker(self);
     // Before the leader is asked: an older one does not know the request.
     Optional<Rejection> older =
-        StateFormat.refusal(parts.state().get(), nodeId(), SessionCommands.FEATURE);
+        Features.refusal(parts.state().get(), Feature.CONSOLE_SESSIONS, nodeId());
     // Before anything is stored: a port that is taken must leave no link behind.
     parts.port().open();
     try {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.app.console;
 
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.session.Asker;
 import dev.waggle.manager.core.session.Makers;
@@ -7,7 +8,7 @@ import dev.waggle.manager.core.session.SessionChange;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ConsoleSessionId;
-import dev.waggle.model.object.Cluster;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleSession;
 import java.util.List;
 import java.util.Optional;
@@ -80,10 +81,7 @@ final class SessionEnding {
     sessions.endLocal(any -> true);
     ClusterState before = parts.state().get();
     // A swarm of an older format has none, and its leader may not know the request.
-    if (before
-        .cluster()
-        .filter(one -> one.bookkeeping().format() >= Cluster.SESSIONS_FORMAT)
-        .isPresent()) {
+    if (Features.isEnabled(before, Feature.CONSOLE_SESSIONS)) {
       parts.leader().accept(new SessionChange.End(Optional.empty(), asker));
     }
     awaitEnded(before.consoleSessions().stream().map(ConsoleSession::id).toList());

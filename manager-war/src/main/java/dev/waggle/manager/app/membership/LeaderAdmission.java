@@ -22,10 +22,9 @@ import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.Admitted;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewNode;
-import dev.waggle.manager.core.cluster.OlderManagers;
+import dev.waggle.manager.core.cluster.OlderNodes;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.cluster.RootCommands;
-import dev.waggle.manager.core.cluster.StateFormat;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Verdict;
@@ -86,13 +85,7 @@ final class LeaderAdmission implements Admission {
     Role role =
         JoinToken.roleOf(request.token(), tokens(cluster))
             .orElseThrow(() -> new RejectedException(JoinToken.REFUSED));
-    if (cluster.rootRotationInProgress() && request.greeting().isEmpty()) {
-      throw new RejectedException(
-          Rejection.failedPrecondition(
-              "the root CA is being rotated, and this node's version of Waggle does not"
-                  + " support that: upgrade it, or join after the rotation"));
-    }
-    OlderManagers.refusal(state, request, role)
+    OlderNodes.refusal(state, request, role)
         .ifPresent(
             why -> {
               throw new RejectedException(why);
@@ -122,7 +115,7 @@ final class LeaderAdmission implements Admission {
             .submit(
                 RootCommands.signedBy(
                     cluster,
-                    StateFormat.admitting(role, request.readsFormat(), once(joining, hasItsKey))));
+                    OlderNodes.admitting(role, request.readsFormat(), once(joining, hasItsKey))));
     Roster roster = Roster.of(runtime.current().stale());
     return new JoinGrant(
         id,

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.allocate;
 
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.network.IngressExtensions;
-import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Holding;
@@ -14,6 +14,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
@@ -88,7 +89,7 @@ public final class Allocator implements Decider {
     Pools pools = new Pools(draft, quarantine);
     Map<NetworkId, String> reasons = Map.copyOf(unsettledNetworks);
     TaskAllocation tasks = new TaskAllocation(draft, context, pools, unsettledNetworks);
-    if (!NetworkUpgrade.isAwaited(draft.state())) {
+    if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
       networks(draft, context, pools, !freed.isEmpty());
       leases.grant(draft, pools, !freed.isEmpty());
       successors(draft, freed, tasks, pools);

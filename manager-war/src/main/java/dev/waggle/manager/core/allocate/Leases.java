@@ -2,12 +2,13 @@ package dev.waggle.manager.core.allocate;
 
 import dev.waggle.manager.core.allocate.LeaseAllocation.Wanted;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.network.NewestFormat;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
@@ -71,7 +72,7 @@ final class Leases {
           .network()
           .filter(part -> part.reported().leases().isPresent())
           .flatMap(part -> recalling(draft, part, wanted))
-          .filter(part -> NewestFormat.reach(draft, context))
+          .filter(part -> Features.tryEnable(draft, context, Feature.LEASES))
           .ifPresent(
               part ->
                   draft.put(

@@ -1,11 +1,12 @@
 package dev.waggle.manager.core.allocate;
 
-import dev.waggle.manager.core.network.NewestFormat;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Holdings;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeNetwork;
@@ -108,6 +109,6 @@ record NodeAllocation(Draft draft, Pools pools) {
   }
 
   private boolean canLease() {
-    return NewestFormat.canReach(draft.state());
+    return Features.isAvailable(draft.state(), Feature.LEASES);
   }
 }

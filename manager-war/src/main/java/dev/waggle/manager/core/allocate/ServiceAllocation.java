@@ -1,11 +1,12 @@
 package dev.waggle.manager.core.allocate;
 
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.network.NetworkTargets;
-import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Endpoint;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
@@ -92,7 +93,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
 
   /** A manager of the version before does not know chosen numbers, and lets a user name one. */
   private boolean needsNumber(PortConfig port) {
-    return !NetworkUpgrade.isAwaited(draft.state())
+    return Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)
         && (port.isDynamic()
             || draft
                 .state()

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.allocate;
 
 import dev.waggle.dispatch.Brief;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.network.NetworkTargets;
-import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
@@ -12,6 +12,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.NodeState;
@@ -152,10 +153,10 @@ record TaskAllocation(
                 needs ->
                     fault(
                         state.holdings().ingress(),
-                        NetworkUpgrade.isAwaited(state)
-                            ? OLDER_MANAGERS
-                            : "no ingress network is present: create one with \"docker network"
-                                + " create --driver overlay --ingress ingress\""));
+                        Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
+                            ? "no ingress network is present: create one with \"docker network"
+                                + " create --driver overlay --ingress ingress\""
+                            : OLDER_MANAGERS));
     Stream<Optional<String>> others =
         named.stream()
             .filter(config -> !NetworkTargets.isOfHosts(config))

@@ -3,11 +3,13 @@ package dev.waggle.manager.core.cluster;
 import dev.waggle.dispatch.LockSetting;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.UnlockHandover;
 import dev.waggle.model.spec.ClusterSpec;
@@ -151,7 +153,7 @@ public final class Autolock {
   /** Why the swarm cannot have this spec; empty if it can. */
   static Optional<Rejection> refusal(ClusterState state, ClusterSpec sent) {
     return sent.autoLockManagers() && !isOn(state)
-        ? OlderManagers.among(OlderManagers.mayLead(state), OlderManagers.AUTOLOCK)
+        ? Features.refusal(state, Feature.AUTOLOCK)
         : Optional.empty();
   }
 

@@ -1,14 +1,15 @@
 package dev.waggle.manager.core.cluster;
 
 import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RemoteClient;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public final class ClientCommands {
                   Optional<Rejection> fault =
                       fault(request)
                           .map(Rejection::badParameter)
-                          .or(() -> olderManagers(draft.state(), context.leaderNode()));
+                          .or(() -> Features.require(draft, context, Feature.REMOTE_CLIENTS));
                   if (fault.isPresent()) {
                     return Verdict.refused(fault.get());
                   }
@@ -107,13 +108,6 @@ public final class ClientCommands {
                 "invalid host "
                     + host
                     + ": a worker's certificate could have the same name; use the fully qualified name");
-  }
-
-  /** The one that decides this needs to report nothing. */
-  private static Optional<Rejection> olderManagers(ClusterState state, String leader) {
-    return OlderManagers.among(
-        OlderManagers.mayLead(state).filter(node -> !node.id().value().equals(leader)),
-        OlderManagers.CLIENTS);
   }
 
   private static Verdict<List<RemoteClient>> with(Cluster cluster, RemoteClient added) {

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.cluster;
 import dev.waggle.manager.core.cluster.NewCluster.Addresses;
 import dev.waggle.manager.core.cluster.NewCluster.Authority;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.network.NetworkUpgrade;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
@@ -48,7 +48,7 @@ final class NewObjects {
         Optional.empty(),
         0,
         FIRST_EPOCH,
-        NetworkUpgrade.FORMAT,
+        Features.BASE_FORMAT,
         RaftIds.FIRST + 1,
         Map.of(),
         Cluster.Settings.DEFAULT,

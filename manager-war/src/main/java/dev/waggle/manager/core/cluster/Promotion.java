@@ -24,7 +24,7 @@ public final class Promotion implements Decider {
               .nodes()
               .get(id)
               .filter(Promotion::isDue)
-              .filter(due -> StateFormat.canManage(draft.state(), due));
+              .filter(due -> OlderNodes.canManage(draft.state(), due));
       node.ifPresent(worker -> promote(draft, worker, context));
     }
   }

@@ -2,11 +2,13 @@ package dev.waggle.manager.core.cluster;
 
 import dev.waggle.manager.core.cluster.RootMaker.NextRoot;
 import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.NodeNames;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.RootRotation;
 import dev.waggle.model.object.Node;
@@ -77,7 +79,7 @@ public final class RootCommands {
       return Verdict.refused(
           Rejection.failedPrecondition(
               "the root CA cannot be rotated while these nodes may run an older version of Waggle: "
-                  + RootRotator.names(older)
+                  + NodeNames.of(older)
                   + "; upgrade or remove them"));
     }
     Cluster.Bookkeeping kept = cluster.bookkeeping();
@@ -99,7 +101,7 @@ public final class RootCommands {
   private static List<Node> older(ClusterState state) {
     return state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER || !node.hostname().isEmpty())
-        .filter(node -> node.bookkeeping().trust().isEmpty())
+        .filter(node -> !node.supports(Feature.ROOT_ROTATION))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.cluster;
 
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.NodeNames;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Cluster;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class RootRotator implements Decider {
-  private static final int MOST_NAMES = 10;
   private static final Duration LONG_STEP = Duration.ofSeconds(30);
 
   @Override
@@ -53,7 +52,7 @@ public final class RootRotator implements Decider {
         .map(
             nodes ->
                 "WARNING: The rotation of the root CA waits for "
-                    + names(nodes)
+                    + NodeNames.of(nodes)
                     + ". Start, unlock or upgrade these nodes, or remove them with \"docker node rm\". If you remove a manager, rotate again: it may have the new key.");
   }
 
@@ -62,18 +61,6 @@ public final class RootRotator implements Decider {
     return awaited(cluster, state)
         .filter(node -> overdue || node.status().state() != NodeState.READY)
         .toList();
-  }
-
-  static String names(List<Node> nodes) {
-    String first =
-        nodes.stream()
-            .map(node -> node.hostname().isEmpty() ? node.id().value() : node.hostname())
-            .sorted()
-            .limit(MOST_NAMES)
-            .collect(Collectors.joining(", "));
-    return nodes.size() > MOST_NAMES
-        ? first + " and " + (nodes.size() - MOST_NAMES) + " more"
-        : first;
   }
 
   private static Stream<Node> awaited(Cluster cluster, ClusterState state) {

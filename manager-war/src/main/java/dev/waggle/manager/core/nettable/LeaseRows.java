@@ -2,11 +2,12 @@ package dev.waggle.manager.core.nettable;
 
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.manager.core.network.NewestFormat;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.LeaseWishes;
 import dev.waggle.model.object.Node;
@@ -33,7 +34,7 @@ final class LeaseRows {
 
   /** Empty while an older manager could not store a lease. */
   static Optional<NetworkRow.Leasing> leasing(ClusterState state, NetworkId network) {
-    if (!NewestFormat.canReach(state)) {
+    if (!Features.isAvailable(state, Feature.LEASES)) {
       return Optional.empty();
     }
     List<NodeId> recalled = new ArrayList<>();

@@ -2,11 +2,12 @@ package dev.waggle.manager.core.nettable;
 
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.network.NetworkUpgrade;
-import dev.waggle.manager.core.network.NewestFormat;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.LeaseWishes;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeNetwork;
@@ -113,7 +114,7 @@ public final class NodeReports {
       Optional<Node> node = draft.state().nodes().get(id);
       if (node.isEmpty()) {
         forget(id);
-      } else if (!NetworkUpgrade.isAwaited(draft.state())) {
+      } else if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
         checked(id)
             .map(CheckedReport::kept)
             .or(() -> withdrawn(node.get()))
@@ -144,7 +145,10 @@ public final class NodeReports {
       Draft draft, DecisionContext context, Node node, NodeNetwork.Reported now) {
     return now.withLeases(
         now.leases()
-            .filter(one -> one.equals(LeaseWishes.NONE) || NewestFormat.reach(draft, context))
+            .filter(
+                one ->
+                    one.equals(LeaseWishes.NONE)
+                        || Features.tryEnable(draft, context, Feature.LEASES))
             .or(() -> node.bookkeeping().network().flatMap(part -> part.reported().leases())));
   }
 

@@ -4,12 +4,13 @@ import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage.Networks;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.nettable.SwarmTable.Leaving;
-import dev.waggle.manager.core.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -225,7 +226,9 @@ public final class TableFeeds {
             .nodes()
             .get(id)
             .filter(
-                node -> node.bookkeeping().network().isPresent() || NetworkUpgrade.isAwaited(state))
+                node ->
+                    node.bookkeeping().network().isPresent()
+                        || !Features.isEnabled(state, Feature.OVERLAY_NETWORKS))
             .isPresent();
   }
 

@@ -4,14 +4,15 @@ import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Driver;
@@ -37,7 +38,7 @@ public final class IngressExtensions {
   /** Each costs every node a bridge and its rules. */
   static final int MOST = 16;
 
-  private static final String FEATURE = "enlarging ingress";
+  private static final Feature FEATURE = Feature.INGRESS_EXTENSIONS;
 
   private IngressExtensions() {}
 
@@ -73,10 +74,11 @@ public final class IngressExtensions {
       NetworkSpec spec = spec(draft.state(), first.get(), asked.subnet());
       NetworkSpecs.check(spec);
       Optional<Rejection> refusal = refusal(draft.state());
-      if (refusal.isEmpty() && !NewestFormat.reach(draft, context)) {
+      if (refusal.isEmpty() && !Features.tryEnable(draft, context, FEATURE)) {
         return Verdict.refused(
             Rejection.failedPrecondition(
-                FEATURE + " needs a version that supports it on every manager: upgrade them"));
+                FEATURE.subject()
+                    + " needs a version that supports it on every manager: upgrade them"));
       }
       return refusal.isPresent()
           ? Verdict.refused(refusal.get())
@@ -99,26 +101,21 @@ public final class IngressExtensions {
   /** Adds one for the allocator. If that is refused, who waits is told how to ask, and why not. */
   public static void grow(Draft draft, DecisionContext context) {
     Network first = draft.state().holdings().ingress().orElseThrow();
-    if (NewestFormat.reach(draft, context)) {
+    if (Features.tryEnable(draft, context, FEATURE)) {
       NetworkCommands.add(draft, spec(draft.state(), first, Optional.empty()), context);
     }
-  }
-
-  /** Whether the node's version serves ports from more than one ingress network. */
-  public static boolean isKnownTo(Node node) {
-    return node.bookkeeping().readsFormat().orElse(0) >= Cluster.FORMAT;
   }
 
   private static Optional<Rejection> refusal(ClusterState state) {
     List<String> older =
         state.nodes().stream()
-            .filter(node -> node.bookkeeping().network().isPresent() && !isKnownTo(node))
+            .filter(node -> node.bookkeeping().network().isPresent() && !node.supports(FEATURE))
             .map(Node::hostname)
             .toList();
     if (!older.isEmpty()) {
       return Optional.of(
           Rejection.failedPrecondition(
-              FEATURE
+              FEATURE.subject()
                   + " needs a version that supports it on every node: upgrade or remove "
                   + Brief.text(String.join(", ", older))));
     }

@@ -1,9 +1,11 @@
 package dev.waggle.manager.core.network;
 
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.EndpointSpec;
@@ -56,7 +58,7 @@ public final class NetworkTargets {
     boolean lacksIngress =
         spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()
             && state.holdings().ingress().isEmpty()
-            && !NetworkUpgrade.isAwaited(state);
+            && Features.isEnabled(state, Feature.OVERLAY_NETWORKS);
     return spec.networksInForce().stream()
         .filter(config -> !isOfHosts(config))
         .flatMap(config -> refusal(config.target().orElse(""), meant(state, config)).stream())

@@ -1,28 +1,20 @@
 package dev.waggle.manager.core.network;
 
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.Role;
 import java.util.function.Predicate;
 
 /**
- * Brings a swarm to the format that has overlay networks. Managers of the format before would drop
- * what is stored of nodes' networks, so nothing of it is written until every manager knows it.
+ * Enables {@link Feature#OVERLAY_NETWORKS} in a swarm of format 1, and creates its ingress network.
+ * Afterwards a missing ingress means that a user has removed it.
  */
 public final class NetworkUpgrade {
-  /** The swarm has had its ingress network: if there is none, a user has removed it. */
-  public static final long FORMAT = 2;
-
   private NetworkUpgrade() {}
-
-  /** Whether the swarm still has the format before. */
-  public static boolean isAwaited(ClusterState state) {
-    return state.cluster().filter(cluster -> cluster.bookkeeping().format() < FORMAT).isPresent();
-  }
 
   /**
    * Takes the next step, if one is due. The format follows the network in a later round, since a
@@ -32,21 +24,17 @@ public final class NetworkUpgrade {
    */
   public static void step(Draft draft, Predicate<NodeId> knowsNetworks, DecisionContext context) {
     ClusterState state = draft.state();
-    if (!isAwaited(state)
+    if (Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
         || state.nodes().stream()
-            .anyMatch(node -> mayLead(node) && !knowsNetworks.test(node.id()))) {
+            .anyMatch(node -> node.mayLead() && !knowsNetworks.test(node.id()))) {
       return;
     }
     if (state.holdings().ingress().isEmpty()) {
       draft.put(PredefinedNetworks.ingress(context));
     } else if (draft.base().holdings().ingress().isPresent()) {
       Cluster cluster = state.cluster().orElseThrow();
-      draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(FORMAT)));
+      draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Features.BASE_FORMAT)));
       draft.markEverything();
     }
-  }
-
-  static boolean mayLead(Node node) {
-    return node.role() == Role.MANAGER || node.spec().wantedRole() == Role.MANAGER;
   }
 }

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.node;
 
 import dev.waggle.manager.core.cluster.DemotionRule;
 import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.cluster.OlderManagers;
+import dev.waggle.manager.core.cluster.OlderNodes;
 import dev.waggle.manager.core.cluster.RoleStep;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
@@ -59,7 +59,7 @@ public final class NodeCommands {
     Optional<Rejection> refusal =
         demotes
             ? DemotionRule.refusal(draft.state(), node, log.get())
-            : OlderManagers.refusal(draft.state(), node, spec.wantedRole());
+            : OlderNodes.refusal(draft.state(), node, spec.wantedRole());
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.spec.ConfigSpec;
@@ -21,6 +22,7 @@ public final class ConfigCommands {
   static final PayloadKind<ConfigId, Config> CONFIG =
       new PayloadKind<>(
           "config",
+          Feature.REPLACED_CONFIGS,
           ConfigId::new,
           References::config,
           ClusterState::configNamed,

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * are found.
  *
  * @param word what Docker's messages call one
+ * @param replacement the feature that replacing one needs
  * @param id an identity from its text
  * @param meant the one that a client's reference means
  * @param named the one of this name, in either case
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
  */
 record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     String word,
+    Feature replacement,
     Function<String, I> id,
     BiFunction<ClusterState, String, Verdict<T>> meant,
     BiFunction<ClusterState, String, Optional<T>> named,

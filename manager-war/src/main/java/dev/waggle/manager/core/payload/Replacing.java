@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.payload;
 
-import dev.waggle.manager.core.cluster.StateFormat;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.decision.Verdict;
@@ -158,7 +158,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
     // An older manager would drop the mark, and have two objects of one name.
     Optional<Rejection> refusal =
         PayloadRules.full(draft.state(), PayloadSize.of(next))
-            .or(() -> StateFormat.require(draft, context, "replacing a " + kind.word()));
+            .or(() -> Features.require(draft, context, kind.replacement()));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

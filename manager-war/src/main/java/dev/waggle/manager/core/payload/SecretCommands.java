@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Driver;
@@ -25,6 +26,7 @@ public final class SecretCommands {
   static final PayloadKind<SecretId, Secret> SECRET =
       new PayloadKind<>(
           "secret",
+          Feature.REPLACED_SECRETS,
           SecretId::new,
           References::secret,
           ClusterState::secretNamed,

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.schedule;
 
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Lapse;
 import dev.waggle.model.object.Node;
 import java.util.List;
@@ -35,7 +36,7 @@ final class NetworkFilter implements PlacementFilter {
     if (all.stream().map(Overlay::id).anyMatch(Lapse.of(node).broken()::contains)) {
       return Optional.of(subject + " does not work on this node, whose status says why");
     }
-    if (all.size() > 1 && !IngressExtensions.isKnownTo(node)) {
+    if (all.size() > 1 && !node.supports(Feature.INGRESS_EXTENSIONS)) {
       return Optional.of(subject + " was enlarged, which this node cannot serve: upgrade it");
     }
     return node.bookkeeping()

@@ -1,13 +1,14 @@
 package dev.waggle.manager.core.session;
 
-import dev.waggle.manager.core.cluster.StateFormat;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.ConsoleSession;
 import java.time.Duration;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
 public final class SessionCommands {
   /** Links and sessions that a swarm holds at once. */
   public static final int MOST = 200;
-
-  /** The subject of the refusal while a manager runs an older version. */
-  public static final String FEATURE = "a stored console session";
 
   public static final Rejection NO_SESSION =
       new Rejection.ByEngine(
@@ -118,7 +116,7 @@ public final class SessionCommands {
         terms = terms.atMost(Duration.between(now, asking.get().expiresAt()));
       }
     }
-    Optional<Rejection> older = StateFormat.require(draft, context, FEATURE);
+    Optional<Rejection> older = Features.require(draft, context, Feature.CONSOLE_SESSIONS);
     if (older.isPresent()) {
       return Verdict.refused(older.get());
     }

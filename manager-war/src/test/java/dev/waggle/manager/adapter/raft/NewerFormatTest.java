@@ -83,7 +83,7 @@ class NewerFormatTest {
   @Test
   void a_snapshot_ends_it_and_nothing_of_it_is_kept() {
     byte[] bytes = EntryCodec.encode(ClusterState.empty().snapshot());
-    bytes[0] = EntryCodec.FORMAT + 1;
+    bytes[0] = (byte) (EntryCodec.FORMAT + 1);
     StoredSnapshot newer = new StoredSnapshot(9, 1, VOTERS, bytes);
 
     assertThatThrownBy(() -> learner.receive(1, "b.1", new InstallSnapshot(1, newer)))

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NewerFormatRaftIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final LogCipher CIPHER = LogCipher.of(Map.of(1, new byte[32]));
-  private static final byte NEWER = EntryCodec.FORMAT + 1;
+  private static final byte NEWER = (byte) (EntryCodec.FORMAT + 1);
 
   private final InetSocketAddress leaderAddress = FreePorts.address();
   private final InetSocketAddress joinerAddress = FreePorts.address();

@@ -11,9 +11,10 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.network.NewestFormat;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.LeaseWishes;
 import dev.waggle.model.net.LeaseWishes.Request;
 import dev.waggle.model.object.Node;
@@ -78,11 +79,11 @@ class LeasesTest {
   @Test
   void one_node_gets_the_whole_subnet_once_the_others_have_returned_their_slices() {
     begin("10.5.0.0/24", 3);
-    assertThat(NewestFormat.isReached(swarm.state())).isFalse();
+    assertThat(Features.isEnabled(swarm.state(), Feature.LEASES)).isFalse();
     for (int round = 0; round < 4; round++) {
       wishes("n1", leased("n1"), any("r" + round, 64));
     }
-    assertThat(NewestFormat.isReached(swarm.state())).isTrue();
+    assertThat(Features.isEnabled(swarm.state(), Feature.LEASES)).isTrue();
     assertThat(leased("n1")).hasSize(253 - 3 * 8);
     assertThat(row().leasing().orElseThrow().recalled()).hasSize(3);
     swarm.pass(5);

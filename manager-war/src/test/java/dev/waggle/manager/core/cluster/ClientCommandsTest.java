@@ -66,9 +66,9 @@ class ClientCommandsTest {
     assertThat(desk.refused(() -> add("bob", "k")))
         .contains("have not reported such a version: " + older.hostname());
     Node worker = older.withSpec(older.spec().withRole(Role.WORKER));
-    assertThat(OlderManagers.refusal(desk.state(), worker, Role.MANAGER)).isPresent();
+    assertThat(OlderNodes.refusal(desk.state(), worker, Role.MANAGER)).isPresent();
     desk.done(ClientCommands.revoke("anna"));
-    assertThat(OlderManagers.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
+    assertThat(OlderNodes.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
   }
 
   @Test

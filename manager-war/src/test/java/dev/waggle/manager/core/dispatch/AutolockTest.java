@@ -9,7 +9,7 @@ import dev.waggle.dispatch.LockSetting;
 import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.cluster.OlderManagers;
+import dev.waggle.manager.core.cluster.OlderNodes;
 import dev.waggle.manager.core.cluster.TokenRotation;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.node.NodeCommands;
@@ -157,8 +157,8 @@ class AutolockTest {
         new JoinRequest(
             "t", "r", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    assertThat(OlderManagers.refusal(world.state, old, Role.MANAGER)).isPresent();
-    assertThat(OlderManagers.refusal(world.state, old, Role.WORKER)).isEmpty();
+    assertThat(OlderNodes.refusal(world.state, old, Role.MANAGER)).isPresent();
+    assertThat(OlderNodes.refusal(world.state, old, Role.WORKER)).isEmpty();
     assertThatThrownBy(() -> promote("w1")).hasMessageContaining(node("w1") + "; upgrade");
     present("w1");
     promote("w1");

@@ -165,8 +165,7 @@ class ReplacingTest {
         older.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT));
     decide((draft, context) -> draft.put(older.withBookkeeping(reported)));
     desk.done(replace("pw", "new"));
-    assertThat(desk.state().cluster().orElseThrow().bookkeeping().format())
-        .isEqualTo(Cluster.SESSIONS_FORMAT);
+    assertThat(desk.state().cluster().orElseThrow().bookkeeping().format()).isEqualTo(3);
   }
 
   @ParameterizedTest

@@ -9,10 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.Desk;
 import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.NetworkUpgrade;
-import dev.waggle.manager.core.network.NewestFormat;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.Availability;
@@ -23,12 +25,15 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class StateFormatTest {
-  private static final Command<Boolean> STORE =
-      (draft, context) ->
-          StateFormat.require(draft, context, "this")
-              .<Verdict<Boolean>>map(Verdict::refused)
-              .orElse(Verdict.accepted(true));
+class FeaturesTest {
+  private static final Command<Boolean> STORE = storing(Feature.CONSOLE_SESSIONS);
+
+  private static Command<Boolean> storing(Feature feature) {
+    return (draft, context) ->
+        Features.require(draft, context, feature)
+            .<Verdict<Boolean>>map(Verdict::refused)
+            .orElse(Verdict.accepted(true));
+  }
 
   private static long format(Desk desk) {
     return desk.state().cluster().orElseThrow().bookkeeping().format();
@@ -39,7 +44,7 @@ class StateFormatTest {
   }
 
   private static Command<Admitted> join(String name, Role role, OptionalLong reads) {
-    return StateFormat.admitting(
+    return OlderNodes.admitting(
         role,
         reads,
         ClusterCommands.admit(
@@ -51,6 +56,39 @@ class StateFormatTest {
                 NodeDescription.EMPTY,
                 name + ":2377",
                 Optional.of(name + ":2378").filter(any -> role == Role.MANAGER))));
+  }
+
+  /** A released version reports its format, and would be taken to support any row added to it. */
+  @Test
+  void the_released_formats_keep_their_features() {
+    long newestReleased = 4;
+    assertThat(Stream.of(Feature.values()).filter(one -> one.format() <= newestReleased))
+        .extracting(one -> one.format() + " " + one)
+        .containsExactly(
+            "0 AUTOLOCK",
+            "0 REMOTE_CLIENTS",
+            "0 ROOT_ROTATION",
+            "2 OVERLAY_NETWORKS",
+            "3 CONSOLE_SESSIONS",
+            "3 REPLACED_SECRETS",
+            "3 REPLACED_CONFIGS",
+            "4 LEASES",
+            "4 INGRESS_EXTENSIONS");
+    assertThat(Cluster.FORMAT).isBetween(newestReleased, newestReleased + 1);
+  }
+
+  @Test
+  void each_feature_waits_for_its_own_format_and_raises_the_state_no_further() {
+    for (Feature feature : Feature.values()) {
+      long needed = feature.format();
+      if (needed > Features.BASE_FORMAT) {
+        Desk mixed = new Desk(ofFormat(2), member("m2", Role.MANAGER, OptionalLong.of(needed - 1)));
+        assertThat(mixed.refused(() -> storing(feature))).contains(feature.subject(), ": m2;");
+        Desk ready = new Desk(ofFormat(2), member("m2", Role.MANAGER, OptionalLong.of(needed)));
+        ready.done(storing(feature));
+        assertThat(format(ready)).isEqualTo(needed);
+      }
+    }
   }
 
   @Test
@@ -70,7 +108,7 @@ class StateFormatTest {
     Desk desk =
         new Desk(ofFormat(2), member("m2", Role.MANAGER, OLDER), member("w", Role.WORKER, OLDER));
     Node worker = node(desk, "w");
-    assertThat(OlderManagers.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
+    assertThat(OlderNodes.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
     desk.done(
         (draft, context) -> {
           draft.put(worker.withSpec(worker.spec().withRole(Role.MANAGER)));
@@ -83,7 +121,7 @@ class StateFormatTest {
   void format_4_waits_for_a_manager_that_reads_only_3_and_then_keeps_such_nodes_out() {
     OptionalLong third = OptionalLong.of(3);
     Command<Boolean> reach =
-        (draft, context) -> Verdict.accepted(NewestFormat.reach(draft, context));
+        (draft, context) -> Verdict.accepted(Features.tryEnable(draft, context, Feature.LEASES));
     Desk mixed = new Desk(ofFormat(2), member("m2", Role.MANAGER, third));
     assertThat(mixed.done(reach)).isFalse();
     mixed.done(STORE);
@@ -111,14 +149,14 @@ class StateFormatTest {
     desk.done(STORE);
     assertThat(format(desk)).isEqualTo(3);
     assertThat(desk.state().holdings().ingress()).isPresent();
-    assertThat(NetworkUpgrade.isAwaited(desk.state())).isFalse();
+    assertThat(Features.isEnabled(desk.state(), Feature.OVERLAY_NETWORKS)).isTrue();
   }
 
   @Test
   void a_manager_that_has_just_joined_counts_by_its_request() {
     Desk desk = new Desk(ofFormat(2));
     desk.done(join("m2", Role.MANAGER, UPGRADED));
-    assertThat(StateFormat.refusal(desk.state(), "", "this")).isEmpty();
+    assertThat(Features.refusal(desk.state(), Feature.CONSOLE_SESSIONS)).isEmpty();
     desk.done(join("m3", Role.MANAGER, OLDER));
     assertThat(desk.refused(() -> STORE)).contains("have not reported");
   }
@@ -142,8 +180,8 @@ class StateFormatTest {
     assertThat(desk.refused(() -> join("m2", Role.MANAGER, OLDER))).contains("join as a worker");
     desk.done(join("w2", Role.WORKER, OLDER));
     desk.done(join("m3", Role.MANAGER, UPGRADED));
-    assertThat(OlderManagers.refusal(desk.state(), node(desk, "old"), Role.MANAGER)).isPresent();
-    assertThat(OlderManagers.refusal(desk.state(), node(desk, "old"), Role.WORKER)).isEmpty();
-    assertThat(OlderManagers.refusal(desk.state(), node(desk, "new"), Role.MANAGER)).isEmpty();
+    assertThat(OlderNodes.refusal(desk.state(), node(desk, "old"), Role.MANAGER)).isPresent();
+    assertThat(OlderNodes.refusal(desk.state(), node(desk, "old"), Role.WORKER)).isEmpty();
+    assertThat(OlderNodes.refusal(desk.state(), node(desk, "new"), Role.MANAGER)).isEmpty();
   }
 }

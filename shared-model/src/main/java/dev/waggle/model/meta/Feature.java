@@ -1,0 +1,54 @@
+package dev.waggle.model.meta;
+
+import java.util.Arrays;
+
+/**
+ * What older versions would drop or misread, each with the format of the state that brought it. A
+ * new row gets the format after the newest released one. A released row never changes.
+ */
+public enum Feature {
+  // 0.1
+  AUTOLOCK("autolock"),
+  REMOTE_CLIENTS("remote client access"),
+  ROOT_ROTATION("rotating the root CA"),
+  OVERLAY_NETWORKS(2, "an overlay network"),
+
+  // 0.2
+  CONSOLE_SESSIONS(3, "a stored console session"),
+  REPLACED_SECRETS(3, "replacing a secret"),
+  REPLACED_CONFIGS(3, "replacing a config"),
+  LEASES(4, "an address lease"),
+  INGRESS_EXTENSIONS(4, "enlarging ingress");
+
+  private static final long NO_FORMAT = 0;
+
+  private final long format;
+  private final String subject;
+
+  Feature(long format, String subject) {
+    this.format = format;
+    this.subject = subject;
+  }
+
+  /** Only for the rows from before nodes reported a format. */
+  Feature(String subject) {
+    this(NO_FORMAT, subject);
+  }
+
+  public static long newestFormat() {
+    return Arrays.stream(values()).mapToLong(Feature::format).max().orElseThrow();
+  }
+
+  public boolean hasFormat() {
+    return format != NO_FORMAT;
+  }
+
+  public long format() {
+    return format;
+  }
+
+  /** What a refusal calls it: "... needs a version that supports it". */
+  public String subject() {
+    return subject;
+  }
+}
