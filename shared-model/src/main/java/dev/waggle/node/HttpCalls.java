@@ -2,54 +2,156 @@ package dev.waggle.node;
 
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /**
- * In place of {@link HttpClient#send}. On Java 17 that may count as pending for ever when it is
- * interrupted, which keeps the client's thread running. And its timeout does not cover the body.
+ * The one set-up of the JDK's HTTP client: HTTP/1.1, TLS 1.3, no proxy, no redirects. Thread-safe.
+ *
+ * <p>The JDK's timeout ends with the head of a response; a limit here covers the body, too. And the
+ * result of {@link HttpClient#sendAsync} passes through the common pool, which another application
+ * of the server may block. So answers are taken from the body's subscriber. A blocked pool delays
+ * only the report of a failed connection, until the limit.
  */
 public final class HttpCalls {
-  private HttpCalls() {}
+  /** The limit of a body, for a peer that is trusted. */
+  public static final int MOST_BYTES = 16 << 20;
+
+  private final HttpClient client;
+  private final int mostBytes;
+
+  /** An answer and its headers. */
+  public record Response(HttpAnswer answer, HttpHeaders headers) {}
+
+  /** An answer and the certificate chain of its sender. */
+  public record Identified(HttpAnswer answer, List<X509Certificate> chain) {}
 
   /**
-   * The whole answer.
+   * @param tls empty for plain HTTP
+   * @param mostBytes of the body of an answer
+   */
+  public HttpCalls(Optional<SSLContext> tls, Duration connectTimeout, int mostBytes) {
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .version(HttpClient.Version.HTTP_1_1)
+            .sslParameters(new SSLParameters(null, new String[] {"TLSv1.3"}))
+            .connectTimeout(connectTimeout);
+    this.client = tls.map(builder::sslContext).orElse(builder).build();
+    this.mostBytes = mostBytes;
+  }
+
+  /**
+   * The whole answer. An interrupt cancels the request.
    *
    * @throws IOException if there is none within {@code limit}
    */
-  public static HttpAnswer send(HttpClient client, HttpRequest request, Duration limit)
+  public HttpAnswer send(HttpRequest request, Duration limit)
       throws IOException, InterruptedException {
-    // The result of sendAsync passes through the common pool, which another application may block.
-    CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
-    BodyHandler<Boolean> reader =
-        head ->
-            BodySubscribers.mapping(
-                BodySubscribers.ofByteArray(),
-                body -> answer.complete(new HttpAnswer(head.statusCode(), body)));
+    CompletableFuture<Response> response = start(request);
+    try {
+      return await(response, limit).answer();
+    } finally {
+      response.cancel(true);
+    }
+  }
+
+  /** The whole answer, without a thread that waits. What depends on it must not block. */
+  public CompletableFuture<Response> sendAsync(HttpRequest request, Duration limit) {
+    return start(request).orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * As {@link #send}, but after an interrupt the request goes on until the limit.
+   *
+   * <p>Only {@link HttpClient#send} gives the TLS session without the common pool. It gets a thread
+   * of its own, because on Java 17 an interrupt of it keeps the client's thread running for ever.
+   */
+  public Identified sendIdentified(HttpRequest request, Duration limit)
+      throws IOException, InterruptedException {
+    HttpRequest timed =
+        HttpRequest.newBuilder(request, (name, value) -> true).timeout(limit).build();
+    BoundedBody body = new BoundedBody(mostBytes);
+    FutureTask<HttpResponse<byte[]>> call =
+        new FutureTask<>(() -> client.send(timed, head -> body));
+    Threads.daemon("waggle-http", call).start();
+    try {
+      HttpResponse<byte[]> response = await(call, limit);
+      return new Identified(
+          new HttpAnswer(response.statusCode(), response.body()),
+          Arrays.stream(response.sslSession().orElseThrow().getPeerCertificates())
+              .map(X509Certificate.class::cast)
+              .toList());
+    } finally {
+      body.abort(new IOException("the request was cancelled"));
+    }
+  }
+
+  /**
+   * For a body without an end. The subscriber limits its size and time.
+   *
+   * @return cancels the request
+   */
+  public <T> Runnable stream(
+      HttpRequest request, BodyHandler<T> reader, Consumer<Throwable> failed) {
     CompletableFuture<?> exchange =
         client
             .sendAsync(request, reader)
-            .whenComplete(
-                (done, thrown) ->
-                    Optional.ofNullable(thrown).ifPresent(answer::completeExceptionally));
+            .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(failed));
+    return () -> exchange.cancel(true);
+  }
+
+  /** If the result fails, by whatever cause, the request is cancelled. */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private CompletableFuture<Response> start(HttpRequest request) {
+    CompletableFuture<Response> response = new CompletableFuture<>();
+    Consumer<Throwable> failed =
+        thrown ->
+            response.completeExceptionally(
+                thrown instanceof CompletionException && thrown.getCause() != null
+                    ? thrown.getCause()
+                    : thrown);
+    BodyHandler<byte[]> reader =
+        head -> {
+          BoundedBody body = new BoundedBody(mostBytes);
+          body.getBody()
+              .thenApply(bytes -> new HttpAnswer(head.statusCode(), bytes))
+              .thenAccept(answer -> response.complete(new Response(answer, head.headers())))
+              .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(failed));
+          return body;
+        };
+    Runnable cancel = stream(request, reader, failed);
+    response.whenComplete(
+        (done, thrown) -> Optional.ofNullable(thrown).ifPresent(e -> cancel.run()));
+    return response;
+  }
+
+  private static <T> T await(Future<T> result, Duration limit)
+      throws IOException, InterruptedException {
     try {
-      return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     } catch (TimeoutException e) {
       throw new HttpTimeoutException("request timed out");
-    } finally {
-      if (!answer.isDone()) {
-        exchange.cancel(true);
-      }
     }
   }
 }

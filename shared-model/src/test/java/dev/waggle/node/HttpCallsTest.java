@@ -9,10 +9,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,8 +22,9 @@ import org.junit.jupiter.api.Timeout;
 class HttpCallsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private final HttpClient client =
-      HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+  private static final int MOST_BYTES = 100;
+
+  private final HttpCalls client = new HttpCalls(Optional.empty(), PATIENCE, MOST_BYTES);
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
@@ -41,6 +43,13 @@ class HttpCallsTest {
           exchange.getResponseBody().flush();
         });
     server.createContext("/broken", exchange -> exchange.close());
+    server.createContext(
+        "/large",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          exchange.getResponseBody().write(new byte[MOST_BYTES + 1]);
+          exchange.close();
+        });
     server.start();
   }
 
@@ -49,9 +58,23 @@ class HttpCallsTest {
     server.stop(0);
   }
 
-  private HttpAnswer get(String path, Duration limit) throws IOException, InterruptedException {
+  private HttpRequest request(String path) {
     URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
-    return HttpCalls.send(client, HttpRequest.newBuilder(uri).build(), limit);
+    return HttpRequest.newBuilder(uri).build();
+  }
+
+  private HttpAnswer get(String path, Duration limit) throws IOException, InterruptedException {
+    return client.send(request(path), limit);
+  }
+
+  @Test
+  void a_body_has_a_size_limit() {
+    String refusal = "the response is larger than 100 bytes";
+    assertThatThrownBy(() -> get("/large", PATIENCE)).hasMessage(refusal);
+    assertThatThrownBy(() -> client.sendIdentified(request("/large"), PATIENCE))
+        .hasMessage(refusal);
+    assertThatThrownBy(() -> client.sendAsync(request("/large"), PATIENCE).get())
+        .hasRootCauseMessage(refusal);
   }
 
   @Test
@@ -66,6 +89,10 @@ class HttpCallsTest {
   void the_limit_covers_the_body() {
     assertThatThrownBy(() -> get("/stalled", Duration.ofSeconds(1)))
         .isInstanceOf(HttpTimeoutException.class);
+    assertThatThrownBy(() -> client.sendIdentified(request("/stalled"), Duration.ofMillis(200)))
+        .isInstanceOf(HttpTimeoutException.class);
+    assertThatThrownBy(() -> client.sendAsync(request("/stalled"), Duration.ofMillis(200)).get())
+        .hasCauseInstanceOf(TimeoutException.class);
   }
 
   @Test

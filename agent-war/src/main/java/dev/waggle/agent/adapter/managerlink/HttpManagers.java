@@ -19,16 +19,13 @@ import dev.waggle.node.HttpCalls;
 import dev.waggle.node.Packing;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLContext;
 
 /** The managers over HTTP: requests one way, server-sent events the other. */
 public final class HttpManagers implements ManagerClient {
@@ -46,33 +43,23 @@ public final class HttpManagers implements ManagerClient {
   private static final int FIRST_SERVER_ERROR = 500;
   private static final int TOO_MANY = 429;
 
-  private final HttpClient.Builder clients;
-  private final String scheme;
-  private volatile HttpClient client;
+  private final Optional<SSLContext> tls;
+  private volatile HttpCalls client;
   private volatile Duration leeway = Duration.ZERO;
 
-  private HttpManagers(HttpClient.Builder clients, String scheme) {
-    this.clients = clients;
-    this.client = clients.connectTimeout(SessionStepper.connectLimit(leeway)).build();
-    this.scheme = scheme;
+  private HttpManagers(Optional<SSLContext> tls) {
+    this.tls = tls;
+    this.client = new HttpCalls(tls, SessionStepper.connectLimit(leeway), HttpCalls.MOST_BYTES);
   }
 
   /** By mutual TLS, with the certificate that the node has now. */
   public static HttpManagers over(NodeTls tls) {
-    SSLParameters parameters = new SSLParameters();
-    parameters.setProtocols(new String[] {NodeTls.PROTOCOL});
-    return new HttpManagers(builder().sslContext(tls.context()).sslParameters(parameters), "https");
+    return new HttpManagers(Optional.of(tls.context()));
   }
 
   /** Without TLS; for tests. */
   static HttpManagers plain() {
-    return new HttpManagers(builder(), "http");
-  }
-
-  private static HttpClient.Builder builder() {
-    return HttpClient.newBuilder()
-        .proxy(HttpClient.Builder.NO_PROXY)
-        .version(HttpClient.Version.HTTP_1_1);
+    return new HttpManagers(Optional.empty());
   }
 
   @Override
@@ -100,7 +87,7 @@ public final class HttpManagers implements ManagerClient {
   public synchronized void allow(Duration more) {
     Duration connect = SessionStepper.connectLimit(more);
     if (!connect.equals(SessionStepper.connectLimit(leeway))) {
-      client = clients.connectTimeout(connect).build();
+      client = new HttpCalls(tls, connect, HttpCalls.MOST_BYTES);
     }
     leeway = more;
   }
@@ -125,15 +112,8 @@ public final class HttpManagers implements ManagerClient {
             .GET()
             .build();
     BodyQueue body = new BodyQueue(() -> SessionStepper.SILENCE.plus(leeway));
-    CompletableFuture<HttpResponse<Void>> answer =
-        client
-            .sendAsync(request, info -> body.bodyFor(info.statusCode(), OK))
-            .whenComplete(
-                (done, thrown) -> {
-                  if (thrown != null) {
-                    body.failed(thrown);
-                  }
-                });
+    Runnable cancel =
+        client.stream(request, info -> body.bodyFor(info.statusCode(), OK), body::failed);
     try {
       requireStatus(body.status(), new byte[0]);
       EventData data = new EventData(body);
@@ -144,7 +124,7 @@ public final class HttpManagers implements ManagerClient {
       throw interrupted(e);
     } finally {
       body.cancel();
-      answer.cancel(true);
+      cancel.run();
     }
   }
 
@@ -158,6 +138,7 @@ public final class HttpManagers implements ManagerClient {
   }
 
   private HttpRequest.Builder request(Door door, String path) {
+    String scheme = tls.isPresent() ? "https" : "http";
     try {
       HttpRequest.Builder request =
           HttpRequest.newBuilder(URI.create(scheme + "://" + door.manager().addr() + path));
@@ -171,7 +152,7 @@ public final class HttpManagers implements ManagerClient {
   private byte[] sent(HttpRequest.Builder builder, Duration limit) {
     HttpRequest request = builder.build();
     try {
-      HttpAnswer answer = HttpCalls.send(client, request, limit);
+      HttpAnswer answer = client.send(request, limit);
       requireStatus(answer.status(), answer.body());
       return answer.body();
     } catch (IOException e) {

@@ -1,6 +1,5 @@
 package dev.waggle.up.backup;
 
-
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.up.DockerClient;
 import java.io.IOException;

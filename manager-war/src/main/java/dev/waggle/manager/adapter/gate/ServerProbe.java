@@ -5,13 +5,13 @@ import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.gate.upstream.LocalServer;
+import dev.waggle.node.HttpCalls;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -39,18 +39,13 @@ final class ServerProbe {
   CompletionStage<@Nullable Void> answers(EventExecutor timer) {
     CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
     // Not kept: its thread ends when the client is forgotten.
-    HttpClient client =
-        HttpClient.newBuilder()
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2))
-            .build();
+    HttpCalls client = new HttpCalls(Optional.empty(), Duration.ofSeconds(2), HttpCalls.MOST_BYTES);
     ask(client, ready, timer, System.nanoTime() + PATIENCE.toNanos());
     return ready;
   }
 
   private void ask(
-      HttpClient client,
+      HttpCalls client,
       CompletableFuture<@Nullable Void> ready,
       EventExecutor timer,
       long deadline) {
@@ -59,15 +54,14 @@ final class ServerProbe {
         HttpRequest.newBuilder(URI.create("http://" + to + "/_ping"))
             .header(Headers.GATE, secret.headerValue())
             .header(Headers.CALLER, new Caller.Local(0, 0).text())
-            .timeout(Duration.ofSeconds(30))
             .build();
-    CompletableFuture<HttpResponse<Void>> sent =
+    CompletableFuture<HttpCalls.Response> sent =
         server.holdsPort()
-            ? client.sendAsync(ping, HttpResponse.BodyHandlers.discarding())
+            ? client.sendAsync(ping, Duration.ofSeconds(30))
             : CompletableFuture.failedFuture(new IOException("it has closed its HTTP port"));
     sent.whenComplete(
-        (answer, failure) -> {
-          if (answer != null && isOurs(answer)) {
+        (response, failure) -> {
+          if (response != null && isOurs(response)) {
             ready.complete(null);
           } else if (System.nanoTime() - deadline > 0) {
             ready.completeExceptionally(
@@ -75,7 +69,7 @@ final class ServerProbe {
                     "the server on "
                         + to
                         + " does not serve the API ("
-                        + (answer == null ? cause(failure) : "it answers " + answer.statusCode())
+                        + (response == null ? failure : "it answers " + response.answer().status())
                         + "): see its log for what failed to deploy"));
           } else if (timer.isShuttingDown()) {
             ready.completeExceptionally(new GateException("the gate was closed"));
@@ -89,14 +83,8 @@ final class ServerProbe {
   }
 
   /** Until the manager is deployed, an application at the server's root may answer every path. */
-  private boolean isOurs(HttpResponse<?> answer) {
-    return answer.statusCode() == 200
-        && (server.root().isEmpty() || answer.headers().firstValue(Headers.SERVED).isPresent());
-  }
-
-  private static String cause(@Nullable Throwable failure) {
-    Throwable inner = failure == null ? new IOException("no answer") : failure;
-    Throwable cause = inner.getCause();
-    return String.valueOf(cause == null ? inner : cause);
+  private boolean isOurs(HttpCalls.Response response) {
+    return response.answer().status() == 200
+        && (server.root().isEmpty() || response.headers().firstValue(Headers.SERVED).isPresent());
   }
 }

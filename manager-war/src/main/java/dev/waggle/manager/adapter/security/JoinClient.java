@@ -17,6 +17,8 @@ import dev.waggle.manager.adapter.security.JoinOutcome.Unanswered;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.HttpCalls.Identified;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -24,6 +26,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -82,7 +85,8 @@ public final class JoinClient {
       return new Refused<>(JoinToken.INVALID);
     }
     try {
-      ManagerCall.Answer answer = unverified(manager).get(Paths.ROOT);
+      Identified peer = unverified(manager).getIdentified(Paths.ROOT);
+      HttpAnswer answer = peer.answer();
       if (answer.status() != OK) {
         return notGranted(answer);
       }
@@ -91,8 +95,8 @@ public final class JoinClient {
       if (mismatch.isPresent()) {
         return refused(mismatch.get());
       }
-      requireManager(root, answer);
-      Optional<String> outOfTime = outOfTime(answer.shown().get(0));
+      requireManager(root, peer.chain());
+      Optional<String> outOfTime = outOfTime(peer.chain().get(0));
       return outOfTime.isEmpty()
           ? join(manager, request, key, root)
           : new Unanswered<>(manager + ": " + outOfTime.get());
@@ -111,7 +115,7 @@ public final class JoinClient {
             ReloadableTls.context(NO_KEYS, new SwarmTrust(() -> root, PeerRule.MANAGER, clock)),
             manager,
             limit);
-    ManagerCall.Answer answer = call.post(Paths.JOIN, JSON.toJsonBytes(request));
+    HttpAnswer answer = call.post(Paths.JOIN, JSON.toJsonBytes(request));
     if (answer.status() != OK) {
       return notGranted(answer);
     }
@@ -156,7 +160,7 @@ public final class JoinClient {
     try {
       ManagerCall call = new ManagerCall(present.context(PeerRule.MANAGER), manager, limit);
       RenewRequest request = request(present.certificate(), key, raftAddr);
-      ManagerCall.Answer answer = call.post(Paths.RENEW, JSON.toJsonBytes(request));
+      HttpAnswer answer = call.post(Paths.RENEW, JSON.toJsonBytes(request));
       return answer.status() == OK
           ? renewed(present.certificate(), key, JSON.fromJson(answer.body(), RenewGrant.class))
           : notGranted(answer);
@@ -188,7 +192,7 @@ public final class JoinClient {
   public Optional<ManagerLife> life(ReloadableTls present, String manager)
       throws InterruptedException {
     try {
-      ManagerCall.Answer answer =
+      HttpAnswer answer =
           new ManagerCall(present.context(PeerRule.MANAGER, EndedRule.ANYBODY), manager, limit)
               .get(Paths.EPOCH);
       return answer.status() == OK
@@ -260,13 +264,13 @@ public final class JoinClient {
    * Whoever only passes on another swarm's root is found out here, before the token is sent. Dates
    * do not matter yet.
    */
-  private static void requireManager(RootCertificate root, ManagerCall.Answer answer)
+  private static void requireManager(RootCertificate root, List<X509Certificate> chain)
       throws CertificateException {
-    InstantSource itsLastDay = InstantSource.fixed(answer.shown().get(0).getNotAfter().toInstant());
-    new SwarmTrust(() -> root, PeerRule.MANAGER, itsLastDay).check(answer.shown());
+    InstantSource itsLastDay = InstantSource.fixed(chain.get(0).getNotAfter().toInstant());
+    new SwarmTrust(() -> root, PeerRule.MANAGER, itsLastDay).check(chain);
   }
 
-  private static RootCertificate root(ManagerCall.Answer answer) throws GeneralSecurityException {
+  private static RootCertificate root(HttpAnswer answer) throws GeneralSecurityException {
     return RootCertificate.parse(JSON.fromJson(answer.body(), RootAnswer.class).certificate());
   }
 
@@ -274,7 +278,7 @@ public final class JoinClient {
     return new Refused<>(new Rejection.ByEngine(SYSTEM, message));
   }
 
-  private static <G> JoinOutcome<G> notGranted(ManagerCall.Answer answer) {
+  private static <G> JoinOutcome<G> notGranted(HttpAnswer answer) {
     String message = message(answer);
     if (UNDECIDED.contains(answer.status()) || OLDER_TIMEOUT.matcher(message).lookingAt()) {
       return new Unanswered<>(message, true);
@@ -294,7 +298,7 @@ public final class JoinClient {
   /** The form of every error of the API. */
   private record ErrorAnswer(String message) {}
 
-  static String message(ManagerCall.Answer answer) {
+  static String message(HttpAnswer answer) {
     String told = "";
     try {
       told = JSON.fromJson(answer.body(), ErrorAnswer.class).message();

@@ -1,29 +1,24 @@
 package dev.waggle.manager.adapter.security;
 
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.HttpCalls;
+import dev.waggle.node.HttpCalls.Identified;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** One request to one manager's cluster door, answered within the time or not at all. */
+/** One request to one manager's cluster port, answered within the time or not at all. */
 final class ManagerCall {
+  /** Small, because the peer may not be trusted yet. */
   private static final int MOST_BYTES = 1 << 20;
 
-  private final HttpClient client;
+  private final HttpCalls client;
   private final String manager;
   private final Duration limit;
 
@@ -32,15 +27,7 @@ final class ManagerCall {
    * @param limit for the whole of a request
    */
   ManagerCall(SSLContext context, String manager, Duration limit) {
-    this.client =
-        HttpClient.newBuilder()
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .sslContext(context)
-            .sslParameters(new SSLParameters(null, new String[] {ReloadableTls.PROTOCOL}))
-            .connectTimeout(limit)
-            .build();
+    this.client = new HttpCalls(Optional.of(context), limit, MOST_BYTES);
     this.manager = manager;
     this.limit = limit;
   }
@@ -56,54 +43,50 @@ final class ManagerCall {
     return new ManagerCall(this, address);
   }
 
-  /**
-   * An answer.
-   *
-   * @param shown the certificates that the manager showed
-   */
-  record Answer(int status, byte[] body, List<X509Certificate> shown) {}
-
-  Answer get(String path) throws IOException, InterruptedException {
-    return send(request(path).GET().build());
+  HttpAnswer get(String path) throws IOException, InterruptedException {
+    return send(client::send, request(path));
   }
 
-  Answer post(String path, byte[] json) throws IOException, InterruptedException {
-    return send(
-        request(path)
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofByteArray(json))
-            .build());
+  HttpAnswer post(String path, byte[] json) throws IOException, InterruptedException {
+    return send(client::send, request(path, json));
+  }
+
+  /** For a caller that checks the peer's certificate itself. */
+  Identified getIdentified(String path) throws IOException, InterruptedException {
+    return send(client::sendIdentified, request(path));
+  }
+
+  Identified postIdentified(String path, byte[] json) throws IOException, InterruptedException {
+    return send(client::sendIdentified, request(path, json));
+  }
+
+  private HttpRequest.Builder request(String path, byte[] json) throws IOException {
+    return request(path)
+        .header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofByteArray(json));
   }
 
   private HttpRequest.Builder request(String path) throws IOException {
     try {
-      return HttpRequest.newBuilder(URI.create("https://" + manager + path)).timeout(limit);
+      return HttpRequest.newBuilder(URI.create("https://" + manager + path));
     } catch (IllegalArgumentException e) {
       throw new IOException("not an address: " + manager, e);
     }
   }
 
-  /** The client's own time-out ends with the head of the answer; ours includes its body. */
-  private Answer send(HttpRequest request) throws IOException, InterruptedException {
-    CompletableFuture<HttpResponse<byte[]>> answer =
-        client.sendAsync(request, head -> new BoundedBody(MOST_BYTES));
-    try {
-      HttpResponse<byte[]> response = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-      return new Answer(response.statusCode(), response.body(), shown(response));
-    } catch (ExecutionException e) {
-      throw new IOException(reason(e), e);
-    } catch (TimeoutException e) {
-      throw new IOException("no answer within " + limit.toSeconds() + " s", e);
-    } finally {
-      answer.cancel(true);
-    }
+  private interface Sender<T> {
+    T send(HttpRequest request, Duration limit) throws IOException, InterruptedException;
   }
 
-  private static List<X509Certificate> shown(HttpResponse<?> response)
-      throws SSLPeerUnverifiedException {
-    return Arrays.stream(response.sslSession().orElseThrow().getPeerCertificates())
-        .map(X509Certificate.class::cast)
-        .toList();
+  private <T> T send(Sender<T> sender, HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    try {
+      return sender.send(request.build(), limit);
+    } catch (HttpTimeoutException e) {
+      throw new IOException("no answer within " + limit.toSeconds() + " s", e);
+    } catch (IOException e) {
+      throw new IOException(reason(e), e);
+    }
   }
 
   /** The words of a certificate's refusal lie deepest. */

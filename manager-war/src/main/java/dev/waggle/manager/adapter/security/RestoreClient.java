@@ -9,6 +9,8 @@ import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.backup.CallList.Outcome;
 import dev.waggle.manager.core.backup.CallList.Reply;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.HttpCalls.Identified;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -44,8 +46,9 @@ public final class RestoreClient {
 
   /** The manager at that host and port. */
   public Answered manager(String address) throws IOException, InterruptedException {
-    ManagerCall.Answer answer = managers.at(address).get(Paths.EPOCH);
-    return new Answered(new ManagerAddress(node(answer), address), read(answer, ManagerLife.class));
+    Identified peer = managers.at(address).getIdentified(Paths.EPOCH);
+    return new Answered(
+        new ManagerAddress(node(peer), address), read(peer.answer(), ManagerLife.class));
   }
 
   /** Whether the manager at that host and port lists the key that this client shows. */
@@ -55,14 +58,14 @@ public final class RestoreClient {
 
   /** Whose commands that node takes. */
   public Followed followed(NodeId node, String address) throws IOException, InterruptedException {
-    return read(from(node, nodes.at(address).get(Paths.FOLLOWED)), Followed.class);
+    return read(from(node, nodes.at(address).getIdentified(Paths.FOLLOWED)), Followed.class);
   }
 
   /** Tells the node where the restored manager is. */
   public Reply call(NodeId node, String address, Followed.Call call)
       throws IOException, InterruptedException {
     byte[] body = EngineJson.api().toJsonBytes(call);
-    ManagerCall.Answer answer = from(node, nodes.at(address).post(Paths.FOLLOWED, body));
+    HttpAnswer answer = from(node, nodes.at(address).postIdentified(Paths.FOLLOWED, body));
     if (answer.status() == CONFLICT || answer.status() == UNAVAILABLE) {
       return new Reply(
           answer.status() == CONFLICT ? Outcome.REFUSED : Outcome.DEFERRED,
@@ -72,23 +75,22 @@ public final class RestoreClient {
     return new Reply(Outcome.ACCEPTED, "");
   }
 
-  private static ManagerCall.Answer from(NodeId node, ManagerCall.Answer answer)
-      throws IOException {
-    if (!node(answer).equals(node)) {
+  private static HttpAnswer from(NodeId node, Identified peer) throws IOException {
+    if (!node(peer).equals(node)) {
       throw new IOException("another node has its address");
     }
-    return answer;
+    return peer.answer();
   }
 
-  private static NodeId node(ManagerCall.Answer answer) throws IOException {
+  private static NodeId node(Identified peer) throws IOException {
     try {
-      return Identity.of(answer.shown().get(0)).nodeId();
+      return Identity.of(peer.chain().get(0)).nodeId();
     } catch (CertificateException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
-  private static <T> T read(ManagerCall.Answer answer, Class<T> type) throws IOException {
+  private static <T> T read(HttpAnswer answer, Class<T> type) throws IOException {
     requireSuccess(answer);
     try {
       return EngineJson.api().fromJson(answer.body(), type);
@@ -97,7 +99,7 @@ public final class RestoreClient {
     }
   }
 
-  private static void requireSuccess(ManagerCall.Answer answer) throws IOException {
+  private static void requireSuccess(HttpAnswer answer) throws IOException {
     if (answer.status() == NOT_FOUND) {
       throw new IOException("its version of Waggle is too old to be called");
     }

@@ -142,11 +142,10 @@ public final class MachineProbes implements AutoCloseable {
     if (room.tryAcquire()) {
       CompletableFuture.completedFuture(manager.addr())
           .thenCompose(address -> peers.get(address, path, LIMIT))
-          .orTimeout(2 * LIMIT.toMillis(), TimeUnit.MILLISECONDS)
           .whenComplete((answer, failure) -> room.release())
           .thenAccept(
               answer -> {
-                if (answer.statusCode() == 200) {
+                if (answer.status() == 200) {
                   ProbeAnswer said = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
                   results(manager.nodeId(), batch, said).forEach(result);
                   // An older manager has probed only the first.

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -38,6 +40,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +94,43 @@ class JoinClientTest {
     assertThat(granted.grant().managers())
         .containsExactly(new ManagerAddress(Swarm.NODE, "10.56.0.1:2377"));
     assertThat(granted.grant().seat()).isEmpty();
+  }
+
+  /** In a JVM of its own: with two processors, Java 17 would not use the pool. */
+  @Test
+  void a_join_needs_no_thread_of_the_common_pool() throws Exception {
+    Process jvm =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
+                "-cp",
+                System.getProperty("java.class.path"),
+                BlockedPool.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    assertThat(jvm.getInputStream().readAllBytes()).asString(UTF_8).contains("outcome: Granted");
+  }
+
+  /** Joins while another application holds both threads of the pool. */
+  static final class BlockedPool {
+    private BlockedPool() {}
+
+    public static void main(String[] arguments) throws Exception {
+      Semaphore never = new Semaphore(0);
+      ForkJoinPool.commonPool().execute(never::acquireUninterruptibly);
+      ForkJoinPool.commonPool().execute(never::acquireUninterruptibly);
+      await().until(() -> never.getQueueLength() == 2);
+      JoinClientTest test = new JoinClientTest();
+      test.serve();
+      try {
+        JoinOutcome<JoinGrant> outcome =
+            test.client.join(test.address(), test.request(test.tokens.worker()), test.key);
+        System.out.println("outcome: " + (outcome instanceof Granted ? "Granted" : outcome));
+      } finally {
+        test.stop();
+      }
+    }
   }
 
   @Test

@@ -1,21 +1,22 @@
-package dev.waggle.manager.adapter.security;
+package dev.waggle.node;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** A response body with a size limit, because the peer is not trusted yet. */
+/** A response body with a size limit. */
 final class BoundedBody implements BodySubscriber<byte[]> {
   private final int limit;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final CompletableFuture<byte[]> done = new CompletableFuture<>();
-  private Flow.@Nullable Subscription source;
+  private volatile Flow.@Nullable Subscription source;
 
   BoundedBody(int limit) {
     this.limit = limit;
@@ -29,23 +30,30 @@ final class BoundedBody implements BodySubscriber<byte[]> {
   @Override
   public void onSubscribe(Flow.Subscription subscription) {
     source = subscription;
-    subscription.request(Long.MAX_VALUE);
+    if (done.isDone()) {
+      subscription.cancel();
+    } else {
+      subscription.request(Long.MAX_VALUE);
+    }
   }
 
   @Override
   public void onNext(List<ByteBuffer> parts) {
     for (ByteBuffer part : parts) {
       if (bytes.size() + part.remaining() > limit) {
-        if (source != null) {
-          source.cancel();
-        }
-        done.completeExceptionally(
-            new IOException("the response is larger than " + limit + " bytes"));
+        abort(new IOException("the response is larger than " + limit + " bytes"));
         return;
       }
       byte[] copy = new byte[part.remaining()];
       part.get(copy);
       bytes.writeBytes(copy);
+    }
+  }
+
+  /** Closes the connection, unless the body is complete. Any thread may call it. */
+  void abort(IOException reason) {
+    if (done.completeExceptionally(reason)) {
+      Optional.ofNullable(source).ifPresent(Flow.Subscription::cancel);
     }
   }
 
