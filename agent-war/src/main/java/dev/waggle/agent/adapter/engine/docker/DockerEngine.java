@@ -211,7 +211,7 @@ public final class DockerEngine
     if (found.phase() != Phase.CREATED) {
       return found;
     }
-    files.write(ref, found.id(), contents, confinement(contents.size()));
+    files.write(ref, found.id(), contents, security(contents.size()));
     starting.add(ref.task());
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));
@@ -429,13 +429,13 @@ public final class DockerEngine
 
   private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> mounted) {
     CreateContainerCmd request = patient.createContainerCmd(translator.image().name());
-    translator.fill(request, mounted, confinement(mounted.size()).selinux());
+    translator.fill(request, mounted, security(mounted.size()).selinux());
     return request;
   }
 
   /** Asked anew for each task with files: the engine may have been restarted with other options. */
-  private Confinement confinement(int files) {
-    return files == 0 ? Confinement.NONE : Confinement.of(questions.info());
+  private ContainerSecurity security(int files) {
+    return files == 0 ? ContainerSecurity.NONE : ContainerSecurity.of(questions.info());
   }
 
   private ContainerView view(TaskRef task, JsonNode shown) {

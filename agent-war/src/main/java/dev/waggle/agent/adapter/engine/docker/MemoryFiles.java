@@ -100,17 +100,17 @@ final class MemoryFiles {
   }
 
   /** Fills them; what was in them is replaced. */
-  void write(TaskRef task, List<ContainerFile> files, Confinement confinement) {
+  void write(TaskRef task, List<ContainerFile> files, ContainerSecurity security) {
     List<Path> paths = reserve(task, files.size());
     for (ContainerFile file : files) {
       Path path = paths.get(file.place());
       try {
         Files.deleteIfExists(path);
         Files.write(Files.createFile(path, OWNERS_FILE), file.bytes().bytes());
-        own(path, file, confinement);
+        own(path, file, security);
         Files.setAttribute(path, "unix:mode", file.mode());
         boolean forbidden = (file.mode() & ANY_EXECUTES) != 0 && !Files.isExecutable(path);
-        if (forbidden && mayGive && !confinement.equals(Confinement.NONE)) {
+        if (forbidden && mayGive && !security.equals(ContainerSecurity.NONE)) {
           allowExecution();
         }
       } catch (IOException e) {
@@ -133,15 +133,15 @@ final class MemoryFiles {
     }
   }
 
-  private void own(Path path, ContainerFile file, Confinement confinement) throws IOException {
+  private void own(Path path, ContainerFile file, ContainerSecurity security) throws IOException {
     if (mayGive) {
-      Files.setAttribute(path, "unix:uid", confinement.rootUid() + file.uid());
-      Files.setAttribute(path, "unix:gid", confinement.rootGid() + file.gid());
+      Files.setAttribute(path, "unix:uid", security.rootUid() + file.uid());
+      Files.setAttribute(path, "unix:gid", security.rootGid() + file.gid());
     } else if (file.uid() != 0 || file.gid() != 0) {
       throw EngineFailure.fatal(
           "cannot set the uid or gid of a secret or config: the agent does not run as root. Leave"
               + " them out, or start the node as root");
-    } else if (confinement.remapsUsers() && (file.mode() & OTHERS_READ) == 0) {
+    } else if (security.remapsUsers() && (file.mode() & OTHERS_READ) == 0) {
       throw EngineFailure.fatal(
           "the engine remaps users, so the task could not read a secret or config of mode %04o: use mode 0444, or run the node as root"
               .formatted(file.mode()));

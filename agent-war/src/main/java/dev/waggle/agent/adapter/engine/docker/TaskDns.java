@@ -111,7 +111,7 @@ final class TaskDns {
     files.keySet().removeIf(name -> mountsItsOwn(spec(task), "/etc/" + name));
     // These mounts could pass the create and fail each start: a remapped root cannot reach the
     // files, and the engine does not check the source of a bind with an SELinux label.
-    if (!files.isEmpty() && info.get().filter(Confinement::isAny).isEmpty()) {
+    if (!files.isEmpty() && info.get().filter(ContainerSecurity::isAny).isEmpty()) {
       mount(task, host, files);
     }
   }

@@ -45,7 +45,7 @@ final class TaskFiles {
 
   /** Before the container's start. */
   synchronized void write(
-      TaskRef task, String container, List<ContainerFile> files, Confinement confinement) {
+      TaskRef task, String container, List<ContainerFile> files, ContainerSecurity security) {
     if (files.isEmpty()) {
       return;
     }
@@ -57,7 +57,7 @@ final class TaskFiles {
       memory.remove(task); // those of a container that is gone, or of a start that was refused
     }
     try {
-      memory.write(task, files, confinement);
+      memory.write(task, files, security);
     } catch (EngineFailure e) {
       discard(task, container, files.size());
       throw e;

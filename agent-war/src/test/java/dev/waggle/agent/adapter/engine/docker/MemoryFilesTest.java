@@ -64,8 +64,8 @@ class MemoryFilesTest {
   @Test
   void bytes_and_mode_are_as_asked_also_the_second_time() throws IOException {
     List<Path> paths = files.reserve(TASK, 2);
-    files.write(TASK, List.of(file(0, 0400, "one"), file(1, 0444, "two")), Confinement.NONE);
-    files.write(TASK, List.of(file(0, 0400, "uno"), file(1, 0444, "due")), Confinement.NONE);
+    files.write(TASK, List.of(file(0, 0400, "one"), file(1, 0444, "two")), ContainerSecurity.NONE);
+    files.write(TASK, List.of(file(0, 0400, "uno"), file(1, 0444, "due")), ContainerSecurity.NONE);
 
     assertThat(Files.readString(paths.get(0))).isEqualTo("uno");
     assertThat(Files.readString(paths.get(1))).isEqualTo("due");
@@ -76,7 +76,7 @@ class MemoryFilesTest {
   @Test
   void reserving_again_leaves_what_was_written() throws IOException {
     List<Path> paths = files.reserve(TASK, 1);
-    files.write(TASK, List.of(file(0, 0444, "one")), Confinement.NONE);
+    files.write(TASK, List.of(file(0, 0444, "one")), ContainerSecurity.NONE);
     assertThat(files.reserve(TASK, 1)).isEqualTo(paths);
     assertThat(Files.readString(paths.get(0))).isEqualTo("one");
   }
@@ -87,8 +87,8 @@ class MemoryFilesTest {
     String name = System.getProperty("user.name");
     System.setProperty("user.name", "?");
     try {
-      files.write(TASK, List.of(file(0, 0400, "one")), Confinement.NONE);
-      files.write(TASK, List.of(file(0, 0400, "uno")), Confinement.NONE);
+      files.write(TASK, List.of(file(0, 0400, "one")), ContainerSecurity.NONE);
+      files.write(TASK, List.of(file(0, 0400, "uno")), ContainerSecurity.NONE);
       assertThat(Files.readString(files.reserve(TASK, 1).get(0))).isEqualTo("uno");
       files.remove(TASK);
       assertThat(files.tasksOf(TASK.node())).isEmpty();
@@ -101,20 +101,20 @@ class MemoryFilesTest {
   void only_root_can_give_files_to_others() throws IOException {
     ContainerFile others = new ContainerFile(0, 100, 101, 0400, Payload.of(new byte[] {1}));
     if (ROOT) {
-      files.write(TASK, List.of(others), Confinement.NONE);
+      files.write(TASK, List.of(others), ContainerSecurity.NONE);
       Path path = files.reserve(TASK, 1).get(0);
       assertThat(Files.getAttribute(path, "unix:uid")).isEqualTo(100);
       assertThat(Files.getAttribute(path, "unix:gid")).isEqualTo(101);
     }
     MemoryFiles unprivileged = new MemoryFiles(List.of(memory), false);
-    assertThatThrownBy(() -> unprivileged.write(TASK, List.of(others), Confinement.NONE))
+    assertThatThrownBy(() -> unprivileged.write(TASK, List.of(others), ContainerSecurity.NONE))
         .hasMessageContaining("the agent does not run as root");
   }
 
   @Test
   void without_root_a_remapped_container_gets_only_files_that_all_may_read() {
     MemoryFiles unprivileged = new MemoryFiles(List.of(memory), false);
-    Confinement remapped = new Confinement(false, 100_000, 100_000);
+    ContainerSecurity remapped = new ContainerSecurity(false, 100_000, 100_000);
     unprivileged.write(TASK, List.of(file(0, 0444, "one")), remapped);
     assertThatThrownBy(() -> unprivileged.write(TASK, List.of(file(0, 0440, "one")), remapped))
         .isInstanceOf(EngineFailure.Fatal.class)
@@ -179,7 +179,7 @@ class MemoryFilesTest {
       throws IOException {
     TaskFiles ofTasks = new TaskFiles(files);
     Path source = ofTasks.reserve(TASK, 1).get(0);
-    ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), Confinement.NONE);
+    ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), ContainerSecurity.NONE);
 
     ofTasks.discard(
         TASK,
@@ -187,7 +187,7 @@ class MemoryFilesTest {
             .readTree("{\"Id\":\"c1\",\"Mounts\":[{\"Source\":\"" + source + "\"}]}"));
     assertThat(source).isEmptyFile();
 
-    ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), Confinement.NONE);
+    ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), ContainerSecurity.NONE);
     assertThat(source).hasContent("one");
   }
 }

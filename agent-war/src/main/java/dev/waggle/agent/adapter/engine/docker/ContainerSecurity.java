@@ -12,17 +12,17 @@ import java.util.regex.Pattern;
  * @param rootUid the host's user that is root in a container; 0 without {@code userns-remap}
  * @param rootGid likewise
  */
-record Confinement(boolean selinux, int rootUid, int rootGid) {
-  static final Confinement NONE = new Confinement(false, 0, 0);
+record ContainerSecurity(boolean selinux, int rootUid, int rootGid) {
+  static final ContainerSecurity NONE = new ContainerSecurity(false, 0, 0);
 
   /** The API tells the remapped root only as the name of the engine's data directory. */
   private static final Pattern REMAPPED = Pattern.compile("/([0-9]{1,10})\\.([0-9]{1,10})$");
 
   /** Of the engine's {@code /info}. */
-  static Confinement of(JsonNode info) {
+  static ContainerSecurity of(JsonNode info) {
     boolean selinux = has(info, "selinux");
     if (!has(info, "userns")) {
-      return new Confinement(selinux, 0, 0);
+      return new ContainerSecurity(selinux, 0, 0);
     }
     String directory = info.path("DockerRootDir").asText("");
     Matcher root = REMAPPED.matcher(directory);
@@ -33,7 +33,7 @@ record Confinement(boolean selinux, int rootUid, int rootGid) {
               + " does not end in UID.GID");
     }
     // Ids are unsigned, and so the kernel reads them.
-    return new Confinement(
+    return new ContainerSecurity(
         selinux, (int) Long.parseLong(root.group(1)), (int) Long.parseLong(root.group(2)));
   }
 

@@ -8,19 +8,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import org.junit.jupiter.api.Test;
 
-class ConfinementTest {
-  private static Confinement of(String options, String directory) throws JsonProcessingException {
+class ContainerSecurityTest {
+  private static ContainerSecurity of(String options, String directory)
+      throws JsonProcessingException {
     String info = "{'SecurityOptions':%s,'DockerRootDir':'%s'}".formatted(options, directory);
-    return Confinement.of(new ObjectMapper().readTree(info.replace('\'', '"')));
+    return ContainerSecurity.of(new ObjectMapper().readTree(info.replace('\'', '"')));
   }
 
   @Test
   void only_the_security_options_say_that_containers_are_confined() throws JsonProcessingException {
     assertThat(of("['name=seccomp,profile=/etc/name=selinux']", "/data/1.2"))
-        .isEqualTo(Confinement.NONE);
-    assertThat(of("null", "/var/lib/docker")).isEqualTo(Confinement.NONE);
+        .isEqualTo(ContainerSecurity.NONE);
+    assertThat(of("null", "/var/lib/docker")).isEqualTo(ContainerSecurity.NONE);
     assertThat(of("['name=selinux','name=userns']", "/var/lib/docker/100000.200000"))
-        .isEqualTo(new Confinement(true, 100_000, 200_000));
+        .isEqualTo(new ContainerSecurity(true, 100_000, 200_000));
   }
 
   @Test
