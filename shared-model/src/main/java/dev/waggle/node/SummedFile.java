@@ -3,11 +3,9 @@ package dev.waggle.node;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Optional;
 
 /** A small file of {@link SummedJson} that is replaced as a whole. Only its owner may read it. */
@@ -23,32 +21,17 @@ public record SummedFile<T>(Path file, Class<T> form) {
 
   /** Without fsync: a power cut may lose it. */
   public void write(T content) throws IOException {
-    Files.move(staged(content), file, StandardCopyOption.ATOMIC_MOVE);
+    WholeFile.replace(file, SummedJson.toBytes(content), WholeFile.PRIVATE);
   }
 
   /** It is on the disk when this returns. */
   public void writeDurably(T content) throws IOException {
-    Path next = staged(content);
-    force(next);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    force(file.resolveSibling("."));
+    WholeFile.replaceDurably(
+        file.resolveSibling("."),
+        Map.of(String.valueOf(file.getFileName()), SummedJson.toBytes(content)));
   }
 
   public void delete() throws IOException {
     Files.deleteIfExists(file);
-  }
-
-  private Path staged(T content) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.deleteIfExists(next);
-    Files.createFile(
-        next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    return Files.write(next, SummedJson.toBytes(content));
-  }
-
-  private static void force(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path)) {
-      channel.force(true);
-    }
   }
 }

@@ -1,35 +1,120 @@
 package dev.waggle.node;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
 
-/** Replaces a small file by a rename, without fsync. A failed write changes and leaves nothing. */
+/**
+ * Replaces a small file by a rename, so that readers see all of it or the old one. A failed write
+ * leaves no temporary file. One writer at a time for each file.
+ */
 public final class WholeFile {
   public static final String PRIVATE = "rw-------";
   public static final String PUBLIC = "rw-r--r--";
 
+  private static final String FRESH = ".new";
+
+  /** Sets the mode or the owner of a complete file before the rename. */
+  @FunctionalInterface
+  public interface Attributes {
+    void set(Path fresh) throws IOException;
+  }
+
   private WholeFile() {}
 
   /**
-   * One writer at a time for each file.
+   * Without fsync: a power cut may lose it.
    *
    * @param mode as {@code ls} shows it; the umask does not apply
    */
   public static void replace(Path file, byte[] content, String mode) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    replace(
+        file,
+        fresh(file),
+        content,
+        fresh -> Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(mode)));
+  }
+
+  /**
+   * Without fsync, too.
+   *
+   * @param fresh the temporary file, which starts as {@link #PRIVATE}
+   */
+  public static void replace(Path file, Path fresh, byte[] content, Attributes attributes)
+      throws IOException {
+    try {
+      write(fresh, content, false);
+      attributes.set(fresh);
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw discard(List.of(fresh), e);
+    }
+  }
+
+  /**
+   * Replaces {@link #PRIVATE} files of one directory. They are on the disk when this returns. None
+   * is renamed until all are written.
+   */
+  public static void replaceDurably(Path directory, Map<String, byte[]> files) throws IOException {
+    try {
+      for (Map.Entry<String, byte[]> file : files.entrySet()) {
+        write(fresh(directory.resolve(file.getKey())), file.getValue(), true);
+      }
+      for (String name : files.keySet()) {
+        Path file = directory.resolve(name);
+        Files.move(fresh(file), file, StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException e) {
+      throw discard(
+          files.keySet().stream().map(name -> fresh(directory.resolve(name))).toList(), e);
+    }
+    syncDirectory(directory);
+  }
+
+  /** Makes the renames and deletions in a directory survive a power cut. */
+  public static void syncDirectory(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory)) {
+      channel.force(true);
+    }
+  }
+
+  /** Whether it is the temporary file of a write that a crash has cut off. */
+  public static boolean isLeftover(Path file) {
+    return file.toString().endsWith(FRESH);
+  }
+
+  private static Path fresh(Path file) {
+    return file.resolveSibling(file.getFileName() + FRESH);
+  }
+
+  private static void write(Path fresh, byte[] content, boolean fsync) throws IOException {
     Files.deleteIfExists(fresh);
     Files.createFile(
         fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
-    try {
-      Files.write(fresh, content);
-      Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(mode));
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      Files.deleteIfExists(fresh);
-      throw e;
+    // A stream, because an interrupt would close a channel.
+    try (FileOutputStream out = new FileOutputStream(fresh.toFile())) {
+      out.write(content);
+      if (fsync) {
+        out.getChannel().force(true);
+      }
     }
+  }
+
+  /** On a full disk the temporary files would be in the way. */
+  private static IOException discard(List<Path> fresh, IOException failure) {
+    for (Path file : fresh) {
+      try {
+        Files.deleteIfExists(file);
+      } catch (IOException e) {
+        failure.addSuppressed(e);
+      }
+    }
+    return failure;
   }
 }

@@ -2,11 +2,11 @@ package dev.waggle.up;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,9 +49,7 @@ record UpPlan(String runtime, List<Long> ports) {
   void write(Path file) {
     try {
       Files.createDirectories(file.getParent());
-      Path fresh = file.resolveSibling(file.getFileName() + ".new");
-      Files.write(fresh, EngineJson.api().toJsonBytes(this));
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      WholeFile.replace(file, EngineJson.api().toJsonBytes(this), WholeFile.PRIVATE);
     } catch (IOException e) {
       throw new UncheckedIOException("writing " + file, e);
     }

@@ -1,7 +1,9 @@
 package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.node.WholeFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -151,17 +153,16 @@ final class ResolverFiles {
     if (Files.exists(file) && HostFiles.read(file).equals(text)) {
       return false;
     }
-    Path fresh = file.resolveSibling(FRESH);
     try {
-      Files.deleteIfExists(fresh);
-      Files.createFile(
-          fresh,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      Files.writeString(fresh, text);
-      if (owner != 0) {
-        Files.setAttribute(fresh, "unix:uid", owner);
-      }
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      WholeFile.replace(
+          file,
+          file.resolveSibling(FRESH),
+          text.getBytes(StandardCharsets.UTF_8),
+          fresh -> {
+            if (owner != 0) {
+              Files.setAttribute(fresh, "unix:uid", owner);
+            }
+          });
       return true;
     } catch (IOException e) {
       throw new NetworkFailure("cannot write " + file + ": " + e, e);

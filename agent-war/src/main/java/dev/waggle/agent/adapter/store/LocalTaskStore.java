@@ -13,6 +13,7 @@ import dev.waggle.node.AgentDirectory.KeptFence;
 import dev.waggle.node.AgentDirectory.KeptManagers;
 import dev.waggle.node.RestoredManager;
 import dev.waggle.node.ToldRole;
+import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -88,7 +89,7 @@ public final class LocalTaskStore {
     List<LocalTask> kept = new ArrayList<>();
     try (Stream<Path> files = Files.list(tasks)) {
       for (Path file : files.sorted().toList()) {
-        if (DurableFiles.isLeftover(file)) {
+        if (WholeFile.isLeftover(file)) {
           DurableFiles.delete(file);
         } else if (file.toString().endsWith(SUFFIX)) {
           read(file, KeptTask.class)
@@ -166,7 +167,7 @@ public final class LocalTaskStore {
       if (Files.exists(file) && Files.size(file) == FENCE_BYTES) {
         DurableFiles.overwrite(file, padded);
       } else {
-        DurableFiles.write(directory, Map.of(String.valueOf(file.getFileName()), padded));
+        WholeFile.replaceDurably(directory, Map.of(String.valueOf(file.getFileName()), padded));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("writing " + file + ": " + reason(e), e);
@@ -246,7 +247,7 @@ public final class LocalTaskStore {
       return;
     }
     try {
-      DurableFiles.write(directory, files);
+      WholeFile.replaceDurably(directory, files);
     } catch (IOException e) {
       throw new UncheckedIOException("writing to " + directory + ": " + reason(e), e);
     }

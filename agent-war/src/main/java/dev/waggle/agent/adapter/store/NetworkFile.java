@@ -10,6 +10,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Network;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.FileStamp;
+import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -102,11 +103,11 @@ public final class NetworkFile {
       Optional<KeptChanges> changes =
           whole.filter(this::isUntouched).flatMap(kept -> changes(kept, site));
       if (changes.isPresent()) {
-        DurableFiles.write(directory, Map.of(CHANGES, SummedJson.toBytes(changes.get())));
+        WholeFile.replaceDurably(directory, Map.of(CHANGES, SummedJson.toBytes(changes.get())));
       } else {
         whole = Optional.empty();
         byte[] all = SummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, site));
-        DurableFiles.write(directory, Map.of(NAME, all));
+        WholeFile.replaceDurably(directory, Map.of(NAME, all));
         DurableFiles.delete(directory.resolve(CHANGES));
         whole = Optional.of(new Whole(site, sum(all), FileStamp.of(directory.resolve(NAME))));
       }
@@ -198,7 +199,7 @@ public final class NetworkFile {
   /** Notes whose key is on disk; false if that has failed. */
   public boolean keyBelongsTo(NodeId node) {
     try {
-      DurableFiles.write(
+      WholeFile.replaceDurably(
           directory, Map.of(KEY_OWNER, node.value().getBytes(StandardCharsets.UTF_8)));
       return true;
     } catch (IOException e) {

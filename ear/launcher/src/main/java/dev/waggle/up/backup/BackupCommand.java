@@ -8,6 +8,7 @@ import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.node.WholeFile;
 import dev.waggle.node.backup.BackupFile;
 import dev.waggle.node.backup.BackupHeader;
 import dev.waggle.node.backup.BadBackup;
@@ -117,9 +118,7 @@ public final class BackupCommand {
       try {
         BackupHeader header = download(request, part);
         Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel entries = FileChannel.open(directory)) {
-          entries.force(true);
-        }
+        WholeFile.syncDirectory(directory);
         out.printf("Backup of %s is in %s (%d bytes).%n", header.takenAt(), file, Files.size(file));
       } finally {
         Files.deleteIfExists(part);

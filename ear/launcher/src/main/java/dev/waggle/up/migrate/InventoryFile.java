@@ -2,6 +2,7 @@ package dev.waggle.up.migrate;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.WholeFile;
 import dev.waggle.up.PrivateFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +33,7 @@ record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
           channel.force(true);
         }
         Files.move(part, file);
+        WholeFile.syncDirectory(file.resolveSibling("."));
       } finally {
         Files.deleteIfExists(part);
       }

@@ -3,6 +3,7 @@ package dev.waggle.up.migrate;
 import static dev.waggle.up.migrate.Recorded.here;
 import static dev.waggle.up.migrate.Recorded.joined;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
@@ -11,6 +12,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.testing.DiskWatch;
 import dev.waggle.up.migrate.Step.Action;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -290,6 +292,16 @@ class ImportPlanTest {
     assertThatThrownBy(() -> edited("\"ControlAvailable\":true", "\"ControlAvailable\":false"))
         .hasMessageContaining("is not a manager");
     assertThatThrownBy(() -> edited("\"/configs\"", "\"/other\"")).hasMessageContaining("/configs");
+  }
+
+  @Test
+  void a_saved_file_survives_a_power_cut(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("swarm.json");
+    DiskWatch.Action save =
+        () ->
+            assertThatNoException()
+                .isThrownBy(() -> InventoryFile.save(docker, Instant.EPOCH, file));
+    assertThat(DiskWatch.during(directory, save)).endsWith("force .");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.PublishMode;
+import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -222,9 +222,7 @@ final class TaskDirectory {
   }
 
   private void write(String name, String text) throws IOException {
-    Path fresh = path.resolve(name + ".new");
-    Files.writeString(fresh, text);
-    Files.move(fresh, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    WholeFile.replace(path.resolve(name), text.getBytes(StandardCharsets.UTF_8), WholeFile.PRIVATE);
   }
 
   private static Optional<Integer> number(String text) {
