@@ -40,15 +40,11 @@ final class DiskWatch {
         : Optional.of(new Space(free.getAsLong(), directory.toFile().getTotalSpace()));
   }
 
-  /** Each is written to the log when it begins. */
+  /** For the node's status. */
   List<String> warnings(Optional<Path> engineRoot, long nowMillis) {
     if (nowMillis >= lookAtMillis) {
       lookAtMillis = nowMillis + EVERY_MILLIS;
-      List<String> now = look(engineRoot);
-      now.stream()
-          .filter(warning -> !warnings.contains(warning))
-          .forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
-      warnings = now;
+      warnings = look(engineRoot);
     }
     return warnings;
   }
@@ -64,7 +60,14 @@ final class DiskWatch {
                     .apply(root)
                     .filter(space -> found.isEmpty() || !isSameDisk(space, own))
                     .flatMap(space -> warning(root, space)))
-        .ifPresent(found::add);
+        .ifPresent(
+            warning -> {
+              found.add(warning);
+              // The manager WAR, which every node has, logs the data directory's warning.
+              if (!warnings.contains(warning)) {
+                LOG.log(Level.WARNING, "{0}", warning);
+              }
+            });
     return List.copyOf(found);
   }
 

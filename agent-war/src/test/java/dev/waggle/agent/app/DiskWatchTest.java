@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.app.DiskWatch.Space;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 class DiskWatchTest {
@@ -33,6 +35,21 @@ class DiskWatchTest {
         .isEqualTo(with(DATA, 500, 50_000));
     assertThat(with(DATA, 0, 50_000)).containsExactly("the disk of /data is full: free some space");
     assertThat(with(DATA, 2_000, 50_000)).isEmpty();
+  }
+
+  @Test
+  void only_the_engines_disk_is_logged_since_the_manager_war_logs_the_other() {
+    List<Object> logged = new ArrayList<>();
+    Logger log = Logger.getLogger(DiskWatch.class.getName());
+    log.setFilter(line -> !logged.add(line.getParameters()[0]));
+    try {
+      with(DATA, 0, 50_000);
+      with(ENGINE, 0, 80_000);
+      assertThat(with(ENGINE, 0, 80_000)).hasSize(2);
+    } finally {
+      log.setFilter(null);
+    }
+    assertThat(logged).containsExactly("the disk of /engine is full: free some space");
   }
 
   @Test
