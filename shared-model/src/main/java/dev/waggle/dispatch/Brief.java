@@ -58,22 +58,11 @@ public final class Brief {
       Pattern.compile(
           "(?:-----BEGIN CERTIFICATE-----\\n[A-Za-z0-9+/=\\n]++-----END CERTIFICATE-----\\n?)++");
 
-  private static final String MORE = "…";
-
   private Brief() {}
 
   /** A text as one line; its beginning if it is too long. */
   public static String text(String said) {
-    return Printable.line(cut(said));
-  }
-
-  private static String cut(String said) {
-    if (said.length() <= TEXT) {
-      return said;
-    }
-    int end = TEXT - MORE.length();
-    return said.substring(0, Character.isHighSurrogate(said.charAt(end - 1)) ? end - 1 : end)
-        + MORE;
+    return Printable.line(Printable.cut(said, TEXT));
   }
 
   /**

@@ -8,6 +8,9 @@ public final class Printable {
   public static final Pattern CONTROL =
       Pattern.compile("[\\p{Cc}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069]");
 
+  /** Ends a text that was cut. */
+  public static final String MORE = "…";
+
   private Printable() {}
 
   public static boolean is(String text) {
@@ -17,5 +20,15 @@ public final class Printable {
   /** The text with a space for each control character, so that its words stay apart. */
   public static String line(String text) {
     return CONTROL.matcher(text).replaceAll(" ");
+  }
+
+  /** The text, or its start, in at most so many chars. A surrogate pair is never split. */
+  public static String cut(String text, int longest) {
+    if (text.length() <= longest) {
+      return text;
+    }
+    int end = longest - MORE.length();
+    return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end)
+        + MORE;
   }
 }

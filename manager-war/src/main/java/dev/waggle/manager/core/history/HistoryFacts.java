@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.model.meta.Printable;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -69,6 +70,6 @@ public record HistoryFacts(
   }
 
   private static Optional<String> cut(Optional<String> text) {
-    return text.map(t -> t.length() <= LONGEST ? t : t.substring(0, LONGEST - 1) + "…");
+    return text.map(t -> Printable.cut(t, LONGEST));
   }
 }

@@ -2,11 +2,11 @@ package dev.waggle.manager.core.update;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -105,7 +105,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   /** A client that is not logged in sends an object without a secret. */
   private boolean isLoggedIn() {
     String json = decoded();
-    return auth.filter(text -> !text.isEmpty()).isPresent()
+    return auth.filter(text -> !text.isBlank()).isPresent()
         && (!json.startsWith("{") || SECRET.matcher(json).find());
   }
 
@@ -116,8 +116,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   /** Empty for what is not Base64: the engine will judge that. */
   private String decoded() {
     try {
-      String text = auth.orElse("").replace('+', '-').replace('/', '_');
-      return new String(Base64.getUrlDecoder().decode(text), UTF_8);
+      return new String(RegistryAuth.decode(auth.orElse("")), UTF_8);
     } catch (IllegalArgumentException notBase64) {
       return "";
     }

@@ -27,10 +27,7 @@ public final class UpdateFailure {
   /** What follows "update paused" or "update rolled back". */
   static String dueTo(ClusterState state, Task failed) {
     String reason = Printable.line(reason(state, failed)).replaceAll(" +", " ").strip();
-    if (reason.codePointCount(0, reason.length()) > LONGEST) {
-      reason = reason.substring(0, reason.offsetByCodePoints(0, LONGEST - 1)) + "…";
-    }
-    return DUE + failed.id() + (reason.isEmpty() ? "" : ": " + reason);
+    return DUE + failed.id() + (reason.isEmpty() ? "" : ": " + Printable.cut(reason, LONGEST));
   }
 
   private static String reason(ClusterState state, Task failed) {

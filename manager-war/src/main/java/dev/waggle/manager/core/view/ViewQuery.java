@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.manager.core.view.survey.NodeHealth;
 import dev.waggle.manager.core.view.survey.Texts;
+import dev.waggle.model.meta.Printable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -137,7 +138,7 @@ public record ViewQuery(
   }
 
   private static RejectedException invalid(String name, String value, String advice) {
-    return refused("invalid value for " + name + ": " + Texts.cut(value, 40) + ": " + advice);
+    return refused("invalid value for " + name + ": " + Printable.cut(value, 40) + ": " + advice);
   }
 
   private static RejectedException refused(String message) {

@@ -120,6 +120,12 @@ class HistoryRowsTest {
   }
 
   @Test
+  void a_long_fact_is_not_cut_inside_a_character() {
+    String start = "x".repeat(HistoryFacts.LONGEST - 2);
+    assertThat(HistoryFacts.NONE.withMessage(start + "🐝🐝").message()).contains(start + "…");
+  }
+
+  @Test
   void why_a_task_ended_is_told_with_its_exit_code() {
     Task running = task("web", 1).on("n1").build();
     log.put(running);

@@ -113,6 +113,12 @@ class RegistryCredentialsTest {
   }
 
   @Test
+  void blanks_around_credentials_count_as_little_as_for_the_agent() {
+    deployed("a.example/app:1", OLD, "a.example/app:2", Optional.of("e30=\n"));
+    assertThat(after(Way.ROLLBACK_PARAMETER)).isEqualTo(OLD);
+  }
+
+  @Test
   void those_that_come_with_the_rollback_are_the_newest() {
     deployed("a.example/app:1", OLD, "a.example/app:2", NONE);
     desk.done(ServiceCommands.rollback("web", request(web().spec(), NEW, AuthFrom.SPEC)));

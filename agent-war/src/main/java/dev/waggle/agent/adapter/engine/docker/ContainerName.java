@@ -7,19 +7,18 @@ import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskName;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.StreamSupport;
 
 /** Name and labels by which people and we find the container of a task. */
 final class ContainerName {
   static final String TASK_LABEL = "com.docker.swarm.task.id";
   static final String NODE_LABEL = "com.docker.swarm.node.id";
   private static final String PREFIX = "com.docker.swarm.";
-  private static final String NAME_LABEL = PREFIX + "task.name";
 
   private ContainerName() {}
 
@@ -46,7 +45,7 @@ final class ContainerName {
     labels.putAll(task.labels());
     labels.put(PREFIX + "task", "");
     labels.put(TASK_LABEL, task.id().value());
-    labels.put(NAME_LABEL, of(assigned));
+    labels.put(TaskName.LABEL, of(assigned));
     task.nodeId().ifPresent(node -> labels.put(NODE_LABEL, node.value()));
     task.serviceId().ifPresent(service -> labels.put(PREFIX + "service.id", service.value()));
     labels.put(PREFIX + "service.name", assigned.serviceName());
@@ -71,16 +70,10 @@ final class ContainerName {
     return image.path("Config").path("Labels").path(TASK_LABEL).asText("");
   }
 
-  /**
-   * Whether a container that is labelled as a task's has the name of that task, too. Labels alone
-   * say little: {@code docker commit} copies them into an image, and from there they come to
-   * whatever somebody runs of it.
-   *
-   * @param listed as the engine lists it
-   */
+  /** Whether a container, as the engine lists it, is a task's. */
   static boolean isTasks(JsonNode listed) {
-    String name = "/" + listed.path("Labels").path(NAME_LABEL).asText("");
-    return StreamSupport.stream(listed.path("Names").spliterator(), false)
-        .anyMatch(given -> given.asText("").equals(name));
+    return TaskName.matches(
+        listed.path("Names").valueStream().map(JsonNode::asText).toList(),
+        listed.path("Labels").path(TaskName.LABEL).asText(""));
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.pull.EngineError;
 import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -53,7 +55,7 @@ final class EngineAnswers {
       return failure;
     }
     if (thrown instanceof DockerException refused && refused.getHttpStatus() >= 300) {
-      String text = prefix + message(refused);
+      String text = prefix + EngineError.message(Objects.toString(refused.getMessage(), ""));
       boolean passing =
           refused.getHttpStatus() == TOO_MANY || refused.getHttpStatus() == UNAVAILABLE;
       return passing ? EngineFailure.temporary(text, refused) : EngineFailure.fatal(text, refused);
@@ -210,22 +212,5 @@ final class EngineAnswers {
 
   private static Optional<Long> number(String digits) {
     return PORT.matcher(digits).matches() ? Optional.of(Long.valueOf(digits)) : Optional.empty();
-  }
-
-  /** The engine's own words out of {@code Status 404: {"message":"…"}}. */
-  private static String message(DockerException refused) {
-    String text = Optional.ofNullable(refused.getMessage()).orElse("");
-    int json = text.indexOf('{');
-    if (json >= 0) {
-      try {
-        JsonNode message = JSON.readTree(text.substring(json)).get("message");
-        if (message != null) {
-          return message.asText();
-        }
-      } catch (JsonProcessingException e) {
-        return text; // not JSON after all: the whole text is what the engine said
-      }
-    }
-    return text;
   }
 }

@@ -2,9 +2,9 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.transport.DockerHttpClient;
+import dev.waggle.node.FileStamp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,12 +70,8 @@ final class EngineShutdown {
   }
 
   private Optional<Instant> socketTime() {
-    try {
-      return "unix".equals(clients.address().getScheme())
-          ? Optional.of(Files.getLastModifiedTime(Path.of(clients.address().getPath())).toInstant())
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return "unix".equals(clients.address().getScheme())
+        ? FileStamp.modified(Path.of(clients.address().getPath()))
+        : Optional.empty();
   }
 }

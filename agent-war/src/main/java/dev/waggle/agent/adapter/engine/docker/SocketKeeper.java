@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.host.ContainerMounts;
 import dev.waggle.agent.adapter.engine.host.Proc;
 import dev.waggle.agent.os.Programs;
+import dev.waggle.node.FileStamp;
 import dev.waggle.node.SharedSocket;
 import dev.waggle.node.Threads;
-import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +71,8 @@ final class SocketKeeper implements AutoCloseable {
     try {
       for (long pauses = 0; !closed; pauses++) {
         // A restarted engine replaces its socket, and that unmounts what was on top of it.
-        List<Optional<Instant>> sockets = List.of(made(socket.file()), made(socket.engine()));
+        List<Optional<Instant>> sockets =
+            List.of(FileStamp.modified(socket.file()), FileStamp.modified(socket.engine()));
         if (!sockets.equals(settled) || pauses % QUIET_PAUSES == 0) {
           settled = round() ? sockets : List.of();
         }
@@ -85,7 +85,7 @@ final class SocketKeeper implements AutoCloseable {
 
   /** Checks all containers; whether nothing is left to try again. */
   boolean round() {
-    if (made(socket.file()).isEmpty()) {
+    if (FileStamp.modified(socket.file()).isEmpty()) {
       return true;
     }
     try {
@@ -137,8 +137,9 @@ final class SocketKeeper implements AutoCloseable {
             .valueStream()
             .anyMatch(mount -> socket.nameIn(mount.path("Source").asText("")).isPresent());
     boolean older =
-        made(socket.file()).filter(started::isBefore).isPresent()
-            || coversEngines && made(socket.engine()).filter(started::isBefore).isPresent();
+        FileStamp.modified(socket.file()).filter(started::isBefore).isPresent()
+            || coversEngines
+                && FileStamp.modified(socket.engine()).filter(started::isBefore).isPresent();
     return !mounts.pointsOf(STALE).isEmpty()
         || older && mounts.pointsOf(CURRENT).size() < placesOf(socket.file(), shown).size();
   }
@@ -180,13 +181,5 @@ final class SocketKeeper implements AutoCloseable {
         .filter(mount -> SharedSocket.isSame(mount.path("Source").asText(""), source))
         .map(mount -> mount.path("Destination").asText(""))
         .toList();
-  }
-
-  private static Optional<Instant> made(Path socket) {
-    try {
-      return Optional.of(Files.getLastModifiedTime(socket).toInstant());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 }

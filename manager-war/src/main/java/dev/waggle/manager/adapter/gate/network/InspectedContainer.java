@@ -6,8 +6,10 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
+import dev.waggle.model.task.TaskName;
 import dev.waggle.node.AgentSocket.Starting;
 import io.netty.handler.codec.http.HttpMethod;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,9 +51,9 @@ record InspectedContainer(Upstreams upstreams, Object json) {
         .filter(any -> JsonTree.text(json, "Config", "Labels", AddedDns.LABEL).isEmpty());
   }
 
-  /** An image that was committed from a task has its labels, but not its name. */
   boolean isTask() {
-    return name().equals(JsonTree.text(json, "Config", "Labels", "com.docker.swarm.task.name"));
+    return TaskName.matches(
+        List.of("/" + name()), JsonTree.text(json, "Config", "Labels", TaskName.LABEL));
   }
 
   /** By the engine's names of the networks. */

@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.model.task.TaskName;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +60,9 @@ public record TaskFilter() implements Handler {
     return request.with(request.targetWith(parameter, value), request.body());
   }
 
-  /** As {@link InspectedContainer#isTask}, of a listed container. */
   private static boolean isTask(@Nullable Object container) {
-    String task = JsonTree.text(container, "Labels", "com.docker.swarm.task.name");
-    return JsonTree.list(JsonTree.at(container, "Names")).contains("/" + task);
+    return TaskName.matches(
+        JsonTree.list(JsonTree.at(container, "Names")),
+        JsonTree.text(container, "Labels", TaskName.LABEL));
   }
 }

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class SlotChain {
             + " on "
             + node
             + Texts.error(survey.state(), task)
-                .map(error -> " (" + Texts.cut(error, ERROR) + ")")
+                .map(error -> " (" + Printable.cut(error, ERROR) + ")")
                 .orElse("")
         : node + " went Down";
   }

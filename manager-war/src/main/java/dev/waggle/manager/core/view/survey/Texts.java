@@ -2,6 +2,7 @@ package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.TaskSpec;
@@ -19,25 +20,15 @@ public final class Texts {
   private static final int LONGEST_ERROR = 600;
 
   public static final String STACK = "com.docker.stack.namespace";
-  private static final String MORE = "…";
 
   private Texts() {}
 
   public static String cut(String text) {
-    return cut(text, LONGEST);
-  }
-
-  public static String cut(String text, int longest) {
-    if (text.length() <= longest) {
-      return text;
-    }
-    int end = longest - MORE.length();
-    return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end)
-        + MORE;
+    return Printable.cut(text, LONGEST);
   }
 
   static String sentence(String text) {
-    return text.endsWith(".") || text.endsWith(MORE) ? text : text + ".";
+    return text.endsWith(".") || text.endsWith(Printable.MORE) ? text : text + ".";
   }
 
   /** The one label whose value is shown. */
@@ -68,7 +59,7 @@ public final class Texts {
         .filter(text -> !text.isEmpty())
         .map(
             text ->
-                cut(
+                Printable.cut(
                     state
                         .specWithDefaultsOf(task)
                         .map(spec -> TaskErrors.hidden(text, spec))

@@ -102,7 +102,6 @@ final class Pull {
   }
 
   private static String refusal(InputStream body) throws IOException {
-    String text = new String(body.readAllBytes(), StandardCharsets.UTF_8).strip();
-    return text.startsWith("{") ? JSON.readTree(text).path("message").asText(text) : text;
+    return EngineError.message(new String(body.readAllBytes(), StandardCharsets.UTF_8).strip());
   }
 }

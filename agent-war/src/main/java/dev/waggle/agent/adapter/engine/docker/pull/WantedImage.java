@@ -1,5 +1,6 @@
 package dev.waggle.agent.adapter.engine.docker.pull;
 
+import dev.waggle.model.api.RegistryAuth;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Base64;
@@ -18,9 +19,8 @@ public record WantedImage(String name, Optional<String> credentials) {
   Optional<String> header() {
     try {
       return credentials
-          .map(sent -> sent.strip().replace('+', '-').replace('/', '_'))
-          .filter(sent -> !sent.isEmpty())
-          .map(Base64.getUrlDecoder()::decode)
+          .filter(sent -> !sent.isBlank())
+          .map(RegistryAuth::decode)
           .map(Base64.getUrlEncoder()::encodeToString);
     } catch (IllegalArgumentException e) {
       LOG.log(Level.WARNING, "the credentials for {0} are not Base64: pulling without them", name);

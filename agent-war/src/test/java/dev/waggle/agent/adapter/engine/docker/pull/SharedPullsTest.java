@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays the engine, on a real socket: a cancelled pull is a closed connection. */
@@ -130,6 +131,15 @@ class SharedPullsTest {
           .contains("X-Registry-Auth: " + Base64.getUrlEncoder().encodeToString(bytes) + "\r\n");
       assertThat(task.get()).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'{\"message\":\"denied\"}', denied", "denied, denied", "{denied, {denied"})
+  void a_refusal_is_the_tasks_error_also_if_it_is_no_json(String body, String error)
+      throws Exception {
+    var task = task(new SharedPulls(http, NEVER), WEB, false);
+    asked().send(HEAD.replace("200 OK", "403 Forbidden")).lines(body).lines("");
+    assertThat(task.get()).contains(error);
   }
 
   @Test

@@ -1,0 +1,20 @@
+package dev.waggle.model.task;
+
+import java.util.List;
+
+/** How the agent and the gate tell a task's container from all others. */
+public final class TaskName {
+  public static final String LABEL = "com.docker.swarm.task.name";
+
+  private TaskName() {}
+
+  /**
+   * Whether a container has the name of the task in its label. The label alone says little: {@code
+   * docker commit} copies it into an image, and from there into that image's containers.
+   *
+   * @param names as the engine gives them, with a leading slash
+   */
+  public static boolean matches(List<?> names, String label) {
+    return names.contains("/" + label);
+  }
+}
