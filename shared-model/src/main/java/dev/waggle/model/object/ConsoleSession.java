@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param codeHash SHA-256 of the link's code
  * @param proofHash SHA-256 of the cookie and the key together; empty until the link is opened
  * @param makers the session that made the link, last, and those that made that one; empty for a
- *     link of the API socket, and if a version that does not store them had a part in it
+ *     link of the API socket, and if a version that does not store them has written it
+ * @param makersLost true if it has more makers than are stored, before the first one
  */
 @RecordBuilder
 public record ConsoleSession(
@@ -32,7 +33,8 @@ public record ConsoleSession(
     Duration lifetime,
     String codeHash,
     Optional<String> proofHash,
-    Optional<List<ConsoleSessionId>> makers)
+    Optional<List<ConsoleSessionId>> makers,
+    Optional<Boolean> makersLost)
     implements StoredObject, ConsoleSessionBuilder.With {
 
   /** A person's name. It has no space, so it cannot pass for {@code uid 0} in the history. */

@@ -37,7 +37,7 @@ final class SessionEnding {
             .flatMap(one -> Stream.concat(Stream.of(one.id()), Makers.of(one).stream()))
             .filter(known -> known.value().equals(id))
             .findFirst()
-            .orElseThrow(() -> new RejectedException(Rejection.notFound("session", id)));
+            .orElseThrow(() -> new RejectedException(notFound(id)));
     if (sessions.isLocal(found)) {
       sessions.endLocal(found::equals);
       return;
@@ -52,6 +52,17 @@ final class SessionEnding {
                   .map(ConsoleSession::id)
                   .toList());
     }
+  }
+
+  private Rejection notFound(String id) {
+    Rejection plain = Rejection.notFound("session", id);
+    return sessions.all().noneMatch(Makers::isUntraced)
+        ? plain
+        : new Rejection.ByEngine(
+            Rejection.EngineKind.NOT_FOUND,
+            plain.message()
+                + ", but it may have made sessions whose makers an older version did not store:"
+                + " if it was stolen, run \"waggle console end all\"");
   }
 
   /** An older leader ends only the session that is named. */

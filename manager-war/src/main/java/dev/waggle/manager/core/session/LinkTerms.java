@@ -67,6 +67,7 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
         lifetime,
         codeHash,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 }

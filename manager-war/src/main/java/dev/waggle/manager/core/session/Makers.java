@@ -26,11 +26,11 @@ public final class Makers {
 
   private Makers() {}
 
-  /** The makers of a link that this session makes. */
-  static Optional<List<ConsoleSessionId>> through(ConsoleSession maker) {
-    return isUntraced(maker)
-        ? Optional.empty()
-        : Optional.of(Stream.concat(of(maker).stream(), Stream.of(maker.id())).toList());
+  /** The link with the makers that it has if this session makes it. */
+  static ConsoleSession through(ConsoleSession maker, ConsoleSession link) {
+    return link.withMakers(
+            Optional.of(Stream.concat(of(maker).stream(), Stream.of(maker.id())).toList()))
+        .withMakersLost(isUntraced(maker) ? Optional.of(true) : Optional.empty());
   }
 
   /** The stored makers of a session, the first one first. */
@@ -39,28 +39,34 @@ public final class Makers {
   }
 
   /**
-   * The links and sessions that end with a session. One whose makers are not known ends with each
-   * administrator's session that may have made it.
+   * The links and sessions that end with a session. One whose makers are not all known ends with
+   * each administrator's session that may have made it.
    *
    * @param maker the session with that id, unless it is gone
    */
   public static List<ConsoleSession> madeBy(
       ConsoleSessionId id, Optional<ConsoleSession> maker, Stream<ConsoleSession> all) {
-    return all.filter(one -> !one.id().equals(id))
-        .filter(one -> of(one).contains(id) || maker.filter(it -> mayHaveMade(it, one)).isPresent())
+    List<ConsoleSession> others = all.filter(one -> !one.id().equals(id)).toList();
+    // All that is known of a session that is gone: whoever made a link was an administrator.
+    boolean madeAny = others.stream().anyMatch(one -> of(one).contains(id));
+    return others.stream()
+        .filter(
+            one ->
+                of(one).contains(id)
+                    || isUntraced(one) && maker.map(it -> mayHaveMade(it, one)).orElse(madeAny))
         .toList();
   }
 
   private static boolean mayHaveMade(ConsoleSession maker, ConsoleSession one) {
-    return isUntraced(one)
-        && maker.isOpened()
+    return maker.isOpened()
         && maker.role() == ConsoleRole.ADMINISTRATOR
         && maker.createdMillis() <= one.createdMillis();
   }
 
-  /** Whether a person made it, and no more is known. */
-  private static boolean isUntraced(ConsoleSession session) {
-    return session.makers().isEmpty() && !session.createdBy().startsWith("uid ");
+  /** Whether a person whose session it does not name had a part in making it. */
+  public static boolean isUntraced(ConsoleSession session) {
+    return session.makersLost().orElse(false)
+        || session.makers().isEmpty() && !session.createdBy().startsWith("uid ");
   }
 
   /**

@@ -103,16 +103,14 @@ public final class SessionCommands {
     }
     LinkTerms terms = link.terms();
     Instant now = context.wallClock();
-    Optional<List<ConsoleSessionId>> makers = Optional.empty();
+    Optional<ConsoleSession> asking = administrator(link.asker(), draft, context);
     if (link.asker().session().isPresent()) {
-      Optional<ConsoleSession> asking = administrator(link.asker(), draft, context);
       if (asking.isEmpty()) {
         return Verdict.refused(NO_SESSION);
       }
       if (Makers.of(asking.get()).size() >= Makers.MOST) {
         return Verdict.refused(TOO_DEEP);
       }
-      makers = Makers.through(asking.get());
       if (terms.role() != ConsoleRole.VIEWER) {
         // Otherwise a session could keep its right to write for ever.
         terms = terms.atMost(Duration.between(now, asking.get().expiresAt()));
@@ -130,10 +128,8 @@ public final class SessionCommands {
       return Verdict.refused(full());
     }
     String by = named(link.asker().actor(), link.asker().session(), draft);
-    draft.put(
-        terms
-            .link(link.id(), link.codeHash(), by, now, context.clusterMillis())
-            .withMakers(makers));
+    ConsoleSession made = terms.link(link.id(), link.codeHash(), by, now, context.clusterMillis());
+    draft.put(asking.map(maker -> Makers.through(maker, made)).orElse(made));
     return DONE;
   }
 

@@ -130,6 +130,34 @@ class EndedSessionsTest {
   }
 
   @Test
+  void one_whom_a_released_version_invited_saves_nobody_by_signing_out() {
+    manager.leaderIsReleased = true;
+    session("bob", as("anna"));
+    session("before", as("bob"));
+    manager.leaderIsReleased = false;
+    session("after", as("bob"));
+    link("unopened", as("after"));
+    session("guest", as("ben"));
+    signOut("bob");
+
+    end("bob", ROOT);
+
+    assertThat(names()).containsExactly("anna", "ben", "guest");
+  }
+
+  @Test
+  void a_maker_of_whom_no_trace_is_left_gets_the_advice_to_end_all() {
+    manager.leaderIsReleased = true;
+    session("bob", as("anna"));
+    manager.leaderIsReleased = false;
+    signOut("anna");
+
+    assertThatThrownBy(() -> end("anna", ROOT))
+        .hasMessageContainingAll("not found", "waggle console end all");
+    assertThat(names()).containsExactly("ben", "bob");
+  }
+
+  @Test
   void a_released_leader_is_told_each_of_them_also_by_one_who_ends_with_them() {
     annaInvitesBobWhoInvitesCarl();
     manager.leaderIsReleased = true;
