@@ -52,7 +52,14 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
       if (at < 0 && indexOf(byName, Constraints.of(old)) < 0) {
         at = indexOf(byName, constraints);
       }
-      if (pinned.isEmpty() || at < 0) {
+      if (at < 0 || onId.isEmpty()) {
+        continue;
+      }
+      if (pinned.isEmpty()) {
+        // Docker has forgotten the node, so nothing tells which machine it was.
+        List<String> unknown = unknown(constraints.get(at), own, here);
+        notes.addAll(unknown);
+        open |= !unknown.isEmpty();
         continue;
       }
       Machine machine = Machine.of(pinned.get(), docker, here);
@@ -73,16 +80,43 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
       notes.add(machine.doubt());
       machine
           .candidate()
-          .map(
-              node ->
-                  "  docker service update --detach --constraint-rm %s --constraint-add %s %s"
-                      .formatted(
-                          Text.quoted(interim),
-                          Text.quoted(key + node.id()),
-                          Text.quoted(own.nameOrEmpty())))
+          .map(node -> replacing(interim, key + node.id(), own))
           .ifPresent(notes::add);
     }
     return new Pins(Constraints.replaced(own, constraints), notes, open);
+  }
+
+  /** Why no node may run the service because of a pin, and what to do; empty if one may. */
+  static List<String> dead(ServiceSpec spec, Inventory here) {
+    List<String> notes = new ArrayList<>();
+    Constraints.of(spec).stream()
+        .filter(one -> !excludes(one))
+        .forEach(one -> notes.addAll(unknown(one, spec, here)));
+    if (!notes.isEmpty()) {
+      notes.add(
+          "Or import again, if the machine has joined and Docker or the file still lists it.");
+    }
+    return notes;
+  }
+
+  /** The notes on a constraint with an id that no node here has; empty for any other. */
+  private static List<String> unknown(String expression, ServiceSpec spec, Inventory here) {
+    return Constraints.onNodeId(expression)
+        .filter(onId -> Constraints.node(onId, here).isEmpty())
+        .map(
+            onId ->
+                List.of(
+                    "Its constraint %s names no node here, so it %s."
+                        .formatted(
+                            expression, excludes(expression) ? "excludes none" : "runs nowhere"),
+                    "Take the machine's NEW_ID from docker node ls, also for its stack file:",
+                    replacing(expression, "node.id" + onId.operator().sign() + "NEW_ID", spec)))
+        .orElse(List.of());
+  }
+
+  private static String replacing(String old, String constraint, ServiceSpec spec) {
+    return "  docker service update --detach --constraint-rm %s --constraint-add %s %s"
+        .formatted(Text.quoted(old), Text.quoted(constraint), Text.quoted(spec.nameOrEmpty()));
   }
 
   /** Whatever spaces it is written with. */

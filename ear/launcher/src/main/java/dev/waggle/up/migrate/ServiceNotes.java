@@ -21,16 +21,8 @@ final class ServiceNotes {
 
   private ServiceNotes() {}
 
-  static List<String> of(Service old, Inventory docker) {
+  static List<String> of(Service old) {
     List<String> notes = new ArrayList<>();
-    for (String expression : Constraints.of(old.spec())) {
-      if (Constraints.onNodeId(expression)
-          .filter(onId -> Constraints.node(onId, docker).isEmpty())
-          .isPresent()) {
-        notes.add(
-            "Its constraint " + expression + " names no node of Docker's swarm, and is kept.");
-      }
-    }
     if (EngineJson.api().toJson(old.spec()).contains(".Node.ID")) {
       notes.add("Its template .Node.ID gets other values: each node has a new id.");
     }

@@ -107,7 +107,7 @@ final class ServiceSteps {
     }
     return created(old, spec)
         .noting(pins.notes())
-        .noting(ServiceNotes.of(old, docker))
+        .noting(ServiceNotes.of(old))
         .noting(
             needs.stream()
                 .filter(need -> earlier.get(need) == Action.DIFFERS)

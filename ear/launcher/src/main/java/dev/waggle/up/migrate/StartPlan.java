@@ -27,7 +27,10 @@ final class StartPlan {
     return here.services().stream()
         .filter(service -> Stopped.is(service.spec()))
         .filter(service -> names.isEmpty() || names.stream().anyMatch(n -> isMeant(service, n)))
-        .map(service -> step(service, names.contains(service.name()), here))
+        .map(
+            service ->
+                step(service, names.contains(service.name()), here)
+                    .noting(Pins.dead(Stopped.start(service.spec()), here)))
         .toList();
   }
 

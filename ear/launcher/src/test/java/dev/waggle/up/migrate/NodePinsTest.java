@@ -11,6 +11,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.ServiceSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,49 @@ class NodePinsTest {
     Inventory here = here(docker, List.of(host, host.withId(namesake.id())), db);
 
     assertThat(StartPlan.of(here, List.of("shop_db"))).noneMatch(Step::changes);
+  }
+
+  @Test
+  void a_pin_whose_machine_docker_has_forgotten_is_reported_with_its_mend() throws Exception {
+    Service waiting = created();
+    String pin = Constraints.of(waiting.spec()).get(0);
+    forgetsTheMachine(pin);
+
+    Step again = step("pinned", List.of(machine), waiting);
+
+    assertThat(again.action()).isEqualTo(Step.Action.LATER);
+    assertThat(List.of(again, step("pinned", List.of(machine))))
+        .allSatisfy(
+            step ->
+                assertThat(said(step))
+                    .contains(
+                        "names no node here", "--constraint-rm " + pin + " --constraint-add"));
+  }
+
+  @Test
+  void an_exclusion_whose_machine_docker_has_forgotten_is_reported() throws Exception {
+    docker = Recorded.docker(28, text -> text.replace("node.id==", "node.id!=x"));
+
+    assertThat(said(step("pinned", List.of(machine)))).contains("excludes none");
+  }
+
+  @Test
+  void a_start_reports_a_pin_that_names_no_node() throws Exception {
+    Service waiting = created();
+    Service stopped = waiting.withSpec(Stopped.stop(waiting.spec(), waiting.endpoint(), Map.of()));
+
+    Step start = StartPlan.of(here(docker, List.of(machine), stopped), List.of()).get(0);
+
+    assertThat(said(start)).contains("names no node here", "import again");
+
+    Service pinned = stopped.withSpec(written(step("pinned", List.of(machine), stopped)));
+    assertThat(StartPlan.of(here(docker, List.of(machine), pinned), List.of()).get(0).notes())
+        .isEmpty();
+  }
+
+  private void forgetsTheMachine(String pin) throws Exception {
+    String id = pin.substring("node.id==".length());
+    docker = Recorded.docker(28, text -> text.replaceAll("(?<!==)" + id, "2".repeat(25)));
   }
 
   private Service created() throws Failure {
