@@ -185,7 +185,8 @@ final class NodeLogs implements Calls.Hearer {
     }
     return Optional.of(
         calls.isFull(id)
-            ? "was skipped, because too many clients are reading logs through this manager"
+            ? "was skipped, because too many calls to nodes are open through this manager:"
+                + " close other logs, or read those of one task"
             : "is not connected to this manager, or runs a version that cannot send logs");
   }
 

@@ -190,6 +190,20 @@ class GateFilterTest {
   }
 
   @Test
+  void all_sessions_together_leave_half_of_the_threads_to_the_socket_and_the_nodes() {
+    try (SlowRequests requests = new SlowRequests()) {
+      for (int session = 1; session <= 4; session++) {
+        // The refusal shows that the other eight have arrived.
+        requests.send(9, person(session, "administrator"));
+        requests.awaitCounts(3 * session, session);
+      }
+      requests.send(1, person(5, "administrator"));
+      requests.send(1, "local uid=0 pid=1");
+      requests.awaitCounts(13, 5);
+    }
+  }
+
+  @Test
   void whoever_lacks_the_secret_finds_nothing_here() throws IOException, ServletException {
     String right = secret.headerValue();
     for (Map<String, String> headers :

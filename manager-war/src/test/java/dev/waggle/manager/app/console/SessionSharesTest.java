@@ -19,6 +19,8 @@ import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.history.HistoryCursor;
+import dev.waggle.manager.core.history.HistoryTail;
 import dev.waggle.manager.core.logs.LogOrder;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.ServiceReport;
@@ -193,7 +195,22 @@ class SessionSharesTest {
     assertShare(nodes, 25);
     assertThat(streams(manager.signIn(VIEWER), nodes)).isEqualTo(25);
     assertThat(streams(manager.signIn(VIEWER), nodes)).isZero();
-    assertThat(streams(manager.signIn(ADMINISTRATOR), nodes)).isEqualTo(24);
+    assertThat(streams(manager.signIn(ADMINISTRATOR), nodes)).isEqualTo(13);
+  }
+
+  @Test
+  void administrators_together_leave_streams_of_the_history_to_the_socket() throws IOException {
+    HistoryTail.Rows none =
+        new HistoryTail.Rows(List.of(), HistoryCursor.parse("1-abc.7.2").orElseThrow(), true);
+    manager.node.history = (wanted, answer) -> answer.accept(none);
+    String history = "/waggle/v1/events";
+    List<Integer> got = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      got.add(streams(manager.signIn(ADMINISTRATOR), history));
+    }
+
+    assertThat(got).containsExactly(25, 25, 25, 13, 0);
+    assertThat(streamOnSocket(history)).isEqualTo(200);
   }
 
   @Test

@@ -6,37 +6,47 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A pool that people at the console share with other callers. A session gets only a part of it, and
- * so do all viewers and operators together. Thread-safe.
+ * A pool that people at the console share with other callers. A session gets only a part of it. So
+ * do all viewers and operators together, and all people, because an administrator can make more
+ * sessions. Thread-safe.
  */
 public final class Places {
   private final int inAll;
+  private final int ofPeople;
   private final int belowAdministrator;
   private final int perSession;
   private final Map<ConsoleSessionId, Integer> ofSessions = new HashMap<>();
   private int taken;
+  private int takenByPeople;
   private int takenBelow;
 
-  /** A session gets a quarter, and viewers and operators leave a quarter. */
+  /** A session gets a quarter. */
   public Places(int inAll) {
     this(inAll, Math.max(1, inAll / 4));
   }
 
-  /** Viewers and operators leave a quarter. */
+  /** Viewers and operators leave a quarter, and all people an eighth. */
   public Places(int inAll, int perSession) {
-    this(inAll, inAll - inAll / 4, perSession);
+    this(inAll, inAll - inAll / 8, inAll - inAll / 4, perSession);
   }
 
-  Places(int inAll, int belowAdministrator, int perSession) {
+  private Places(int inAll, int ofPeople, int belowAdministrator, int perSession) {
     this.inAll = inAll;
+    this.ofPeople = ofPeople;
     this.belowAdministrator = belowAdministrator;
     this.perSession = perSession;
+  }
+
+  /** A pool that has no other callers. */
+  public static Places ofPeople(int inAll, int belowAdministrator, int perSession) {
+    return new Places(inAll, inAll, belowAdministrator, perSession);
   }
 
   public synchronized boolean hasRoom(Caller caller) {
     return taken < inAll
         && (!(caller instanceof Caller.Person person)
             || heldBy(person) < perSession
+                && takenByPeople < ofPeople
                 && (isAdministrator(person) || takenBelow < belowAdministrator));
   }
 
@@ -64,6 +74,7 @@ public final class Places {
   private void count(Caller caller, int places) {
     taken += places;
     if (caller instanceof Caller.Person person) {
+      takenByPeople += places;
       takenBelow += isAdministrator(person) ? 0 : places;
       ofSessions.merge(person.session(), places, Integer::sum);
       ofSessions.remove(person.session(), 0);

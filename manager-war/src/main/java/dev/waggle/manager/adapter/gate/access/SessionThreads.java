@@ -19,12 +19,17 @@ public final class SessionThreads {
   /** With those that wait. A browser sends six requests at once. */
   private static final int PER_SESSION = 8;
 
-  /** Of the 64 threads that the node's own server has; a shared one may have half as many. */
+  /**
+   * Half of the 64 threads that the node's own server has; a shared one may have only 32. The rest
+   * serve the nodes and the API socket, where a stolen session is ended.
+   */
+  private static final int IN_ALL = Hosting.shared() ? 16 : 32;
+
   private static final int BELOW_ADMINISTRATOR = Hosting.shared() ? 10 : 20;
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  private final Places threads = new Places(Integer.MAX_VALUE, BELOW_ADMINISTRATOR, PER_SESSION);
+  private final Places threads = Places.ofPeople(IN_ALL, BELOW_ADMINISTRATOR, PER_SESSION);
   private final Map<ConsoleSessionId, Turns> sessions = new HashMap<>();
 
   /** Waits for the session's turn, and returns what ends it; empty if there is none. */

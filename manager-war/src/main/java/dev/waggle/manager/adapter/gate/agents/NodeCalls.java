@@ -34,7 +34,8 @@ public final class NodeCalls {
    * @param most calls at once, and clients that make them
    */
   public NodeCalls(int most) {
-    this.allInUse = new Places(most);
+    // One page of logs needs a call to each node of its service.
+    this.allInUse = new Places(most, Math.max(1, most / 2));
     this.readers = new Places(most);
   }
 

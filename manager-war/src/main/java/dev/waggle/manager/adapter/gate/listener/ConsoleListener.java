@@ -88,7 +88,8 @@ public final class ConsoleListener {
       this.tls = tls;
       GateLimits limits = context.limits();
       this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
-      this.places = new Places(limits.connections() / 4, limits.connectionsPerNode());
+      int most = limits.connections() / 4;
+      this.places = Places.ofPeople(most, most - most / 4, limits.connectionsPerNode());
     }
 
     @Override

@@ -1,0 +1,74 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import static dev.waggle.manager.core.Clusters.nodeId;
+import static dev.waggle.model.object.ConsoleRole.ADMINISTRATOR;
+import static dev.waggle.model.object.ConsoleRole.VIEWER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.handler.ClientConnection;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.ConsoleRole;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** Who gets how many of the calls of a manager with the smallest heap. */
+class NodeCallsTest {
+  private static final Caller SOCKET = new Caller.Local(0, 1);
+  private static final IntFunction<NodeId> EACH_NODE = i -> nodeId("w" + i);
+  private static final IntFunction<NodeId> ONE_NODE = i -> nodeId("w");
+
+  private final NodeCalls calls = new NodeCalls(500);
+  private final List<NodeCall> taken = new ArrayList<>();
+
+  private static Caller person(int session, ConsoleRole role) {
+    return new Caller.Person(
+        "anna", role, new ConsoleSessionId("%025d".formatted(session)), "host1", false);
+  }
+
+  /** An agent's connection that leads nowhere. */
+  private static ClientConnection standby() {
+    EmbeddedChannel channel = new EmbeddedChannel();
+    return (ClientConnection)
+        Proxy.newProxyInstance(
+            ClientConnection.class.getClassLoader(),
+            new Class<?>[] {ClientConnection.class},
+            (proxy, method, args) -> method.getName().equals("channel") ? channel : null);
+  }
+
+  /** Calls until it is refused, and says how many calls it got. */
+  private int callsOf(Caller caller, IntFunction<NodeId> nodes) {
+    for (int count = 0; ; count++) {
+      calls.keep(nodes.apply(count), standby());
+      Optional<NodeCall> call = calls.take(nodes.apply(count), caller);
+      if (call.isEmpty()) {
+        return count;
+      }
+      taken.add(call.get());
+    }
+  }
+
+  @Test
+  void one_session_follows_a_service_on_250_nodes_and_leaves_calls_to_the_others() {
+    assertThat(callsOf(person(1, VIEWER), EACH_NODE)).isEqualTo(250);
+    assertThat(callsOf(person(2, VIEWER), EACH_NODE)).isEqualTo(125);
+    assertThat(callsOf(person(3, ADMINISTRATOR), EACH_NODE)).isEqualTo(63);
+    assertThat(callsOf(SOCKET, EACH_NODE)).isEqualTo(62);
+
+    taken.forEach(NodeCall::hangUp);
+
+    assertThat(callsOf(person(1, VIEWER), EACH_NODE)).isEqualTo(250);
+  }
+
+  @Test
+  void a_session_gets_a_quarter_of_the_calls_to_one_node() {
+    assertThat(callsOf(person(1, VIEWER), ONE_NODE)).isEqualTo(32);
+    assertThat(callsOf(SOCKET, ONE_NODE)).isEqualTo(96);
+  }
+}
