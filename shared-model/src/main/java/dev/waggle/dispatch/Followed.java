@@ -1,6 +1,7 @@
 package dev.waggle.dispatch;
 
 import dev.waggle.model.meta.Copies;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,6 +23,7 @@ public record Followed(long epoch, List<ManagerAddress> managers, Optional<Strin
    *
    * @param addr host and port of a restored manager
    * @param ageSeconds since the restore, by that manager's clock; empty from older versions
+   * @param restoredAt by that clock, too; empty from older versions
    */
-  public record Call(String addr, OptionalLong ageSeconds) {}
+  public record Call(String addr, OptionalLong ageSeconds, Optional<Instant> restoredAt) {}
 }

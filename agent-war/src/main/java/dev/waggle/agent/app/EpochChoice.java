@@ -6,6 +6,7 @@ import dev.waggle.agent.core.node.Tick;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.BootId;
 import dev.waggle.node.LastLeader;
 import dev.waggle.node.RefusedRestores;
 import dev.waggle.node.RefusedRestores.Refusal;
@@ -60,7 +61,9 @@ final class EpochChoice {
       noteAtMillis = now.millis() + NOTE_MILLIS;
       try {
         LastLeader.file(data)
-            .write(new LastLeader(LastLeader.FORMAT, self, held.get().epoch(), Instant.now()));
+            .write(
+                new LastLeader(
+                    LastLeader.FORMAT, self, held.get().epoch(), Instant.now(), BootId.read()));
       } catch (IOException e) {
         LOG.log(Level.DEBUG, "cannot save when the leader was last heard: {0}", e.toString());
       }

@@ -25,6 +25,7 @@ import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.BootId;
 import dev.waggle.node.LastLeader;
 import dev.waggle.node.RefusedRestores;
 import dev.waggle.node.RestoredManager;
@@ -40,9 +41,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Backup and restore with real directories, TLS, gates and logs on loopback. */
 class RestoreIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration HOUR = Duration.ofHours(1);
   private static final String PASSPHRASE = "correct horse";
 
   private final List<LoopbackNode> nodes = new ArrayList<>();
@@ -183,7 +187,7 @@ class RestoreIT {
     }
 
     void call() {
-      worker.backups().follow(new Followed.Call(drill.clusterAddress(), OptionalLong.empty()));
+      worker.backups().follow(callOf(drill, Duration.ZERO));
     }
 
     void realSwarmReturns() {
@@ -205,6 +209,20 @@ class RestoreIT {
             agent.resolve("next"),
             EngineJson.log().toJsonBytes(new AgentDirectory.KeptFence(1, fence)));
     Files.move(next, agent.resolve(AgentDirectory.FENCE), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static Followed.Call callOf(LoopbackNode restored, Duration age) {
+    return new Followed.Call(
+        restored.clusterAddress(),
+        OptionalLong.of(age.toSeconds()),
+        Optional.of(Instant.now().minus(age)));
+  }
+
+  private static void heardLeaderNow(LoopbackNode worker, Optional<String> bootId)
+      throws IOException {
+    agentFollows(worker, 1);
+    LastLeader.file(worker.directory())
+        .write(new LastLeader(LastLeader.FORMAT, worker.id(), 1, Instant.now(), bootId));
   }
 
   private static long epoch(LoopbackNode node) {
@@ -232,10 +250,7 @@ class RestoreIT {
 
     LoopbackNode earnest = node("m3");
     restore(earnest, scene.file, PASSPHRASE);
-    scene
-        .worker
-        .backups()
-        .follow(new Followed.Call(earnest.clusterAddress(), OptionalLong.empty()));
+    scene.worker.backups().follow(callOf(earnest, Duration.ZERO));
     assertThat(calledBy(scene.worker)).contains(earnest.clusterAddress());
   }
 
@@ -260,16 +275,79 @@ class RestoreIT {
     Drill scene = new Drill(false);
     LoopbackNode worker = scene.worker;
     String drill = scene.drill.clusterAddress();
-    agentFollows(worker, 1);
-    LastLeader.file(worker.directory())
-        .write(new LastLeader(LastLeader.FORMAT, worker.id(), 1, Instant.now()));
-    Followed.Call hourOld = new Followed.Call(drill, OptionalLong.of(3_600));
+    heardLeaderNow(worker, BootId.read());
+    Followed.Call hourOld = callOf(scene.drill, HOUR);
     assertThatThrownBy(() -> worker.backups().follow(hourOld)).hasMessageContaining("newer data");
     assertThat(calledBy(worker)).isEmpty();
 
     worker.backups().rejoin(new RejoinRequest(drill, false));
     worker.backups().follow(hourOld);
     assertThat(calledBy(worker)).contains(drill);
+  }
+
+  @Test
+  void after_a_reboot_a_worker_refuses_for_good_only_if_both_clocks_say_so() throws IOException {
+    Drill scene = new Drill(false);
+    LoopbackNode worker = scene.worker;
+    heardLeaderNow(worker, Optional.of("an earlier boot"));
+    // The worker was off for two hours, and its clock went on where it had stopped.
+    Followed.Call anHourAfterTheLoss =
+        new Followed.Call(
+            scene.drill.clusterAddress(),
+            OptionalLong.of(HOUR.toSeconds()),
+            Optional.of(Instant.now().plus(HOUR)));
+    assertThatThrownBy(() -> worker.backups().follow(anHourAfterTheLoss))
+        .hasMessageContaining("clock");
+    assertThat(calledBy(worker)).isEmpty();
+    scene.call();
+    assertThat(calledBy(worker)).isPresent();
+
+    assertThatThrownBy(() -> worker.backups().follow(callOf(scene.drill, HOUR)))
+        .hasMessageContaining("newer data");
+    assertThatThrownBy(scene::call).hasMessageContaining("has refused");
+  }
+
+  @Test
+  void a_manager_that_the_backup_knows_as_a_worker_keeps_its_log_until_it_is_demoted()
+      throws IOException {
+    LoopbackNode old = node("m1");
+    old.init(false);
+    LoopbackNode promoted = node("w1");
+    promoted.join(old, Role.WORKER);
+    byte[] file = backup(old, Optional.of(PASSPHRASE));
+    Swarm before = new Swarm(List.of(old, promoted));
+    before.order(Role.MANAGER, promoted);
+    before.awaitManager(promoted);
+    old.close();
+    promoted.close();
+    Files.move(old.directory(), dir.resolve("lost"));
+    LoopbackNode fresh = tracked(old.restarted());
+    restore(fresh, file, PASSPHRASE);
+
+    LoopbackNode last = tracked(promoted.restarted());
+    Swarm.tell(last, Role.WORKER);
+    Set<Optional<String>> issued = new HashSet<>();
+    await("the backup's certificate, and two renewals")
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              issued.add(
+                  fresh
+                      .state()
+                      .nodes()
+                      .get(last.id())
+                      .orElseThrow()
+                      .bookkeeping()
+                      .certificatePem());
+              return issued.size() > 2 || last.steps().contains(Step.IDENTITY_KEPT);
+            });
+    assertThat(last.home().raftDirectory()).isNotEmptyDirectory();
+    assertThat(last.identity().orElseThrow().seat()).isPresent();
+
+    Swarm after = new Swarm(List.of(fresh));
+    after.order(Role.MANAGER, last);
+    after.order(Role.WORKER, last);
+    after.awaitWorker(last);
   }
 
   @Test
@@ -307,7 +385,10 @@ class RestoreIT {
     LoopbackNode worker = node("w1");
     worker.join(old, Role.WORKER);
     byte[] file = backup(old, Optional.of(PASSPHRASE));
+    LoopbackNode peer = node("m3");
+    peer.join(old, Role.MANAGER);
     old.close();
+    peer.close();
     LoopbackNode drill = node("m2");
     restore(drill, file, PASSPHRASE);
     await().atMost(PATIENCE).until(() -> calledBy(worker).isPresent());
@@ -320,7 +401,14 @@ class RestoreIT {
     await().atMost(PATIENCE).until(() -> epoch(worker) == epoch(drill));
 
     LoopbackNode real = tracked(old.restarted());
-    await().atMost(PATIENCE).until(() -> real.current().thisNodeLeads());
+    await().atMost(PATIENCE).until(() -> real.current().isManager());
+    assertThatThrownBy(
+            () -> worker.backups().rejoin(new RejoinRequest(real.clusterAddress(), true)))
+        .hasMessageContaining("has no leader");
+    assertThat(RefusedRestores.read(worker.directory(), worker.id()).refusals()).isEmpty();
+
+    tracked(peer.restarted());
+    await().atMost(PATIENCE).until(() -> real.current().leaderNode().isPresent());
     assertThatThrownBy(
             () -> worker.backups().rejoin(new RejoinRequest(drill.clusterAddress(), true)))
         .hasMessageContaining("not of an earlier swarm");

@@ -198,7 +198,8 @@ public record Cluster(
    * The last restore. No older manager can lead before it is over, unless one is promoted.
    *
    * @param takenAt when its backup was taken
-   * @param restoredAt empty until the restored manager has led
+   * @param restoredAt empty until the restored manager has led; a later {@code --force-new-cluster}
+   *     sets it anew
    * @param holding whether nothing is decided about tasks, because nodes have not rejoined yet
    * @param rival host and port of a manager of the backup's swarm that was seen with a leader
    * @param rehearsal whether this is only a copy to look at

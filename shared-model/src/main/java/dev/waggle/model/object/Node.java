@@ -68,6 +68,8 @@ public record Node(
    * @param certifiedEpoch the epoch in which the last certificate was issued; older versions drop
    *     it, which only makes the check of keys more lenient
    * @param lapse empty while nothing is wrong with its part in networks
+   * @param demotedEpoch the epoch in which it was last demoted; older versions drop it, and then an
+   *     old manager keeps its log until it leaves
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -85,7 +87,8 @@ public record Node(
       Optional<String> trust,
       OptionalLong readsFormat,
       OptionalLong certifiedEpoch,
-      Optional<Lapse> lapse)
+      Optional<Lapse> lapse,
+      OptionalLong demotedEpoch)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -107,7 +110,8 @@ public record Node(
             Optional.empty(),
             OptionalLong.empty(),
             OptionalLong.empty(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
 
     public Bookkeeping withCertificatePem(String pem) {
       return withCertificatePem(Optional.of(pem));

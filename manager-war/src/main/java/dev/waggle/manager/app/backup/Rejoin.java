@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.adapter.security.RestoreClient.Answered;
+import dev.waggle.manager.core.backup.Outlived;
 import dev.waggle.manager.core.backup.RefusedCalls;
 import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.LocalSwarm;
@@ -21,7 +22,6 @@ import dev.waggle.node.RefusedRestores;
 import dev.waggle.node.RestoredManager;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +40,6 @@ import java.util.stream.Stream;
  */
 public final class Rejoin implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Rejoin.class.getName());
-
-  /** For small steps of either machine's clock. */
-  private static final Duration LEEWAY = Duration.ofSeconds(10);
 
   private final NodeHome home;
   private final RejoinFiles files;
@@ -89,19 +86,21 @@ public final class Rejoin implements AutoCloseable {
         .isPresent()) {
       return;
     }
-    boolean outlived =
-        call.ageSeconds().isPresent()
-            && files
-                .sinceLeader(self.nodeId())
-                .filter(since -> since.plus(LEEWAY).toSeconds() < call.ageSeconds().getAsLong())
-                .isPresent();
-    if (outlived) {
+    Outlived outlived = files.outlived(self.nodeId(), call);
+    if (outlived == Outlived.YES) {
       refuse(restored);
       throw conflict(
           "this node's swarm still had a leader after this restore, so it has newer data. If that swarm is lost now, restore again, or run on this node: waggle rejoin "
               + call.addr());
     }
     requireLost(self, restored);
+    if (outlived == Outlived.UNSURE) {
+      files.forgetCall(self.nodeId(), restored.epoch());
+      throw new RejectedException(
+          Rejection.unavailable(
+              "this node's clock may be behind, so it cannot tell whether its swarm is newer. Set the clock, or run on it: waggle rejoin "
+                  + call.addr()));
+    }
     files.accept(self, restored);
   }
 
@@ -174,6 +173,12 @@ public final class Rejoin implements AutoCloseable {
     }
     if (life.removed()) {
       throw conflict(EpochRule.REMOVED);
+    }
+    if (!life.led().orElse(true)) { // an older version does not tell
+      throw conflict(
+          "manager "
+              + address
+              + " has no leader: nothing was changed. Stop the restored manager, restart the original managers, and try again when they have one");
     }
     if (self.seat().isPresent() && !self.epoch().equals(life.epoch())) {
       throw conflict("this node is a manager of the restored swarm: demote it there first");

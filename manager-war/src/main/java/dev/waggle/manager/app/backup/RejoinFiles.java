@@ -1,8 +1,10 @@
 package dev.waggle.manager.app.backup;
 
 import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.backup.Outlived;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
@@ -72,13 +74,13 @@ final class RejoinFiles {
     return RefusedRestores.read(data, self);
   }
 
-  /** How long ago the agent last heard the leader of its epoch; empty if that is not known. */
-  Optional<Duration> sinceLeader(NodeId self) {
+  /** By when the agent last heard the leader of its epoch; no, if that is not known. */
+  Outlived outlived(NodeId self, Followed.Call call) {
     return LastLeader.file(data)
         .read()
         .filter(last -> last.node().equals(self) && last.epoch() == heldEpoch())
-        .map(last -> Duration.between(last.at(), Instant.now()))
-        .filter(since -> !since.isNegative());
+        .map(last -> Outlived.of(call, last.at(), !last.isOfThisBoot(), Instant.now()))
+        .orElse(Outlived.NO);
   }
 
   /** Lets the agent try that manager. Of two that call, all nodes choose the same. */

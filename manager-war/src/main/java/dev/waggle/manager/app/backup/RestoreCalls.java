@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.app.manager.CurrentManager;
@@ -60,7 +61,7 @@ public final class RestoreCalls implements AutoCloseable {
   /** Starts a round of calls if one is due. Does not block. */
   void poll() {
     List<Node> absent = absent();
-    Optional<NodeIdentity> node = self.get();
+    Optional<NodeIdentity> node = self.get().filter(one -> one.stage() != Stage.FORCING);
     if (!absent.isEmpty() && node.isPresent() && System.nanoTime() - dueNanos >= 0) {
       rounds.startIfIdle(() -> round(node.get(), absent));
     }
@@ -134,8 +135,10 @@ public final class RestoreCalls implements AutoCloseable {
 
   /** Returns those that have refused. */
   private List<Node> call(RestoreClient client, NodeIdentity node, List<Node> nodes) {
+    Instant restoredAt = restoredAt();
+    long age = Duration.between(restoredAt, Instant.now()).toSeconds();
     Followed.Call call =
-        new Followed.Call(node.doors().advertise(), OptionalLong.of(age().toSeconds()));
+        new Followed.Call(node.doors().advertise(), OptionalLong.of(age), Optional.of(restoredAt));
     List<Node> refusing = new ArrayList<>();
     Queries.ofAll(
             nodes,
@@ -161,13 +164,13 @@ public final class RestoreCalls implements AutoCloseable {
   }
 
   /** A restore that was killed before it noted its time counts from now. */
-  private Duration age() {
+  private Instant restoredAt() {
     Optional<Instant> restoredAt =
         CallList.restoration(current.stale()).flatMap(Cluster.Restoration::restoredAt);
     if (restoredAt.isEmpty()) {
       current.submit(BackupCommands.restored());
     }
-    return restoredAt.map(then -> Duration.between(then, Instant.now())).orElse(Duration.ZERO);
+    return restoredAt.orElseGet(Instant::now);
   }
 
   @Override

@@ -43,6 +43,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -190,7 +191,8 @@ final class LeaderAdmission implements Admission {
         epoch(),
         roster.managers(),
         node.bookkeeping().raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))),
-        node.bookkeeping().raftId().map(seated -> LockSetting.of(cluster)));
+        node.bookkeeping().raftId().map(seated -> LockSetting.of(cluster)),
+        OptionalLong.of(node.bookkeeping().demotedEpoch().orElse(0)));
   }
 
   @Override

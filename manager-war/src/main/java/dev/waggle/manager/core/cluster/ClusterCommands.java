@@ -159,7 +159,7 @@ public final class ClusterCommands {
     return Verdict.accepted(new Admitted(joining.id(), raftId));
   }
 
-  private static long epoch(Draft draft) {
+  static long epoch(Draft draft) {
     return draft.state().cluster().map(swarm -> swarm.bookkeeping().epoch()).orElse(0L);
   }
 

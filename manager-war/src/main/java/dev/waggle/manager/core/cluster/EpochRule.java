@@ -73,7 +73,7 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
         + ", this one in epoch "
         + epoch.count()
         + "), or restored from a backup. To use the new swarm, run \"docker swarm leave --force\" here, which deletes this"
-        + " manager's data, and join again; or demote this node on a manager of the new swarm."
+        + " manager's data, and join again; or demote this node in the new swarm, if it is a manager there."
         + " If this manager has newer data that you need, stop the managers of the new swarm,"
         + " then restart the managers of the old one: they continue without the new swarm.";
   }

@@ -84,6 +84,7 @@ final class NewObjects {
             Optional.empty(),
             OptionalLong.empty(),
             OptionalLong.of(epoch),
-            Optional.empty()));
+            Optional.empty(),
+            OptionalLong.empty()));
   }
 }

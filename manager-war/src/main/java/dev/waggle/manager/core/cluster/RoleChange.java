@@ -44,6 +44,10 @@ public sealed interface RoleChange {
               + grant.epoch()
               + "): keep one swarm, and make the nodes of the other leave");
     }
+    if (costsLogUnasked(self, grant)) {
+      return new Foreign(
+          "its swarm was restored or recreated from data that does not have this node as a manager, so this node's Raft log may be newer. To delete the log, run \"docker swarm leave --force\" here, and join again");
+    }
     NodeIdentity now = grant.managers().isEmpty() ? self : self.withManagers(grant.managers());
     if (grant.role() == Role.WORKER) {
       NodeIdentity worker = now.withEpoch(grant.epoch());
@@ -58,5 +62,18 @@ public sealed interface RoleChange {
         ? new Keeps(self)
         : new Becomes(
             now.withEpoch(grant.epoch()).withRole(Role.MANAGER, seat).withStage(Stage.SEATING));
+  }
+
+  /**
+   * A later epoch may stem from data that is older than this manager's promotion. Then the log here
+   * may be the last copy of acknowledged writes, and only a demotion since is the operator's word.
+   * An older leader does not tell.
+   */
+  private static boolean costsLogUnasked(NodeIdentity self, RenewGrant grant) {
+    long own = self.epoch().count();
+    return self.seat().isPresent()
+        && grant.epoch().count() > own
+        && (grant.role() == Role.WORKER || grant.seat().isPresent())
+        && grant.demotedEpoch().orElse(Long.MAX_VALUE) <= own;
   }
 }

@@ -13,6 +13,7 @@ import dev.waggle.model.object.NodeStatus;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What the managers' own machinery writes about roles and seats; each may be repeated. */
 public final class RoleCommands {
@@ -29,7 +30,8 @@ public final class RoleCommands {
                 Node.Bookkeeping worker =
                     node.bookkeeping()
                         .withObservedRole(Role.WORKER)
-                        .withMembership(Node.Bookkeeping.ACCEPTED);
+                        .withMembership(Node.Bookkeeping.ACCEPTED)
+                        .withDemotedEpoch(OptionalLong.of(ClusterCommands.epoch(draft)));
                 draft.put(node.withBookkeeping(worker).withUpdatedAt(context.wallClock()));
               }
               return Verdict.accepted(id);
@@ -84,7 +86,7 @@ public final class RoleCommands {
                     node -> {
                       draft.put(
                           cluster
-                              .withBookkeeping(cluster.bookkeeping().withEpoch(epoch))
+                              .withBookkeeping(inEpoch(cluster.bookkeeping(), epoch, context))
                               .withUpdatedAt(context.wallClock()));
                       draft.state().nodes().stream()
                           .filter(other -> !other.id().equals(self))
@@ -96,6 +98,19 @@ public final class RoleCommands {
                       draft.state().consoleSessions().stream().toList().forEach(draft::remove);
                       return Verdict.accepted(self);
                     }));
+  }
+
+  /**
+   * The new epoch calls the nodes that an earlier restore still misses. With that restore's age, a
+   * node that has heard its leader since would refuse the only swarm.
+   */
+  private static Cluster.Bookkeeping inEpoch(
+      Cluster.Bookkeeping kept, long epoch, DecisionContext context) {
+    Optional<Cluster.Restoration> afresh =
+        kept.restoration()
+            .map(was -> was.withRestoredAt(was.restoredAt().map(then -> context.wallClock())))
+            .map(was -> was.withRival(Optional.empty()));
+    return kept.withEpoch(epoch).withRestoration(afresh);
   }
 
   /**

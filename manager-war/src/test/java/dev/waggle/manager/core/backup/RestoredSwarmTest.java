@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.cluster.Autolock;
+import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.history.HistoryLine;
@@ -175,12 +177,36 @@ class RestoredSwarmTest {
     swarm.pass(20);
     assertThat(called(Duration.ZERO)).isEmpty();
     assertThat(List.of(state("n2"), state("n3"))).containsExactly(NodeState.READY, NodeState.DOWN);
-    assertThat(CallList.rivalWarning(swarm.state()).orElseThrow()).contains("old:2377");
+    assertThat(CallList.rivalWarning(swarm.state()).orElseThrow()).contains("old:2377", "upgrade");
 
     n3.follows = OptionalLong.of(swarm.state().cluster().orElseThrow().bookkeeping().epoch());
     swarm.pass(6);
     assertThat(state("n3")).isEqualTo(NodeState.READY);
     assertThat(CallList.rivalWarning(swarm.state())).isEmpty();
+  }
+
+  @Test
+  void a_swarm_that_is_forced_days_after_a_restore_has_neither_its_age_nor_its_rival() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.pass(320);
+    Instant earlier = Clusters.WALL_CLOCK.minus(Duration.ofDays(3));
+    swarm.done(
+        (draft, context) -> {
+          BackupCommands.change(draft, was -> was.withRestoredAt(Optional.of(earlier)));
+          return BackupCommands.rivalSeen("old:2377").decide(draft, context);
+        });
+    Node self = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
+    long epoch = swarm.state().cluster().orElseThrow().bookkeeping().epoch() + 1;
+    RaftSeat.Voter seat = new RaftSeat.Voter(self.bookkeeping().raftId().orElseThrow(), "n1:2");
+    swarm.done(RoleCommands.forced(self.id(), epoch, "n1:1", seat));
+
+    assertThat(CallList.restoration(swarm.state()).orElseThrow().restoredAt().orElseThrow())
+        .isAfterOrEqualTo(Clusters.WALL_CLOCK);
+    assertThat(called(Duration.ZERO)).map(Node::hostname).containsExactly("n3");
+    n3.runs = true;
+    swarm.pass(6);
+    assertThat(state("n3")).isEqualTo(NodeState.READY);
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.spec.Role;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class RoleChangeTest {
@@ -95,6 +96,32 @@ class RoleChangeTest {
     NodeIdentity next = became(MANAGER, grant(Role.WORKER, Optional.empty(), SECOND));
     assertThat(next.epoch()).isEqualTo(SECOND);
     assertThat(next.seat()).isEmpty();
+  }
+
+  private static RenewGrant later(Role role, Optional<RaftSeat> seat, long demotedEpoch) {
+    return new RenewGrant(
+        role,
+        "cert",
+        "root",
+        SECOND,
+        MANAGERS,
+        seat,
+        Optional.empty(),
+        OptionalLong.of(demotedEpoch));
+  }
+
+  /** The later epoch may stem from a backup that is older than the node's promotion. */
+  @Test
+  void no_later_epoch_deletes_a_log_by_what_its_state_had_from_the_start() {
+    for (long demoted : List.of(0L, FIRST.count())) {
+      assertThat(RoleChange.of(MANAGER, later(Role.WORKER, Optional.empty(), demoted)))
+          .isInstanceOf(Foreign.class);
+      assertThat(RoleChange.of(MANAGER, later(Role.MANAGER, seat(7), demoted)))
+          .isInstanceOf(Foreign.class);
+    }
+    assertThat(became(MANAGER, later(Role.WORKER, Optional.empty(), 2)).seat()).isEmpty();
+    assertThat(became(MANAGER, later(Role.MANAGER, seat(7), 2)).seat()).isEqualTo(seat(7));
+    assertThat(became(WORKER, later(Role.MANAGER, seat(7), 0)).seat()).isEqualTo(seat(7));
   }
 
   @Test
