@@ -6,6 +6,7 @@ import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Confinement;
+import dev.waggle.testing.FakeNode;
 import dev.waggle.up.doctor.Finding.Level;
 import dev.waggle.up.doctor.Probes.Echo;
 import dev.waggle.up.doctor.Verdicts.Firewall;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -258,6 +260,22 @@ class DoctorTest {
     assertThat(options.usesMesh()).isTrue();
     assertThat(text(new RunningNode(options).check(KnownSwarm.none(Optional.empty()))))
         .contains("FAIL node the node does not answer");
+  }
+
+  @Test
+  void an_error_that_is_not_in_dockers_form_is_reported_by_its_status() {
+    Function<String, String> answers =
+        request ->
+            request.matches("(?s)GET /(_ping|health/ready) .*")
+                ? FakeNode.json(200, "{\"checks\":[]}")
+                : FakeNode.json(502, "<html>");
+    try (FakeNode node = new FakeNode(root.resolve("waggle.sock"), answers)) {
+      RunningNode running =
+          new RunningNode(NodeOptions.of(machine, node.socket().getParent(), Map.of()));
+
+      assertThat(text(running.check(KnownSwarm.none(Optional.empty()))))
+          .contains("the node does not answer properly: status 502");
+    }
   }
 
   @ParameterizedTest
