@@ -13,9 +13,6 @@ public final class Headers {
   /** The caller as the gate knows it, by its certificate or the local socket. */
   public static final String CALLER = "X-Waggle-Caller";
 
-  /** The client's connection, whose end the server may ask to be told. */
-  public static final String CONNECTION = "X-Waggle-Connection";
-
   /** The builder that the host's engine has; only on a ping. */
   public static final String BUILDER = "X-Waggle-Builder-Version";
 

@@ -4,7 +4,6 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.AnswerForm;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Feature;
-import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.ClusterSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -40,10 +39,6 @@ public record Cluster(
   @Override
   public String key() {
     return id.value();
-  }
-
-  public Meta meta() {
-    return new Meta(version, createdAt, updatedAt);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.waggle.model.object;
 
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.IpamOptions;
@@ -24,10 +23,6 @@ public record Network(
   @Override
   public String key() {
     return id.value();
-  }
-
-  public Meta meta() {
-    return new Meta(version, createdAt, updatedAt);
   }
 
   public String name() {

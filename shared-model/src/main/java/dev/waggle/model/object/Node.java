@@ -2,7 +2,6 @@ package dev.waggle.model.object;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
-import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
@@ -29,10 +28,6 @@ public record Node(
     return id.value();
   }
 
-  public Meta meta() {
-    return new Meta(version, createdAt, updatedAt);
-  }
-
   /** Name by which people know it; empty until it has reported. */
   public String hostname() {
     return description.hostname().orElse("");
@@ -54,11 +49,6 @@ public record Node(
     return feature.hasFormat()
         ? bookkeeping.readsFormat().orElse(0) >= feature.format()
         : bookkeeping.trust().isPresent();
-  }
-
-  /** Node without the part that only answers carry. */
-  public Node withoutManagerStatus() {
-    return withManagerStatus(Optional.empty());
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.waggle.model.object;
 
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.ServiceSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -26,10 +25,6 @@ public record Service(
   @Override
   public String key() {
     return id.value();
-  }
-
-  public Meta meta() {
-    return new Meta(version, createdAt, updatedAt);
   }
 
   public Service withoutUpdateStatus() {
@@ -83,10 +78,6 @@ public record Service(
 
   public Service withUpdateStatus(UpdateStatus updateStatus) {
     return withUpdateStatus(Optional.of(updateStatus));
-  }
-
-  public Service withServiceStatus(ServiceStatus serviceStatus) {
-    return withServiceStatus(Optional.of(serviceStatus));
   }
 
   public Service withJobStatus(JobStatus jobStatus) {

@@ -4,7 +4,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Copies;
-import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.TaskSpec;
@@ -54,16 +53,8 @@ public record Task(
     return id.value();
   }
 
-  public Meta meta() {
-    return new Meta(version, createdAt, updatedAt);
-  }
-
   public TaskState state() {
     return status.state();
-  }
-
-  public Task withoutSpec() {
-    return withSpec(Optional.empty());
   }
 
   public List<NetworkAttachment> attachmentsOrEmpty() {

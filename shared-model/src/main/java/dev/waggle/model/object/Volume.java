@@ -2,7 +2,6 @@ package dev.waggle.model.object;
 
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.meta.Copies;
-import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.VolumeSpec;
@@ -31,10 +30,6 @@ public record Volume(
   @Override
   public String key() {
     return id.value();
-  }
-
-  public Meta meta() {
-    return new Meta(version, createdAt, updatedAt);
   }
 
   public String name() {

@@ -86,10 +86,6 @@ public record TaskSpec(
     return withForceUpdate(Optional.of(forceUpdate));
   }
 
-  public TaskSpec withRuntime(String runtime) {
-    return withRuntime(Optional.of(runtime));
-  }
-
   /** This without the runtime, as tasks show their spec. */
   public TaskSpec withoutRuntime() {
     return withRuntime(Optional.empty());

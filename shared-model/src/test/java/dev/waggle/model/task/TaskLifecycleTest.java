@@ -3,7 +3,6 @@ package dev.waggle.model.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.task.TaskLifecycle.Actor;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -64,24 +63,6 @@ class TaskLifecycleTest {
     assertThat(edges(Actor.AGENT))
         .contains("assigned>accepted", "ready>failed", "running>running", "running>complete")
         .doesNotContain("pending>accepted", "assigned>assigned", "running>orphaned");
-  }
-
-  @Test
-  void a_desired_state_only_grows_and_is_one_that_can_be_wanted() {
-    assertThat(TaskLifecycle.mayDesire(TaskState.READY, TaskState.RUNNING)).isTrue();
-    assertThat(TaskLifecycle.mayDesire(TaskState.SHUTDOWN, TaskState.REMOVE)).isTrue();
-    assertThat(TaskLifecycle.mayDesire(TaskState.SHUTDOWN, TaskState.RUNNING)).isFalse();
-    assertThat(TaskLifecycle.mayDesire(TaskState.RUNNING, TaskState.FAILED)).isFalse();
-  }
-
-  @Test
-  void a_report_is_news_when_it_says_something_else_and_nothing_older() {
-    TaskStatus running = TaskStatus.of(Instant.EPOCH, TaskState.RUNNING, "started");
-
-    assertThat(TaskLifecycle.isNews(running, running)).isFalse();
-    assertThat(TaskLifecycle.isNews(running, running.withErr("no route"))).isTrue();
-    assertThat(TaskLifecycle.isNews(running, running.withState(TaskState.STARTING))).isFalse();
-    assertThat(TaskLifecycle.isNews(running, running.withState(TaskState.COMPLETE))).isTrue();
   }
 
   private static List<String> edges(Actor actor) {

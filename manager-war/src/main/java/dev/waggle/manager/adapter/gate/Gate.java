@@ -16,7 +16,6 @@ import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import dev.waggle.manager.adapter.gate.upstream.Backends;
 import dev.waggle.manager.adapter.gate.upstream.ConnectionPool;
 import dev.waggle.manager.adapter.gate.upstream.Dialer;
-import dev.waggle.manager.adapter.gate.upstream.DisconnectListeners;
 import dev.waggle.manager.adapter.gate.upstream.EnginePing;
 import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
 import dev.waggle.manager.core.monitor.Metric;
@@ -50,8 +49,7 @@ import org.jspecify.annotations.Nullable;
  * The node's outside listeners: the local unix socket, the cluster port with mutual TLS, the
  * console's port, and the metrics port. The first three lead to the server on loopback, to the
  * leader or to the host's engine, see {@code Routes}. Each listener is opened and closed by itself,
- * as often as wanted. Safe for use by several threads; nothing here may be called from a {@link
- * #whenGone} action but {@code whenGone}.
+ * as often as wanted. Safe for use by several threads.
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
@@ -103,7 +101,6 @@ public final class Gate implements AutoCloseable {
         new Backends(
             config.server()::port,
             secret,
-            new DisconnectListeners(),
             config.leaders(),
             new LeaderChanges(config.leaders()),
             config.swarm(),
@@ -301,17 +298,6 @@ public final class Gate implements AutoCloseable {
   /** The counts and times of the requests so far. */
   public List<Metric> requests() {
     return context.requests().metrics();
-  }
-
-  /**
-   * Runs the action when the client of a request leaves before its answer has ended; at once if it
-   * has left already. After the answer's end the action is dropped.
-   *
-   * @param connectionId the request's {@code X-Waggle-Connection} header
-   * @param action run on a thread that carries many connections: it must not block
-   */
-  public void whenGone(String connectionId, Runnable action) {
-    context.backends().disconnects().whenGone(connectionId, action);
   }
 
   /** Shuts all listeners, ends their connections and removes the socket. May be called twice. */

@@ -348,7 +348,7 @@ public final class RaftGroup implements AutoCloseable {
           @Override
           public void dropped() {
             String why = config.raftId() + " is closed or overloaded";
-            done.failed(new NotLeaderException(why, Optional.empty()));
+            done.failed(new NotLeaderException(why));
           }
         };
     if (!raft.tryEvent(event)) {

@@ -98,12 +98,6 @@ final class NumberPool {
         .or(() -> reserve.flatMap(NumberPool::pinnedBy));
   }
 
-  /** Of a pool that is used up: whether numbers come back as soon as the nodes have confirmed. */
-  boolean isRefilling() {
-    return pinned.stream()
-        .anyMatch(number -> quarantine.pins().holder(new Holding(space, number)).isEmpty());
-  }
-
   private Optional<Long> pinnedOf(ServiceId service) {
     return pinned.stream()
         .filter(number -> quarantine.pins().belongsTo(new Holding(space, number), service))

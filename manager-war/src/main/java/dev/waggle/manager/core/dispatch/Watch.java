@@ -136,10 +136,6 @@ final class Watch {
     return probedMillis.isEmpty() || nowMillis - probedMillis.getAsLong() >= everyMillis;
   }
 
-  long nextProbeMillis(long everyMillis) {
-    return probedMillis.isEmpty() ? NEVER : probedMillis.getAsLong() + everyMillis;
-  }
-
   /** Whether the leader has asked in vain more than once, between heartbeats too. */
   boolean missedProbes() {
     return unanswered == PROBES;

@@ -85,10 +85,6 @@ final class Waiting<R> {
     verdict = Optional.of(Verdict.refused(rejection));
   }
 
-  boolean isAccepted() {
-    return verdict.filter(Verdict.Accepted.class::isInstance).isPresent();
-  }
-
   boolean isAnswered() {
     return answered;
   }

@@ -307,6 +307,6 @@ final class Mandate {
   NotLeaderException notLeading() {
     Optional<String> leader = elections.leader();
     String who = leader.map(l -> l + " is the leader").orElse("there is no leader at the moment");
-    return new NotLeaderException(me + " is not the leader in this term: " + who, leader);
+    return new NotLeaderException(me + " is not the leader in this term: " + who);
   }
 }

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -79,8 +78,7 @@ final class PendingProposals {
           .failed(
               new NotLeaderException(
                   "entry %d of term %d was replaced by one of term %d"
-                      .formatted(index, mine.term(), term),
-                  Optional.empty()));
+                      .formatted(index, mine.term(), term)));
     }
   }
 

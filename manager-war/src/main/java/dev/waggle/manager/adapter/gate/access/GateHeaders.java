@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
  * is taken away; a manager's certificate may say who asked it.
  */
 public final class GateHeaders {
-  private static final List<String> OURS =
-      List.of(Headers.GATE, Headers.CALLER, Headers.CONNECTION, Headers.BUILDER);
+  private static final List<String> OURS = List.of(Headers.GATE, Headers.CALLER, Headers.BUILDER);
   private static final List<String> MANAGERS =
       List.of(
           Headers.PEER, Headers.FORWARDED_FOR, Headers.HOPS, Headers.REQUEST, Headers.API_VERSION);

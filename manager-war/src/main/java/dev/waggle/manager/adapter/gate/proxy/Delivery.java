@@ -49,7 +49,6 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   private @Nullable LeaderSearch search;
   private @Nullable BackHandler back;
   private @Nullable FilteredBody filtered;
-  private String connectionId = "";
   private int dials;
 
   Delivery(Exchange exchange, Exchange.Asked asked, IncomingBody body, AnswerRelay answer) {
@@ -69,11 +68,6 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   /** The connection that carries the request now. */
   @Nullable BackHandler back() {
     return back;
-  }
-
-  /** By which this node's server knows the request; empty if that has not got it. */
-  String connectionId() {
-    return connectionId;
   }
 
   boolean isAtEngine() {
@@ -190,9 +184,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     if (to.target() instanceof Target.Leader) {
       outgoing = head.toLeader(to.ownNodeId(), hops, tries.forwarded());
     } else {
-      backends.disconnects().answered(connectionId);
-      connectionId = backends.disconnects().open();
-      outgoing = head.toServer(backends.secret(), connectionId, tries.forwarded());
+      outgoing = head.toServer(backends.secret(), tries.forwarded());
       if (caller.isOperator()) {
         backends
             .engineVersions()

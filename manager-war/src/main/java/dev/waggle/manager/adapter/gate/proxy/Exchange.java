@@ -200,7 +200,6 @@ final class Exchange implements AnswerRelay.Course, ClientConnection {
       return;
     }
     finish();
-    context.backends().disconnects().answered(delivery.connectionId());
     BackHandler back = delivery.back();
     if (back != null) {
       if (answer.closesBack() || !body.hasEnded() || back.target() instanceof Target.RemoteEngine) {
@@ -216,7 +215,6 @@ final class Exchange implements AnswerRelay.Course, ClientConnection {
   void gone() {
     if (!finished) {
       finish();
-      context.backends().disconnects().gone(delivery.connectionId());
     }
   }
 

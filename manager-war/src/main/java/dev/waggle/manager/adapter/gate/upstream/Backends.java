@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 public record Backends(
     Supplier<Integer> serverPort,
     GateSecret secret,
-    DisconnectListeners disconnects,
     LeaderView leaders,
     LeaderChanges leaderChanges,
     Supplier<Optional<String>> swarm,

@@ -39,15 +39,13 @@ public record OutgoingHead(HttpRequest request, Caller caller) {
   }
 
   /** For this node's server: with the secret and with who asks. */
-  public HttpRequest toServer(
-      GateSecret secret, String connectionId, Optional<ForwardedRequest> forwarded) {
+  public HttpRequest toServer(GateSecret secret, Optional<ForwardedRequest> forwarded) {
     HttpRequest head = ServerSyntax.repaired(GateHeaders.cleaned(request, caller));
     HttpHeaders headers = head.headers();
     headers
         .set(HttpHeaderNames.HOST, HOST)
         .set(Headers.GATE, secret.headerValue())
-        .set(Headers.CALLER, caller.text())
-        .set(Headers.CONNECTION, connectionId);
+        .set(Headers.CALLER, caller.text());
     if (caller.isOperator()) {
       headers.set(Headers.API_VERSION, ApiVersion.HIGHEST.text());
     }

@@ -191,9 +191,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     }
     OutgoingHead head = new OutgoingHead(request, caller);
     if (to.target() instanceof Target.Server) {
-      String connection = backends.disconnects().open();
-      answer.whole.thenRun(() -> backends.disconnects().answered(connection));
-      to.begin(answer, head.toServer(backends.secret(), connection, Optional.empty()));
+      to.begin(answer, head.toServer(backends.secret(), Optional.empty()));
     } else if (to.target() instanceof Target.Leader) {
       to.begin(answer, head.toLeader(to.ownNodeId(), 0, Optional.empty()));
     } else {

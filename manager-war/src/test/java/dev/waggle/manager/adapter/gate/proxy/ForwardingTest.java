@@ -12,6 +12,7 @@ import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.testing.TlsListeners;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
@@ -432,15 +434,16 @@ class ForwardingTest {
   @Test
   void streams_are_forwarded_event_by_event_and_their_end_is_noticed() throws Exception {
     AtomicInteger open = new AtomicInteger();
+    AtomicBoolean left = new AtomicBoolean();
     leader.server.on(
         "/services/s/logs",
         exchange -> {
           open.incrementAndGet();
-          leader.gate.whenGone(
-              exchange.getRequestHeaders().getFirst("X-Waggle-Connection"), open::decrementAndGet);
           exchange.sendResponseHeaders(200, 0);
           exchange.getResponseBody().write("first".getBytes(StandardCharsets.UTF_8));
           exchange.getResponseBody().flush();
+          Eventually.holds(() -> left.get() && isClosed(exchange.getResponseBody()));
+          open.decrementAndGet();
         });
     try (Wire wire = follower.connect()) {
       wire.request("GET", "/services/s/logs?follow=1");
@@ -448,7 +451,18 @@ class ForwardingTest {
       assertThat(Answer.readChunk(wire.in)).asString().isEqualTo("first");
       assertThat(open).hasValue(1);
     }
+    left.set(true);
     Eventually.holds(() -> open.get() == 0);
+  }
+
+  private static boolean isClosed(OutputStream out) {
+    try {
+      out.write('.');
+      out.flush();
+      return false;
+    } catch (IOException closed) {
+      return true;
+    }
   }
 
   @Test

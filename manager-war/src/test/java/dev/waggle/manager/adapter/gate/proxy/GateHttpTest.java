@@ -143,7 +143,6 @@ class GateHttpTest {
                   "/services",
                   "X-Waggle-Gate: guessed",
                   "X-Waggle-Caller: node evil manager c",
-                  "X-Waggle-Connection: 1",
                   "X-Waggle-Forwarded-For: node evil",
                   "X-Waggle-Hops: 7",
                   "X-Waggle-Peer: 1.2.3.4",

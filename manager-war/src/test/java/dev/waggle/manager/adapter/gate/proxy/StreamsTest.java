@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.Eventually;
 import dev.waggle.manager.adapter.gate.FakeEngine;
-import dev.waggle.manager.adapter.gate.FakeServer;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import java.io.IOException;
@@ -76,26 +75,26 @@ class StreamsTest {
   }
 
   @Test
-  void clients_that_leave_idle_streams_are_reported_at_once() throws IOException {
+  void idle_streams_end_when_their_clients_leave() throws IOException {
     int streams = 500;
     AtomicInteger open = new AtomicInteger();
     AtomicInteger began = new AtomicInteger();
-    node.server.on(
-        "/waggle/v1/stream",
-        exchange -> {
+    node.engine.script(
+        (head, wire) -> {
           open.incrementAndGet();
-          node.gate.whenGone(
-              exchange.getRequestHeaders().getFirst("X-Waggle-Connection"), open::decrementAndGet);
-          exchange.sendResponseHeaders(200, 0);
-          exchange.getResponseBody().flush();
           began.incrementAndGet();
+          wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+          if (wire.in.read() < 0) {
+            open.decrementAndGet();
+          }
+          return false;
         });
     List<Wire> wires = new ArrayList<>();
     try {
       for (int i = 0; i < streams; i++) {
         Wire wire = node.connect();
         wires.add(wire);
-        wire.request("GET", "/waggle/v1/stream");
+        wire.request("GET", "/images/x/get");
       }
       for (Wire wire : wires) {
         assertThat(Answer.readHead(wire.in).status()).isEqualTo(200);
@@ -111,24 +110,6 @@ class StreamsTest {
     }
     Eventually.holds(() -> open.get() == 0);
     assertThat(began).hasValue(streams);
-  }
-
-  @Test
-  void an_answer_that_ended_is_nobody_leaving() throws IOException {
-    AtomicInteger gone = new AtomicInteger();
-    node.server.on(
-        "/services",
-        exchange -> {
-          node.gate.whenGone(
-              exchange.getRequestHeaders().getFirst("X-Waggle-Connection"), gone::incrementAndGet);
-          FakeServer.answer(exchange, 200, "[]\n");
-        });
-    try (Wire wire = node.connect()) {
-      wire.get("/services");
-      wire.get("/services");
-    }
-    Eventually.holds(() -> node.engine.openConnections() == 0);
-    assertThat(gone).hasValue(0);
   }
 
   @Test

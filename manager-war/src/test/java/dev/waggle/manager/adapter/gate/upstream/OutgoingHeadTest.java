@@ -20,7 +20,6 @@ class OutgoingHeadTest {
         .headers()
         .set("X-Waggle-Gate", "guessed")
         .set("X-Waggle-Caller", "node evil manager c")
-        .set("X-Waggle-Connection", "7")
         .set("Content-Length", "3")
         .set("Connection", "content-length, transfer-encoding, x-foo")
         .set("X-Foo", "1");
@@ -37,8 +36,7 @@ class OutgoingHeadTest {
         }) {
       HttpHeaders headers =
           new OutgoingHead(request(), caller).toLeader("node1", 0, Optional.empty()).headers();
-      assertThat(headers.names())
-          .doesNotContain("X-Waggle-Gate", "X-Waggle-Caller", "X-Waggle-Connection");
+      assertThat(headers.names()).doesNotContain("X-Waggle-Gate", "X-Waggle-Caller");
     }
   }
 
