@@ -351,6 +351,19 @@ class RestoreIT {
   }
 
   @Test
+  void an_old_manager_whose_agent_has_followed_a_restore_forces_an_epoch_above_it()
+      throws IOException {
+    LoopbackNode old = node("m1");
+    old.init(false);
+    long restored = Instant.now().getEpochSecond();
+    agentFollows(old, restored);
+
+    old.init(true);
+
+    assertThat(epoch(old)).isGreaterThan(restored);
+  }
+
+  @Test
   void a_rehearsal_beside_the_running_swarm_can_never_be_followed() {
     LoopbackNode real = node("m1");
     real.init(false);

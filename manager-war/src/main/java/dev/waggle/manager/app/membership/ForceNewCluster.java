@@ -1,6 +1,7 @@
 package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Doors;
@@ -15,6 +16,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.AgentDirectory;
 import java.util.List;
 import java.util.Optional;
 
@@ -126,7 +128,14 @@ final class ForceNewCluster {
             .flatMap(ClusterState::cluster)
             .map(cluster -> cluster.bookkeeping().epoch())
             .orElse(0L);
-    long heard = runtime.current().highestEpoch();
+    // Without a leader this node's agent could not report a later epoch that it has followed.
+    long followed =
+        new AgentDirectory(runtime.home().directory())
+            .fence()
+            .filter(held -> held.swarm().equals(self.clusterId()))
+            .map(Fence::epoch)
+            .orElse(0L);
+    long heard = Math.max(followed, runtime.current().highestEpoch());
     return SwarmInit.epoch(Math.max(mine, Math.max(written, heard)) + 1);
   }
 
