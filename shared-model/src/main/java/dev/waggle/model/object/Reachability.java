@@ -1,6 +1,5 @@
 package dev.waggle.model.object;
 
-
 /** Whether a manager answers the others. */
 public enum Reachability {
   UNKNOWN("unknown"),

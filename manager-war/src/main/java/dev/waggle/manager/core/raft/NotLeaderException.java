@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.raft;
 
-
 /** This member does not lead (in the asked term): the proposal is certainly not in the log. */
 public final class NotLeaderException extends RuntimeException {
   private static final long serialVersionUID = 1L;
