@@ -49,7 +49,7 @@ record UpPlan(String runtime, List<Long> ports) {
   void write(Path file) {
     try {
       Files.createDirectories(file.getParent());
-      WholeFile.replace(file, EngineJson.api().toJsonBytes(this), WholeFile.PRIVATE);
+      WholeFile.replace(file, EngineJson.api().toJsonBytes(this), WholeFile.PUBLIC);
     } catch (IOException e) {
       throw new UncheckedIOException("writing " + file, e);
     }

@@ -175,11 +175,11 @@ final class NodeLifecycle implements SwarmMembership, AutoCloseable {
   }
 
   private void lookNow() {
+    runtime.closeIfOutOfSpace(); // what is closed is opened again; a locked manager warns, too
     if (runtime.home().isLocked()) {
       runtime.home().identity().ifPresent(this::resume);
       return;
     }
-    runtime.closeIfOutOfSpace(); // what is closed is opened again
     runtime.lock().follow();
     Optional<NodeIdentity> self =
         runtime.home().identity().filter(identity -> !LearnerPromotion.isNeeded(identity));
