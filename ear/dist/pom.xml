@@ -15,7 +15,7 @@
 
   <properties>
     <waggle.root>${project.basedir}/../..</waggle.root>
-    <!-- The project has no address. Whoever hands the package on sets both: docs/installing.md. -->
+    <!-- The project has no address. Whoever hands the package on sets both: docs/design/packages.md. -->
     <waggle.maintainer>Whoever built this package &lt;&gt;</waggle.maintainer>
     <waggle.homepage/>
     <dist.dir>${waggle.root}/target/dist</dist.dir>
