@@ -129,9 +129,11 @@ public final class HttpCalls {
                 thrown instanceof CompletionException && thrown.getCause() != null
                     ? thrown.getCause()
                     : thrown);
+    // An idle connection keeps its first handler. With this client in it, neither would ever end.
+    int most = mostBytes;
     BodyHandler<byte[]> reader =
         head -> {
-          BoundedBody body = new BoundedBody(mostBytes);
+          BoundedBody body = new BoundedBody(most);
           body.getBody()
               .thenApply(bytes -> new HttpAnswer(head.statusCode(), bytes))
               .thenAccept(answer -> response.complete(new Response(answer, head.headers())))

@@ -3,9 +3,11 @@ package dev.waggle.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -65,6 +67,26 @@ class HttpCallsTest {
 
   private HttpAnswer get(String path, Duration limit) throws IOException, InterruptedException {
     return client.send(request(path), limit);
+  }
+
+  /** The JDK ends a client's threads and connections only when the client is collected. */
+  @Test
+  void an_idle_connection_does_not_keep_its_client() throws IOException, InterruptedException {
+    WeakReference<HttpCalls> used = used();
+
+    await()
+        .atMost(Duration.ofSeconds(20))
+        .until(
+            () -> {
+              System.gc();
+              return used.refersTo(null);
+            });
+  }
+
+  private WeakReference<HttpCalls> used() throws IOException, InterruptedException {
+    HttpCalls calls = new HttpCalls(Optional.empty(), PATIENCE, MOST_BYTES);
+    calls.send(request("/refused"), PATIENCE);
+    return new WeakReference<>(calls);
   }
 
   @Test
