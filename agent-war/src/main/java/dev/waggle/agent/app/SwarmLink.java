@@ -5,6 +5,7 @@ import dev.waggle.agent.adapter.managerlink.ManagerSession;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.core.assign.AssignmentReducer;
+import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.session.StatusReporter;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
@@ -32,7 +33,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * The loop's side of the session: what the session's threads ask is published here, what they tell
@@ -338,9 +338,7 @@ final class SwarmLink implements AutoCloseable {
   List<ManagerAddress> knownManagers() {
     Optional<ManagerAddress> restored =
         hello.flatMap(self -> store.restoredManager(self.nodeId(), highest));
-    Stream<ManagerAddress> followed =
-        followedManagers().stream().filter(manager -> !shunned.contains(manager.addr()));
-    return Stream.concat(followed, restored.stream()).distinct().toList();
+    return EpochSteering.candidates(followedManagers(), shunned, restored);
   }
 
   /** Without a restored manager that has only called: it must not reach this node's containers. */

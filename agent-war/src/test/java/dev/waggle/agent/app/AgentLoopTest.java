@@ -23,6 +23,8 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RefusedRestores.Refusal;
+import dev.waggle.dispatch.RefusedRestores.WayBack;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
@@ -44,9 +46,7 @@ import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.LastLeader;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
-import dev.waggle.node.RefusedRestores;
-import dev.waggle.node.RefusedRestores.Refusal;
-import dev.waggle.node.RefusedRestores.WayBack;
+import dev.waggle.node.RestoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -278,10 +278,11 @@ class AgentLoopTest {
     try (TestManager original = new TestManager('b')) {
       manager.answerFromLaterLife(9);
       Optional<WayBack> back = Optional.of(new WayBack(1, original.address()));
-      RefusedRestores.read(data, NODE)
-          .with(new Refusal(9, manager.address().addr(), Instant.now(), back))
-          .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty()))
-          .write(data);
+      RestoreFiles.write(
+          data,
+          RestoreFiles.refused(data, NODE)
+              .with(new Refusal(9, manager.address().addr(), Instant.now(), back))
+              .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty())));
       await().atMost(BUDGET).until(() -> !original.heartbeats.isEmpty());
       assertThat(original.hellos.get(0).life()).hasValue(1);
       original.say(

@@ -17,6 +17,7 @@ import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
@@ -27,7 +28,7 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.node.NodeCredentials;
-import dev.waggle.node.RestoredManager;
+import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.ToldRole;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.IOException;
@@ -202,7 +203,7 @@ class SwarmLinkTest {
     ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
     SwarmLink following = following(new OneSession());
     following.holds(Optional.of(new Fence(TestTasks.SWARM, 1, 1, 1)));
-    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false).write(data);
+    RestoreFiles.write(data, new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false));
     assertThat(following.knownManagers()).containsExactly(MANAGER, restored);
 
     following.holds(Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1)));
@@ -213,7 +214,7 @@ class SwarmLinkTest {
   void a_restored_manager_cannot_reach_the_containers_of_a_node_that_follows_another()
       throws Exception {
     ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
-    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false).write(data);
+    RestoreFiles.write(data, new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false));
     List<ManagerAddress> callers = new ArrayList<>();
     following(
         new OneSession() {

@@ -27,8 +27,7 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.BootId;
 import dev.waggle.node.LastLeader;
-import dev.waggle.node.RefusedRestores;
-import dev.waggle.node.RestoredManager;
+import dev.waggle.node.RestoreFiles;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -104,7 +103,7 @@ class RestoreIT {
   }
 
   private static Optional<String> calledBy(LoopbackNode worker) {
-    return RestoredManager.read(worker.directory(), worker.id(), Optional.empty())
+    return RestoreFiles.called(worker.directory(), worker.id(), Optional.empty())
         .map(called -> called.manager().addr());
   }
 
@@ -418,7 +417,7 @@ class RestoreIT {
     assertThatThrownBy(
             () -> worker.backups().rejoin(new RejoinRequest(real.clusterAddress(), true)))
         .hasMessageContaining("has no leader");
-    assertThat(RefusedRestores.read(worker.directory(), worker.id()).refusals()).isEmpty();
+    assertThat(RestoreFiles.refused(worker.directory(), worker.id()).refusals()).isEmpty();
 
     tracked(peer.restarted());
     await().atMost(PATIENCE).until(() -> real.current().leaderNode().isPresent());
@@ -432,7 +431,7 @@ class RestoreIT {
         .atMost(PATIENCE)
         .until(
             () ->
-                RefusedRestores.read(worker.directory(), worker.id()).of(epoch(drill)).isPresent());
+                RestoreFiles.refused(worker.directory(), worker.id()).of(epoch(drill)).isPresent());
     agentFollows(worker, 1);
     back.join();
     renew(worker);

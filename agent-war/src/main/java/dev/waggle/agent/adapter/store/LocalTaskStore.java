@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.store;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
@@ -11,7 +12,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.AgentDirectory.KeptFence;
 import dev.waggle.node.AgentDirectory.KeptManagers;
-import dev.waggle.node.RestoredManager;
+import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.ToldRole;
 import dev.waggle.node.WholeFile;
 import java.io.IOException;
@@ -183,7 +184,7 @@ public final class LocalTaskStore {
 
   /** The restored manager that has called this node, until the node follows it; any thread. */
   public Optional<ManagerAddress> restoredManager(NodeId self, Optional<Fence> held) {
-    return RestoredManager.read(data, self, held).map(RestoredManager::manager);
+    return RestoreFiles.called(data, self, held).map(RestoredManager::manager);
   }
 
   public void putManagers(List<ManagerAddress> managers) {

@@ -5,41 +5,41 @@ import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.dispatch.RefusedRestores.WayBack;
+import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.adapter.node.HostAndPort;
+import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.adapter.security.RestoreClient.Answered;
 import dev.waggle.manager.core.backup.Outlived;
 import dev.waggle.manager.core.backup.RefusedCalls;
+import dev.waggle.manager.core.backup.Sighting;
 import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.Rehearsals;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.RejoinRequest;
-import dev.waggle.node.RefusedRestores;
-import dev.waggle.node.RestoredManager;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * Any node's side of a restore. It tells whom it follows, and lets its agent try a restored manager
- * only if its own swarm is lost:
- *
- * <ul>
- *   <li>its swarm has a leader, or had one after the restore: it refuses that restore for good
- *   <li>one of its managers is locked, or waits for a quorum: it waits for the next call
- * </ul>
- *
- * The operator can overrule all but a leader.
+ * Any node's side of a restore. It tells whom it follows, and asks the managers what {@link
+ * RejoinRule} needs to know.
  */
 public final class Rejoin implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Rejoin.class.getName());
+  private static final Duration GREETING = Duration.ofSeconds(1);
 
   private final NodeHome home;
   private final RejoinFiles files;
@@ -67,11 +67,7 @@ public final class Rejoin implements AutoCloseable {
         Stream.concat(files.managers(self).stream(), called.map(RestoredManager::manager).stream())
             .distinct()
             .toList();
-    // The next restore takes a higher number, so no refusal applies to it.
-    long highest =
-        files.refused(self.nodeId()).refusals().stream()
-            .map(RefusedRestores.Refusal::epoch)
-            .reduce(called.map(RestoredManager::epoch).orElseGet(files::heldEpoch), Math::max);
+    long highest = files.rule(self.nodeId()).highestEpoch();
     return new Followed(highest, managers, look(self, managers, Long.MAX_VALUE).led());
   }
 
@@ -79,29 +75,7 @@ public final class Rejoin implements AutoCloseable {
   void follow(Followed.Call call) {
     NodeIdentity self = self();
     RestoredManager restored = restoredAt(self, call.addr(), false);
-    files.refused(self.nodeId()).of(restored.epoch()).ifPresent(RejoinFiles::refuseAgain);
-    if (files
-        .called(self.nodeId())
-        .filter(known -> known.asked() && known.epoch() == restored.epoch())
-        .isPresent()) {
-      return;
-    }
-    Outlived outlived = files.outlived(self.nodeId(), call);
-    if (outlived == Outlived.YES) {
-      refuse(restored);
-      throw conflict(
-          "this node's swarm still had a leader after this restore, so it has newer data. If that swarm is lost now, restore again, or run on this node: waggle rejoin "
-              + call.addr());
-    }
-    requireLost(self, restored);
-    if (outlived == Outlived.UNSURE) {
-      files.forgetCall(self.nodeId(), restored.epoch());
-      throw new RejectedException(
-          Rejection.unavailable(
-              "this node's clock may be behind, so it cannot tell whether its swarm is newer. Set the clock, or run on it: waggle rejoin "
-                  + call.addr()));
-    }
-    files.accept(self, restored);
+    consider(self, restored, files.outlived(self.nodeId(), call));
   }
 
   /** {@code waggle rejoin}. */
@@ -110,56 +84,44 @@ public final class Rejoin implements AutoCloseable {
     if (request.back()) {
       goBack(self, request.addr());
     } else {
-      RestoredManager restored = restoredAt(self, request.addr(), true);
-      requireLost(self, restored);
-      files.accept(self, restored);
+      consider(self, restoredAt(self, request.addr(), true), Outlived.NO);
     }
   }
 
   private RestoredManager restoredAt(NodeIdentity self, String address, boolean asked) {
     Answered answered = managerAt(address);
     long epoch = answered.life().count();
-    if (epoch <= files.heldEpoch()) {
-      throw conflict(
-          "manager "
-              + address
-              + " is not of a later restore than the swarm that this node follows"
-              + (asked && epoch < files.heldEpoch() ? ". To go back to it, add --back" : ""));
-    }
     return new RestoredManager(
         RestoredManager.FORMAT, self.nodeId(), epoch, answered.manager(), asked);
   }
 
-  private void requireLost(NodeIdentity self, RestoredManager restored) {
-    Sighting own = look(self, files.managers(self), restored.epoch());
-    if (own.led().isPresent()) {
-      refuse(restored);
-      throw conflict(
-          "this node's swarm is running: its manager "
-              + own.led().get()
-              + " has a leader. Stop the managers of one of the two swarms");
-    }
-    if (own.alive().isPresent() && !restored.asked()) {
-      files.forgetCall(self.nodeId(), restored.epoch());
-      throw new RejectedException(
-          Rejection.unavailable(
-              "this node's swarm is not lost: "
-                  + own.alive().get()
-                  + ". Stop that manager to give up its data"));
+  private void consider(NodeIdentity self, RestoredManager restored, Outlived outlived) {
+    if (!files.screen(restored, outlived)) {
+      Sighting own = look(self, files.managers(self), restored.epoch());
+      files.apply(self.nodeId(), rule -> rule.decide(restored, outlived, own, Instant.now()));
     }
   }
 
-  private void refuse(RestoredManager restored) {
-    files.refuse(restored.node(), restored.epoch(), restored.manager().addr(), Optional.empty());
-  }
-
+  /** Asks them all at once. */
   private Sighting look(NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
-    long held = files.heldEpoch();
-    RefusedRestores refused = files.refused(self.nodeId());
-    return Sighting.of(
-        new RestoreClient(owner.tls()),
-        managers,
-        epoch -> epoch >= held && epoch < belowEpoch && refused.of(epoch).isEmpty());
+    LongPredicate counts = files.rule(self.nodeId()).countsBelow(belowEpoch);
+    RestoreClient client = new RestoreClient(owner.tls());
+    return Sighting.ofAll(
+        Queries.ofAll(managers, manager -> ask(client, manager, counts)).values().stream()
+            .flatMap(result -> result.answer().stream())
+            .toList());
+  }
+
+  private static Sighting ask(RestoreClient client, ManagerAddress manager, LongPredicate counts)
+      throws InterruptedException {
+    String addr = manager.addr();
+    try {
+      return Sighting.answered(addr, client.manager(addr).life(), counts);
+    } catch (IOException e) {
+      return LockedGreeting.hear(manager.nodeId(), addr, GREETING)
+          .map(said -> Sighting.locked(addr, said.epoch(), counts))
+          .orElse(Sighting.NOBODY);
+    }
   }
 
   /** The agent lowers its fence, and then the identity takes the earlier epoch. */
@@ -195,11 +157,8 @@ public final class Rejoin implements AutoCloseable {
             .map(RefusedRestores.Refusal::addr)
             .or(() -> files.managers(self).stream().map(ManagerAddress::addr).findFirst())
             .orElse("");
-    files.refuse(
-        self.nodeId(),
-        wrong,
-        from,
-        Optional.of(new RefusedRestores.WayBack(life.count(), earlier.manager())));
+    WayBack back = new WayBack(life.count(), earlier.manager());
+    files.apply(self.nodeId(), rule -> rule.refuse(wrong, from, Optional.of(back), Instant.now()));
     // While its agent follows the restore, the node would renew its way into that epoch again.
     files.awaitEpochBelow(wrong);
     NodeIdentity next = self.withEpoch(life.epoch()).withManagers(List.of(earlier.manager()));
@@ -244,7 +203,8 @@ public final class Rejoin implements AutoCloseable {
 
   private void check(NodeIdentity self, RestoredManager called) {
     try {
-      requireLost(self, called);
+      Sighting own = look(self, files.managers(self), called.epoch());
+      files.apply(self.nodeId(), rule -> rule.check(called, own, Instant.now()));
     } catch (RejectedException e) {
       LOG.log(
           Level.INFO,

@@ -4,16 +4,17 @@ import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.backup.Outlived;
+import dev.waggle.manager.core.backup.RejoinRule;
+import dev.waggle.manager.core.backup.RejoinRule.Decision;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.LastLeader;
-import dev.waggle.node.RefusedRestores;
-import dev.waggle.node.RefusedRestores.Refusal;
-import dev.waggle.node.RefusedRestores.WayBack;
-import dev.waggle.node.RestoredManager;
+import dev.waggle.node.RestoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What a node keeps on its disk about restores. Thread-safe. */
@@ -67,11 +69,11 @@ final class RejoinFiles {
   }
 
   Optional<RestoredManager> called(NodeId self) {
-    return RestoredManager.read(data, self, agent.fence());
+    return RestoreFiles.called(data, self, agent.fence());
   }
 
   RefusedRestores refused(NodeId self) {
-    return RefusedRestores.read(data, self);
+    return RestoreFiles.refused(data, self);
   }
 
   /** By when the agent last heard the leader of its epoch; no, if that is not known. */
@@ -83,55 +85,40 @@ final class RejoinFiles {
         .orElse(Outlived.NO);
   }
 
-  /** Lets the agent try that manager. Of two that call, all nodes choose the same. */
-  synchronized void accept(NodeIdentity self, RestoredManager restored) {
-    Optional<RestoredManager> known = called(self.nodeId());
-    RefusedRestores refused = refused(self.nodeId());
-    if (!restored.asked()) {
-      if (known.filter(one -> one.asked() && one.epoch() == restored.epoch()).isPresent()) {
-        return;
-      }
-      refused.of(restored.epoch()).ifPresent(RejoinFiles::refuseAgain);
-      if (known.filter(one -> one.epoch() > restored.epoch()).isPresent()) {
-        throw new RejectedException(
-            Rejection.conflict(
-                "a manager of a later restore has called this node: use that one, or restore again"));
-      }
-    } else if (refused.of(restored.epoch()).isPresent()) {
-      write(() -> refused.without(restored.epoch()).write(data));
+  RejoinRule rule(NodeId self) {
+    return new RejoinRule(heldEpoch(), called(self), refused(self));
+  }
+
+  /** Returns whether that has settled the call. Throws if it is rejected. */
+  synchronized boolean screen(RestoredManager restored, Outlived outlived) {
+    Optional<Decision> settled = rule(restored.node()).screen(restored, outlived, Instant.now());
+    settled.ifPresent(this::perform);
+    return settled.isPresent();
+  }
+
+  /** Reads, decides and writes under one lock. Throws the decision's rejection. */
+  synchronized void apply(NodeId self, Function<RejoinRule, Decision> step) {
+    perform(step.apply(rule(self)));
+  }
+
+  private void perform(Decision decision) {
+    if (decision.forgetCall()) {
+      write(() -> RestoreFiles.forgetCall(data));
     }
-    if (known.equals(Optional.of(restored))) {
-      return;
+    decision.refused().ifPresent(next -> write(() -> RestoreFiles.write(data, next)));
+    decision.called().ifPresent(this::store);
+    if (decision.rejection().isPresent()) {
+      throw new RejectedException(decision.rejection().get());
     }
-    write(() -> restored.write(data));
+  }
+
+  private void store(RestoredManager restored) {
+    write(() -> RestoreFiles.write(data, restored));
     LOG.log(
         Level.INFO,
         "the swarm was restored at "
             + restored.manager().addr()
             + "; this node rejoins it after a minute without a leader in its old swarm");
-  }
-
-  static void refuseAgain(Refusal earlier) {
-    throw new RejectedException(
-        Rejection.conflict(
-            "this node has refused this restore, because its own swarm was running. If that swarm is lost now, restore again, or run on this node: waggle rejoin "
-                + earlier.addr()));
-  }
-
-  /** The agent does not try the manager of that epoch until it calls again. */
-  synchronized void forgetCall(NodeId self, long epoch) {
-    if (called(self).filter(known -> known.epoch() > epoch).isEmpty()) {
-      write(() -> RestoredManager.delete(data));
-    }
-  }
-
-  /** The node follows that epoch only after {@code waggle rejoin}. */
-  synchronized void refuse(NodeId self, long epoch, String addr, Optional<WayBack> back) {
-    forgetCall(self, epoch); // first: it needs no free space
-    RefusedRestores refused = refused(self);
-    if (back.isPresent() || refused.of(epoch).isEmpty()) {
-      write(() -> refused.with(new Refusal(epoch, addr, Instant.now(), back)).write(data));
-    }
   }
 
   private void write(Write change) {

@@ -4,6 +4,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RenewGrant;
+import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.NodeKey;
@@ -11,7 +12,7 @@ import dev.waggle.manager.core.cluster.RoleChange;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.NodeCredentials;
-import dev.waggle.node.RestoredManager;
+import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.Threads;
 import dev.waggle.node.ToldRole;
 import java.lang.System.Logger;
@@ -343,7 +344,7 @@ final class Renewal implements AutoCloseable {
    */
   private List<ManagerAddress> inTurn(NodeIdentity self) {
     Optional<ManagerAddress> restored =
-        RestoredManager.read(runtime.home().directory(), self.nodeId(), agent.fence())
+        RestoreFiles.called(runtime.home().directory(), self.nodeId(), agent.fence())
             .map(RestoredManager::manager);
     Stream<ManagerAddress> today =
         Stream.concat(restored.stream(), agent.managers().stream())

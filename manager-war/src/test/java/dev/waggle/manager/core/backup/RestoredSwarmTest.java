@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RefusedRestores;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.cluster.Autolock;
@@ -28,7 +29,6 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.RefusedRestores;
 import dev.waggle.testing.NetworkFixtures;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,7 @@
-package dev.waggle.node;
+package dev.waggle.dispatch;
 
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -42,19 +39,8 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
     refusals = Copies.of(refusals);
   }
 
-  public static RefusedRestores read(Path data, NodeId self) {
-    return file(data)
-        .read()
-        .filter(kept -> kept.node.equals(self))
-        .orElseGet(() -> new RefusedRestores(FORMAT, self, List.of()));
-  }
-
-  public void write(Path data) throws IOException {
-    file(data).writeDurably(this);
-  }
-
-  private static SummedFile<RefusedRestores> file(Path data) {
-    return new SummedFile<>(data.resolve("refused.json"), RefusedRestores.class);
+  public static RefusedRestores none(NodeId self) {
+    return new RefusedRestores(FORMAT, self, List.of());
   }
 
   public Optional<Refusal> of(long epoch) {

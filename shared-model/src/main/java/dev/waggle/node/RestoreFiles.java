@@ -1,0 +1,47 @@
+package dev.waggle.node;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.dispatch.RestoredManager;
+import dev.waggle.model.id.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads and writes {@link RefusedRestores} and {@link RestoredManager} in a data directory. */
+public final class RestoreFiles {
+  private RestoreFiles() {}
+
+  public static RefusedRestores refused(Path data, NodeId self) {
+    return refusedFile(data)
+        .read()
+        .filter(kept -> kept.node().equals(self))
+        .orElseGet(() -> RefusedRestores.none(self));
+  }
+
+  /** The manager that has called this node, until the node has followed its epoch. */
+  public static Optional<RestoredManager> called(Path data, NodeId self, Optional<Fence> held) {
+    return calledFile(data).read().filter(called -> called.isPending(self, held));
+  }
+
+  public static void write(Path data, RefusedRestores refused) throws IOException {
+    refusedFile(data).writeDurably(refused);
+  }
+
+  /** It needs no fsync: the manager calls again until the node has a session. */
+  public static void write(Path data, RestoredManager called) throws IOException {
+    calledFile(data).write(called);
+  }
+
+  public static void forgetCall(Path data) throws IOException {
+    calledFile(data).delete();
+  }
+
+  private static SummedFile<RefusedRestores> refusedFile(Path data) {
+    return new SummedFile<>(data.resolve("refused.json"), RefusedRestores.class);
+  }
+
+  private static SummedFile<RestoredManager> calledFile(Path data) {
+    return new SummedFile<>(data.resolve("restored.json"), RestoredManager.class);
+  }
+}
