@@ -1,5 +1,6 @@
 package dev.waggle.node;
 
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.json.EngineJson;

@@ -2,6 +2,7 @@ package dev.waggle.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.json.EngineJson;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.object.TlsInfo;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
 
 /**

@@ -1,8 +1,8 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

@@ -15,6 +15,7 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.node.SocketGroup;
 import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.app.admission.RemoteClients;
 import dev.waggle.manager.app.console.ConsoleCertificate;
 import dev.waggle.manager.app.console.ConsolePort;
 import dev.waggle.manager.app.console.KnownSessions;
@@ -23,7 +24,6 @@ import dev.waggle.manager.app.console.Reception;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
-import dev.waggle.manager.app.membership.RemoteClients;
 import dev.waggle.manager.app.membership.Steps;
 import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.cluster.Admission;
@@ -86,7 +86,7 @@ final class ManagerNode implements AutoCloseable {
             this::gate,
             this.history,
             steps,
-            config.acceptCut(),
+            new NodeMembership.Options(config.joinRequest(), config.acceptCut()),
             clock);
     this.host = new LocalHost(config.engineSocket(), config.hostname(), home.directory());
     this.clients = membership.newClients();
@@ -163,7 +163,7 @@ final class ManagerNode implements AutoCloseable {
   /** Takes up the membership, and opens the local socket once the application answers. */
   void open() {
     config.metrics().map(Addressing::socketAddress).ifPresent(gate::openMetrics);
-    membership.start(config.joinRequest());
+    membership.start();
     gate.openLocal(home.socket(), home.socketGroup())
         .whenComplete(
             (opened, failure) -> {

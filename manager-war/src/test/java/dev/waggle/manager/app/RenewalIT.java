@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftGroup;
@@ -19,7 +20,6 @@ import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.spec.CaConfig;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.ToldRole;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.json.SummedJson;
 import dev.waggle.manager.adapter.security.JoinClient;
@@ -16,7 +17,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
-import dev.waggle.node.NodeCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

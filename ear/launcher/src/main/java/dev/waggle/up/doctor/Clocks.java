@@ -6,8 +6,8 @@ import static dev.waggle.up.doctor.Finding.unknown;
 import static dev.waggle.up.doctor.Finding.warn;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.Paths;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -3,13 +3,14 @@ package dev.waggle.manager.adapter.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.DiskSpace;
 import dev.waggle.node.MembershipFile;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.UnlockedCredentials;
 import java.io.IOException;

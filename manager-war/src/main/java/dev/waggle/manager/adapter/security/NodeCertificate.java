@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.node.NodeCredentials;
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.manager.core.lifecycle.Validity;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -86,29 +86,11 @@ public final class NodeCertificate {
   }
 
   /**
-   * How long from {@code now} to wait with the renewal: between half and four fifths of the
-   * validity, so that nodes that joined together do not renew together. The caller counts it on its
-   * monotonic clock.
-   *
-   * @param chance uniform in [0, 1)
-   * @return zero if the moment has passed
+   * @param trust the mark of the credentials that this was read from
    */
-  public Duration untilRenewal(Instant now, double chance) {
-    Instant moment = issuedAt().plus(untilRenewal(chance));
-    return moment.isAfter(now) ? Duration.between(now, moment) : Duration.ZERO;
-  }
-
-  /**
-   * As {@link #untilRenewal(Instant, double)} for a certificate that came just now: no clock of
-   * this machine is asked.
-   */
-  public Duration untilRenewal(double chance) {
-    long validity = Duration.between(issuedAt(), validUntil()).toMillis();
-    return Duration.ofMillis((long) (validity * (0.5 + 0.3 * chance)));
-  }
-
-  private Instant issuedAt() {
-    return chain.get(0).getNotBefore().toInstant().plus(CertificateAuthority.BACK_DATED);
+  public Validity validity(String trust) {
+    return new Validity(
+        validFrom(), validFrom().plus(CertificateAuthority.BACK_DATED), validUntil(), trust);
   }
 
   /** The certificate itself as PEM text. */

@@ -40,8 +40,9 @@ public final class Backups implements BackupDesk, AutoCloseable {
   private final Restorer restorer;
   private final Rejoin rejoin;
   private final RestoreCalls calls;
-  private final Consumer<List<String>> warnings;
+
   private final Upload upload = new Upload(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+  private volatile List<String> warnings = List.of();
 
   /** The owner of this node's membership. */
   public interface Restorer {
@@ -52,15 +53,15 @@ public final class Backups implements BackupDesk, AutoCloseable {
     RestoreReport restore(RestoredState backup, RestoreRequest request, boolean rehearse);
   }
 
-  /**
-   * @param warnings told what {@code docker info} is to say of restores
-   */
-  public Backups(
-      Restorer restorer, Rejoin rejoin, RestoreCalls calls, Consumer<List<String>> warnings) {
+  public Backups(Restorer restorer, Rejoin rejoin, RestoreCalls calls) {
     this.calls = calls;
-    this.warnings = warnings;
     this.restorer = restorer;
     this.rejoin = rejoin;
+  }
+
+  /** What {@code docker info} says of restores, as of the last poll. */
+  public List<String> warnings() {
+    return warnings;
   }
 
   /** The state is immutable, so no write waits while the request's thread encodes it. */
@@ -169,7 +170,12 @@ public final class Backups implements BackupDesk, AutoCloseable {
     try {
       calls.poll();
       rejoin.poll();
-      warnings.accept(Stream.concat(rejoin.warning().stream(), calls.warning().stream()).toList());
+      List<String> now =
+          Stream.concat(rejoin.warning().stream(), calls.warning().stream()).toList();
+      now.stream()
+          .filter(one -> !warnings.contains(one))
+          .forEach(one -> LOG.log(Level.WARNING, one));
+      warnings = now;
     } catch (RuntimeException e) {
       LOG.log(Level.DEBUG, "cannot look after a restore, retrying", e);
     }

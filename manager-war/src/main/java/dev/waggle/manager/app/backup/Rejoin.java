@@ -50,8 +50,8 @@ public final class Rejoin implements AutoCloseable {
   public interface Owner {
     ReloadableTls tls();
 
-    /** Returns false, and changes nothing, if the identity is no longer {@code expected}. */
-    boolean replace(NodeIdentity expected, NodeIdentity next);
+    /** Refuses, and changes nothing, if the identity is no longer {@code expected}. */
+    void replace(NodeIdentity expected, NodeIdentity next);
   }
 
   public Rejoin(NodeHome home, Owner owner) {
@@ -162,8 +162,8 @@ public final class Rejoin implements AutoCloseable {
     // While its agent follows the restore, the node would renew its way into that epoch again.
     files.awaitEpochBelow(wrong);
     NodeIdentity next = self.withEpoch(life.epoch()).withManagers(List.of(earlier.manager()));
-    if (self.seat().isEmpty() && !owner.replace(self, next)) {
-      throw conflict("this node's membership has just changed: run the command again");
+    if (self.seat().isEmpty()) {
+      owner.replace(self, next);
     }
   }
 

@@ -25,6 +25,10 @@ import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.dispatch.WriteBudget;
 import dev.waggle.manager.core.engine.Leader;
+import dev.waggle.manager.core.lifecycle.LocalNodeState;
+import dev.waggle.manager.core.lifecycle.LocalStatus;
+import dev.waggle.manager.core.lifecycle.NodeFacts;
+import dev.waggle.manager.core.lifecycle.OpenLog;
 import dev.waggle.manager.core.monitor.LogCondition;
 import dev.waggle.manager.core.raft.NotLeaderException;
 import dev.waggle.manager.core.state.ClusterState;
@@ -40,7 +44,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -52,42 +55,25 @@ import java.util.stream.Stream;
 public final class CurrentManager
     implements RequestProposals.Manager, ManagerView, LeaderView, Managers, AgentDesk {
   private static final long ANSWER_SECONDS = 6;
-  private final Supplier<LocalSwarm> local;
-  private final BooleanSupplier failed;
-  private volatile boolean expected;
+  private final Supplier<LocalStatus> status;
+  private final NodeFacts facts;
   private volatile Optional<ManagerRuntime> part = Optional.empty();
-
-  /** A forced new cluster may still fail, and then nothing of it has happened. */
-  private volatile boolean uncertain;
 
   private volatile CompletableFuture<Void> nextChange = new CompletableFuture<>();
 
-  /**
-   * @param local what this node is, for the words of a refusal
-   * @param failed whether it shows an error; must not block
-   */
-  public CurrentManager(Supplier<LocalSwarm> local, BooleanSupplier failed) {
-    this.local = local;
-    this.failed = failed;
+  public CurrentManager(Supplier<LocalStatus> status, NodeFacts facts) {
+    this.status = status;
+    this.facts = facts;
   }
 
-  /** Whether the node is about to open the log that it has on its disk. */
-  public void expect(boolean opening) {
-    expected = opening;
-  }
-
-  /**
-   * @param onTrial takes the node's own proposals only, until it is {@link #certain}
-   */
-  public void opened(ManagerRuntime opened, boolean onTrial) {
-    uncertain = onTrial;
+  public void opened(ManagerRuntime opened) {
     part = Optional.of(opened);
     leadershipChanged();
   }
 
-  /** From now on what is acknowledged lasts. */
-  public void certain() {
-    uncertain = false;
+  /** For the lifecycle; empty while the log is closed. */
+  public Optional<OpenLog> openLog() {
+    return part.map(RunningLog::new);
   }
 
   /** Hands leadership on and closes the log, if this node is a manager. */
@@ -112,19 +98,9 @@ public final class CurrentManager
     return part.map(ManagerRuntime::condition);
   }
 
-  /** Whether this manager lost the last record of its log and has not got it back. */
-  public boolean hasDamagedLog() {
-    return part.filter(ManagerRuntime::hasDamagedLog).isPresent();
-  }
-
   /** How the managers were found a moment ago, for {@link #whyNoLeader}. */
   public void surveyed(List<Leaderless.Voter> managers) {
     part.ifPresent(open -> open.surveyed(managers));
-  }
-
-  /** The highest epoch that an agent has reported to hold; 0 if none. */
-  public long highestEpoch() {
-    return part.map(open -> open.control().highestEpoch()).orElse(0L);
   }
 
   /** The voters that the state seats may have changed. */
@@ -146,21 +122,24 @@ public final class CurrentManager
 
   @Override
   public <R> R submit(Command<R> command, Optional<ForwardedRequest> forwarded) {
-    if (uncertain) {
-      throw new RejectedException(Undecided.NO_LEADER);
-    }
+    requireNotForcing();
     return decide(command, forwarded);
   }
 
   /** A command that a node asks for, within its budget of writes. */
   public <R> R submitFor(NodeId node, WriteBudget.Cost cost, Command<R> command) {
-    if (uncertain) {
-      throw new RejectedException(Undecided.NO_LEADER);
-    }
+    requireNotForcing();
     return await(manager().control().submitFor(node, cost, command)).orThrow();
   }
 
-  /** What begins an epoch; it may be carried out before that is certain. */
+  /** A forced new cluster may still be undone, with all that it has written. */
+  private void requireNotForcing() {
+    if (status.get().state() instanceof LocalNodeState.Forcing) {
+      throw new RejectedException(Undecided.NO_LEADER);
+    }
+  }
+
+  /** The first entry of an epoch, which is written while the node is still forcing. */
   public <R> R begin(Command<R> command) {
     return decide(command, Optional.empty());
   }
@@ -181,22 +160,12 @@ public final class CurrentManager
     return manager().state();
   }
 
-  /**
-   * Whether a manager can be asked here: not one whose part is closed, nor one that the leader
-   * takes for a worker, by what is known here. Without a leader there is nobody to refuse it.
-   */
-  public boolean canBeAsked(NodeId self) {
-    return part.filter(
-            open -> open.leader().isEmpty() || !FormerManagers.include(open.state(), self))
-        .isPresent();
-  }
-
   ManagerRuntime manager() {
     return part.orElseThrow(() -> new RejectedException(Rejection.unavailable(whyNot())));
   }
 
   private String whyNot() {
-    LocalSwarm now = local.get();
+    LocalSwarm now = status.get().describe(facts);
     if (now.nodeId().isPresent() && !now.error().isEmpty()) {
       return "This node is not a swarm manager. " + now.error();
     }
@@ -265,8 +234,9 @@ public final class CurrentManager
 
   @Override
   public boolean isStarting() {
-    return (expected || part.filter(open -> !open.hasCaughtUp()).isPresent())
-        && !failed.getAsBoolean();
+    LocalStatus now = status.get();
+    return (now.expectsLog(facts) || part.filter(open -> !open.hasCaughtUp()).isPresent())
+        && now.error(facts).isEmpty();
   }
 
   @Override

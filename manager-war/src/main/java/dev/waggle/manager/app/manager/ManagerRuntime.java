@@ -48,9 +48,6 @@ public final class ManagerRuntime implements AutoCloseable {
     /** The state came from elsewhere than an entry. */
     void restored(ClusterState state);
 
-    /** The log has stopped; the part must be closed. */
-    void stopped(String why);
-
     /** Asks all managers whether machines answer; results come on any thread. */
     void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
@@ -69,6 +66,7 @@ public final class ManagerRuntime implements AutoCloseable {
 
   private volatile Authors authors = Authors.NONE;
   private volatile List<Voter> survey = List.of();
+  private volatile Optional<String> failure = Optional.empty();
 
   private ManagerRuntime(NodeId self, Watcher watcher, String raftId, Opening opening) {
     this.self = self;
@@ -179,6 +177,11 @@ public final class ManagerRuntime implements AutoCloseable {
         leader.isPresent() ? "" : whyNoLeader());
   }
 
+  /** Why the log has stopped; empty while it runs. */
+  Optional<String> failure() {
+    return failure;
+  }
+
   /** Who changed each service last. */
   Authors authors() {
     return authors;
@@ -285,7 +288,8 @@ public final class ManagerRuntime implements AutoCloseable {
     @Override
     public void stopped(String why) {
       LOG.log(Level.ERROR, "this manager's Raft log has stopped: " + why);
-      watcher.stopped(why);
+      failure = Optional.of(why);
+      watcher.leadershipChanged();
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Watches the disk of the data directory: warns before it is full, and says when to reopen a Raft
- * log that has stopped for lack of space. One thread polls; any may read the warnings.
+ * log that has stopped for lack of space. Thread-safe.
  */
 public final class SpaceWatch {
   private static final Logger LOG = System.getLogger(SpaceWatch.class.getName());
@@ -39,7 +39,7 @@ public final class SpaceWatch {
    *
    * @return whether to close the log now, and open it again from disk
    */
-  public boolean poll() {
+  public synchronized boolean poll() {
     LogSpace space = current.condition().map(LogCondition::space).orElse(LogSpace.ENOUGH);
     warn(warningOf(space));
     if (space != LogSpace.EXHAUSTED) {

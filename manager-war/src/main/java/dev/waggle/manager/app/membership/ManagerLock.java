@@ -1,15 +1,15 @@
 package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.raft.RaftGroup;
+import dev.waggle.manager.app.admission.ReachabilityCheck;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.cluster.Autolock;
-import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.UnlockKeys;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.raft.RaftStatus;
@@ -17,26 +17,19 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
-import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /**
  * This manager's side of autolock: keeps its keys as the swarm says, and waits for the unlock key
- * after a start. On the lifecycle's thread, but for {@link #shown} and {@link #fetches}.
+ * after a start. On the actions' thread, but for {@link #warning} and {@link #fetches}.
  */
 final class ManagerLock implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerLock.class.getName());
-
-  /** Silence gives up a manager's data, so this outlasts a lost packet and a pause. */
-  private static final Duration BEFORE_FORCE = Duration.ofSeconds(3);
 
   private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
@@ -60,14 +53,9 @@ final class ManagerLock implements AutoCloseable {
     return fetches;
   }
 
-  /** What the node says of itself, given what it would say without autolock. */
-  LocalSwarm shown(LocalSwarm open) {
-    LocalSwarm local =
-        home.isLocked()
-            ? LocalSwarm.locked(
-                home.identity().map(self -> Addressing.host(self.doors().advertise())).orElse(""))
-            : open;
-    return local.withWarnings(warning.stream().toList());
+  /** Why the disk does not follow the state, or what else is wrong; for {@code docker info}. */
+  Optional<String> warning() {
+    return warning;
   }
 
   /** Tells the leader, whenever it asks, that this manager is locked; may be repeated. */
@@ -81,7 +69,7 @@ final class ManagerLock implements AutoCloseable {
               ReachabilityCheck.saying(
                   LockedGreeting.of(
                       self.nodeId(),
-                      Optional.of(self.epoch()).filter(any -> !ForceNewCluster.isUnfinished(self))),
+                      Optional.of(self.epoch()).filter(any -> self.stage() != Stage.FORCING)),
                   Addressing.socketAddress(self.doors().listen())));
       warning = Optional.of(NEVER_FETCHED).filter(any -> home.hasOnlyUnfetchedKey());
       LOG.log(
@@ -128,12 +116,8 @@ final class ManagerLock implements AutoCloseable {
     fetches.typed(UnlockKeys.text(key));
   }
 
-  /**
-   * Lets the disk follow the state.
-   *
-   * @return why it does not, which is also a warning of the node until a later call succeeds
-   */
-  Optional<String> follow() {
+  /** Lets the disk follow the state. A failure is a warning until a later call succeeds. */
+  void follow() {
     noteFetches();
     boolean leads = current.thisNodeLeads(); // first: the state read after it is the newest
     boolean hasAll = leads || current.group().filter(ManagerLock::hasAll).isPresent();
@@ -150,7 +134,6 @@ final class ManagerLock implements AutoCloseable {
               + " \"docker swarm unlock-key\" prints. Cause: "
               + Objects.requireNonNullElse(e.getCause(), e).getMessage());
     }
-    return warning;
   }
 
   private void noteFetches() {
@@ -199,31 +182,6 @@ final class ManagerLock implements AutoCloseable {
                       + failure.getMessage());
               return null;
             });
-  }
-
-  /**
-   * Why the swarm must not be made anew here: a locked manager cannot say how far its log is.
-   * Blocks for a few seconds at most, however many are asked.
-   */
-  static Optional<String> forbidForce(List<ManagerAddress> others) {
-    Executor threads = task -> Threads.daemon("waggle-locked", task).start();
-    List<CompletableFuture<Optional<ManagerAddress>>> answers =
-        others.stream()
-            .map(other -> CompletableFuture.supplyAsync(() -> ifLocked(other), threads))
-            .toList();
-    return answers.stream()
-        .flatMap(answer -> answer.join().stream())
-        .findFirst()
-        .map(
-            other ->
-                "manager "
-                    + other.addr()
-                    + " is online and locked, and may have newer data: unlock it, or stop it to"
-                    + " give up that data");
-  }
-
-  private static Optional<ManagerAddress> ifLocked(ManagerAddress other) {
-    return LockedGreeting.hear(other.nodeId(), other.addr(), BEFORE_FORCE).map(said -> other);
   }
 
   private void warn(String what) {

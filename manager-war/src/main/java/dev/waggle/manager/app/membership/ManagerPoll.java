@@ -1,5 +1,6 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.ManagerLife.LogFault;
@@ -12,12 +13,15 @@ import dev.waggle.manager.core.cluster.FormerManagers;
 import dev.waggle.manager.core.cluster.Leaderless;
 import dev.waggle.manager.core.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.cluster.Leaderless.Voter;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Recovering;
+import dev.waggle.manager.core.lifecycle.Roster;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +46,9 @@ final class ManagerPoll implements AutoCloseable {
   /** Silence gives up a manager's data, so this outlasts lost packets and a busy machine. */
   private static final long BEFORE_FORCE_MILLIS = 8_000;
 
+  private static final Duration SLOW_GREETING = Duration.ofSeconds(3);
+
+  /** Of a poll that repeats. */
   private static final int MOST_MANAGERS = 16;
 
   /** Asks a manager which epoch of the swarm it is in; empty if it does not answer in time. */
@@ -62,24 +69,19 @@ final class ManagerPoll implements AutoCloseable {
   }
 
   /** Those that answer in time, in the given order. */
-  Map<ManagerAddress, ManagerLife> lives(List<ManagerAddress> managers)
+  Map<ManagerAddress, ManagerLife> lives(List<ManagerAddress> managers, boolean patiently)
       throws InterruptedException {
-    return answers(managers, asker::ask, PATIENCE_MILLIS);
+    return answers(managers, asker::ask, patiently);
   }
 
-  /** The same for {@code --force-new-cluster}, which asks only once. */
-  Map<ManagerAddress, ManagerLife> livesBeforeForce(List<ManagerAddress> managers)
+  /** Those that say that they are locked, with their epochs. That is not authenticated. */
+  Map<ManagerAddress, Optional<Epoch>> locked(List<ManagerAddress> managers, boolean patiently)
       throws InterruptedException {
-    return answers(managers, asker::ask, BEFORE_FORCE_MILLIS);
-  }
-
-  /** Those that say that they are locked. That is not authenticated. */
-  Map<ManagerAddress, LockedGreeting> locked(List<ManagerAddress> managers)
-      throws InterruptedException {
-    return answers(
-        managers,
-        manager -> LockedGreeting.hear(manager.nodeId(), manager.addr()),
-        PATIENCE_MILLIS);
+    Query<LockedGreeting> hear =
+        patiently
+            ? manager -> LockedGreeting.hear(manager.nodeId(), manager.addr(), SLOW_GREETING)
+            : manager -> LockedGreeting.hear(manager.nodeId(), manager.addr());
+    return answers(managers, manager -> hear.to(manager).map(LockedGreeting::epoch), patiently);
   }
 
   /** How this manager and all others that it knows are found. Blocks for three seconds at most. */
@@ -100,9 +102,9 @@ final class ManagerPoll implements AutoCloseable {
             .values()
             .stream()
             .toList();
-    Map<ManagerAddress, ManagerLife> lives = lives(others);
-    Map<ManagerAddress, LockedGreeting> locked =
-        locked(others.stream().filter(other -> !lives.containsKey(other)).toList());
+    Map<ManagerAddress, ManagerLife> lives = lives(others, false);
+    Map<ManagerAddress, Optional<Epoch>> locked =
+        locked(others.stream().filter(other -> !lives.containsKey(other)).toList(), false);
     ManagerAddress own = new ManagerAddress(self.nodeId(), self.doors().advertise());
     lives.put(own, life(runtime, self, Optional.empty()));
     List<Voter> found = new ArrayList<>();
@@ -128,7 +130,7 @@ final class ManagerPoll implements AutoCloseable {
             .flatMap(RaftGroup::lost)
             .map(entry -> new LostEntry(entry.name(), entry.term(), entry.index()));
     boolean stopped = log.flatMap(RaftStatus::failure).isPresent();
-    boolean setAside = runtime.awaitsLog();
+    boolean setAside = runtime.status().state() instanceof Recovering;
     return new ManagerLife(
         self.epoch().count(),
         self.epoch().nonce(),
@@ -146,9 +148,13 @@ final class ManagerPoll implements AutoCloseable {
   }
 
   private <T> Map<ManagerAddress, T> answers(
-      List<ManagerAddress> managers, Query<T> query, long millis) throws InterruptedException {
+      List<ManagerAddress> managers, Query<T> query, boolean patiently)
+      throws InterruptedException {
+    long millis = patiently ? BEFORE_FORCE_MILLIS : PATIENCE_MILLIS;
     List<Callable<Optional<T>>> queries = new ArrayList<>();
-    managers.stream().limit(MOST_MANAGERS).forEach(one -> queries.add(() -> query.to(one)));
+    managers.stream()
+        .limit(patiently ? managers.size() : MOST_MANAGERS)
+        .forEach(one -> queries.add(() -> query.to(one)));
     List<Future<Optional<T>>> sent = threads.invokeAll(queries, millis, TimeUnit.MILLISECONDS);
     Map<ManagerAddress, T> answers = new LinkedHashMap<>();
     for (int i = 0; i < sent.size(); i++) {

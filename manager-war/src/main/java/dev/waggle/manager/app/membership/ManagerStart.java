@@ -2,15 +2,29 @@ package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.adapter.history.HistoryFeed;
+import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.HomeRefused;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.node.RaftKeys;
+import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.RaftConfig;
+import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
+import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
+import dev.waggle.manager.adapter.security.PeerRule;
+import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.app.manager.MachineProbes;
 import dev.waggle.manager.app.manager.ManagerRuntime;
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.lifecycle.NodeAction.LogStart;
 import dev.waggle.manager.core.raft.DamagedLogException;
 import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.raft.StoredSnapshot;
+import dev.waggle.manager.core.state.ClusterState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -18,59 +32,106 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** Opens a manager's log with what the node's directory holds. */
-final class ManagerStart {
+/** Opens a manager's log, and all that is built on it, from the node's directory. */
+final class ManagerStart implements AutoCloseable {
   private static final Duration FOUNDING_JOIN_TIMEOUT = Duration.ofMillis(300);
 
-  private ManagerStart() {}
+  private final NodeRuntime runtime;
+  private final NodeHome home;
+  private final HistoryProjector history;
+  private final Optional<String> acceptCut;
+  private final Runnable stateChanged;
+  private final MachineProbes probes;
 
   /**
-   * Opens the log of a manager and what is built on it.
-   *
-   * @param tls for the connections to the other managers, both ways
+   * @param acceptCut as {@link RaftConfig} has it
    */
-  static ManagerRuntime open(
-      NodeHome home,
-      NodeIdentity identity,
-      SSLContext tls,
+  ManagerStart(
+      NodeRuntime runtime,
+      HistoryProjector history,
       Optional<String> acceptCut,
-      ManagerRuntime.Watcher watcher) {
-    RaftSeat seat =
-        identity
-            .seat()
-            .orElseThrow(() -> new IllegalStateException(identity.nodeId() + " has no seat"));
-    InetSocketAddress bind = Addressing.socketAddress(identity.doors().raft());
-    List<String> voters = seat.voters().stream().map(RaftSeat.Voter::raftId).toList();
-    List<InetSocketAddress> managers =
-        Stream.concat(
-                seat.voters().stream().map(v -> Addressing.socketAddress(v.addr())),
-                Stream.of(bind))
-            .distinct()
-            .toList();
-    RaftConfig config =
-        new RaftConfig(
-            home.raftDirectory(),
-            seat.raftId(),
-            voters,
-            bind,
-            managers,
-            RaftConfig.group(identity.clusterId(), identity.epoch()),
-            Optional.of(tls),
-            tuning(voters, seat.raftId()),
-            acceptCut,
-            mayHaveNoLog(identity, seat));
-    LogCipher cipher = cipher(home);
-    return ForceNewCluster.isUnfinished(identity)
-        ? ManagerRuntime.force(identity.nodeId(), config, cipher, watcher)
-        : ManagerRuntime.open(identity.nodeId(), config, cipher, watcher);
+      Runnable stateChanged) {
+    this.runtime = runtime;
+    this.home = runtime.home();
+    this.history = history;
+    this.acceptCut = acceptCut;
+    this.stateChanged = stateChanged;
+    this.probes = new MachineProbes(runtime.peers());
   }
 
-  /**
-   * One that may vote had a log before: its own id is among the voters on disk only after that. A
-   * founder has told nobody of its swarm before it is settled.
-   */
-  private static boolean mayHaveNoLog(NodeIdentity identity, RaftSeat seat) {
-    return seat.isAlone() ? identity.stage() == NodeIdentity.Stage.ISSUED : !seat.includesSelf();
+  void start(NodeIdentity self, LogStart how) {
+    RaftConfig config = config(self, how == LogStart.EXISTING_OR_EMPTY);
+    // An epoch that began from older data uses its indexes a second time.
+    runtime.events().opening(self.clusterId() + "/" + self.epoch().count());
+    EventFeed events = new EventFeed(runtime.events(), self.nodeId(), config.raftId());
+    HistoryFeed feed = history.feed(new HistoryLine(self.clusterId(), self.epoch()));
+    LogWatcher watcher = new LogWatcher(runtime, feed, events, probes, stateChanged);
+    runtime
+        .current()
+        .opened(
+            how == LogStart.FORCED
+                ? ManagerRuntime.force(self.nodeId(), config, cipher(home), watcher)
+                : ManagerRuntime.open(self.nodeId(), config, cipher(home), watcher));
+    events.logIsOpen();
+  }
+
+  private RaftConfig config(NodeIdentity self, boolean mayHaveNoLog) {
+    RaftSeat seat = self.seat().orElseThrow();
+    InetSocketAddress bind = Addressing.socketAddress(self.doors().raft());
+    return new RaftConfig(
+        home.raftDirectory(),
+        seat.raftId(),
+        seat.voters().stream().map(RaftSeat.Voter::raftId).toList(),
+        bind,
+        Stream.concat(addresses(seat.voters()).stream(), Stream.of(bind)).distinct().toList(),
+        RaftConfig.group(self.clusterId(), self.epoch()),
+        Optional.of(tls()),
+        seat.isAlone()
+            ? RaftTuning.DEFAULT.withJoinTimeout(FOUNDING_JOIN_TIMEOUT)
+            : RaftTuning.DEFAULT,
+        acceptCut,
+        mayHaveNoLog);
+  }
+
+  /** For the log's connections, both ways. */
+  private SSLContext tls() {
+    CurrentManager current = runtime.current();
+    return runtime
+        .openTls()
+        .logContext(
+            PeerRule.MANAGER.and(
+                peer ->
+                    current.keepsOutOfLog(peer.nodeId())
+                        ? Optional.of("node " + peer.nodeId() + " is not a manager any more")
+                        : Optional.empty()),
+            shown ->
+                !runtime.isOwn(shown)
+                    && runtime.listed().keepsOutOfLog(shown, current.leaderNode().isPresent()));
+  }
+
+  void connect(List<RaftSeat.Voter> voters) {
+    runtime.current().group().ifPresent(group -> group.updateManagers(addresses(voters)));
+  }
+
+  private static List<InetSocketAddress> addresses(List<RaftSeat.Voter> voters) {
+    return voters.stream().map(voter -> Addressing.socketAddress(voter.addr())).toList();
+  }
+
+  /** Creates a log that begins with this state, and has one voter. */
+  void write(String raftId, ClusterState state) {
+    LogCipher cipher = cipher(home);
+    try (ChecksummedLog log =
+        ChecksummedLog.open(DirectoryFiles.open(home.raftDirectory()), cipher)) {
+      log.vote(state.appliedTerm(), Optional.empty());
+      log.install(
+          new StoredSnapshot(
+              state.appliedIndex(),
+              state.appliedTerm(),
+              List.of(raftId),
+              () -> EntryCodec.encode(state.snapshot())));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the Raft log in " + home.raftDirectory(), e);
+    }
   }
 
   static LogCipher cipher(NodeHome home) {
@@ -81,9 +142,8 @@ final class ManagerStart {
     }
   }
 
-  private static RaftTuning tuning(List<String> voters, String raftId) {
-    return voters.equals(List.of(raftId))
-        ? RaftTuning.DEFAULT.withJoinTimeout(FOUNDING_JOIN_TIMEOUT)
-        : RaftTuning.DEFAULT;
+  @Override
+  public void close() {
+    probes.close();
   }
 }

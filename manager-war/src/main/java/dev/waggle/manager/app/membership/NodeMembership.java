@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.access.Certificates;
@@ -9,8 +8,9 @@ import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.NodeCertificate;
-import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
+import dev.waggle.manager.app.admission.LeaderAdmission;
+import dev.waggle.manager.app.admission.RemoteClients;
 import dev.waggle.manager.app.backup.Backups;
 import dev.waggle.manager.app.backup.Rejoin;
 import dev.waggle.manager.app.backup.RestoreCalls;
@@ -20,18 +20,19 @@ import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.backup.BackupDesk;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.lifecycle.LocalNodeState;
+import dev.waggle.manager.core.lifecycle.NodeAction.Close;
+import dev.waggle.manager.core.lifecycle.NodeEvent;
 import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.id.ClusterId;
-import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.Threads;
-import java.security.SecureRandom;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -41,24 +42,33 @@ import javax.net.ssl.SSLContext;
 /** This node's membership of a swarm, with its parts joined: all that the wiring sees of it. */
 public final class NodeMembership implements AutoCloseable {
   private static final Duration CALL = Duration.ofSeconds(8);
-  private static final Duration RECOVERY_PAUSE = Duration.ofSeconds(1);
-  private static final long LOOK_SECONDS = 5;
+  private static final Logger LOG = System.getLogger(NodeMembership.class.getName());
+  private static final long UPKEEP_SECONDS = 5;
 
-  private final ScheduledExecutorService thread = lifecycleThread();
+  private final ScheduledExecutorService upkeep =
+      Executors.newSingleThreadScheduledExecutor(task -> Threads.daemon("waggle-upkeep", task));
   private final NodeRuntime runtime;
   private final LeaderAdmission admission;
+  private final ManagerStart logs;
+  private final ManagerPoll poll;
+  private final NodeActions actions;
+  private final NodeLoop loop;
   private final NodeLifecycle lifecycle;
-  private final EpochWatch epochs;
-  private final Renewal renewal;
   private final Backups backups;
 
   /**
-   * Makes the parts; opens nothing and begins no thread yet.
+   * What the node's options say.
    *
-   * @param gate opens the cluster door; asked for only after this is made
+   * @param join carried out if the data directory holds no membership
+   * @param acceptCut the name of the log's damaged last record that is accepted as lost, or true
+   */
+  public record Options(Optional<SwarmJoinRequest> join, Optional<String> acceptCut) {}
+
+  /**
+   * Makes the parts; opens nothing and starts no thread yet.
+   *
+   * @param gate opens the cluster port; asked for only after this is made
    * @param steps told of each step of a change
-   * @param acceptCut the name of the damaged last record of the log that is accepted as lost, or
-   *     true
    * @param clock says which certificates are valid
    */
   public NodeMembership(
@@ -67,110 +77,33 @@ public final class NodeMembership implements AutoCloseable {
       Supplier<Gate> gate,
       HistoryProjector history,
       Steps steps,
-      Optional<String> acceptCut,
+      Options options,
       InstantSource clock) {
-    this.runtime =
-        new NodeRuntime(
-            home, gate, thread, new NodeRuntime.Observers(history, steps), acceptCut, clock);
+    this.runtime = new NodeRuntime(home, gate, clock, this::restoreWarnings);
     this.admission = new LeaderAdmission(runtime);
-    SeatClient seats = new SeatClient(runtime.peers());
-    LogRecovery recovery = recovery(home);
-    LearnerPromotion promotion = new LearnerPromotion(runtime, recovery, seats, thread);
+    this.logs = new ManagerStart(runtime, history, options.acceptCut(), this::stateChanged);
     JoinClient client = new JoinClient(clock, CALL);
-    SoleLeadership leadership = new SoleLeadership(runtime);
-    this.epochs =
-        new EpochWatch(
-            runtime, manager -> client.life(runtime.heldTls(), manager.addr()), new Findings());
-    this.lifecycle =
-        new NodeLifecycle(
-            runtime,
-            new NodeLifecycle.Ways(
-                new SwarmInit(runtime, addresses, leadership),
-                new SwarmJoin(runtime, addresses, promotion),
-                promotion,
-                new SwarmLeave(runtime, seats, admission),
-                new ForceNewCluster(
-                    runtime,
-                    addresses,
-                    leadership,
-                    self ->
-                        epochs
-                            .forbidForce(self)
-                            .or(() -> ManagerLock.forbidForce(self.otherManagers()))),
-                epochs,
-                recovery,
-                new AddressWatch(
-                    runtime, addresses::now, addresses::isGone, admission, seats::moved)),
-            new AgentReadiness(new AgentDirectory(home.directory())),
-            thread);
+    this.poll = new ManagerPoll(manager -> client.life(runtime.heldTls(), manager.addr()));
+    JoinRequests joins = new JoinRequests(addresses, clock, options.join());
+    this.actions = new NodeActions(runtime, logs, joins, steps);
+    NodeQueries queries = new NodeQueries(runtime, addresses, joins, poll, admission);
+    this.loop =
+        new NodeLoop(
+            runtime.facts(), new NodeLoop.Edge(runtime::publish, actions::perform, queries));
+    this.lifecycle = new NodeLifecycle(runtime, loop, new InitRequests(runtime, addresses), joins);
     this.backups =
         new Backups(
-            lifecycle.restorer(new SwarmRestore(runtime, addresses, leadership)),
+            lifecycle.restorer(new RestoreRequests(runtime, addresses, poll)),
             new Rejoin(home, new RejoinOwner()),
-            new RestoreCalls(runtime.current(), runtime::identity, runtime::heldTls),
-            runtime.status()::restores);
-    RoleSwitch roles = new RoleSwitch(runtime, promotion);
-    this.renewal =
-        new Renewal(
-            runtime,
-            new NextCertificate(runtime, admission, client),
-            (grant, credentials) -> {
-              recovery.cancel(); // it waits on the same thread, for what may need this one first
-              carriedOut(
-                  () -> {
-                    recovery.proceed();
-                    roles.take(grant, credentials);
-                  });
-            },
-            new SecureRandom());
+            new RestoreCalls(runtime.current(), runtime::identity, runtime::heldTls));
   }
 
-  private LogRecovery recovery(NodeHome home) {
-    return new LogRecovery(
-        home,
-        new RecoveringParts(),
-        () -> {
-          Optional<SSLContext> tls = Optional.of(runtime.heldTls().context(PeerRule.MANAGER));
-          return new SeatClient(new PeerHttp(() -> tls));
-        },
-        runtime.status()::failedAgain,
-        InstantSource.system(),
-        () -> pause(RECOVERY_PAUSE));
+  private List<String> restoreWarnings() {
+    return backups.warnings();
   }
 
-  private final class RecoveringParts implements LogRecovery.Parts {
-    @Override
-    public void open(NodeIdentity identity) {
-      runtime.open(identity);
-    }
-
-    @Override
-    public void awaitLog(NodeIdentity identity, String why) {
-      runtime.awaitLog(identity, why);
-    }
-
-    @Override
-    public void close(NodeIdentity identity) {
-      runtime.closePartsToBecome(identity);
-    }
-
-    @Override
-    public String advice(NodeIdentity identity) {
-      return epochs.advice(identity);
-    }
-  }
-
-  /** The lifecycle's thread changes what the node is. */
-  private final class Findings implements EpochWatch.Findings {
-    @Override
-    public void superseded(String why) {
-      thread.execute(() -> runtime.superseded(why));
-    }
-
-    @Override
-    public void notOurs(List<Epoch> others) {
-      thread.execute(() -> runtime.notOurs(others));
-    }
+  private void stateChanged() {
+    loop.tell(new NodeEvent.StateChanged());
   }
 
   private final class RejoinOwner implements Rejoin.Owner {
@@ -180,55 +113,25 @@ public final class NodeMembership implements AutoCloseable {
     }
 
     @Override
-    public boolean replace(NodeIdentity expected, NodeIdentity next) {
-      Supplier<Boolean> change =
-          () -> {
-            boolean same = runtime.home().identity().equals(Optional.of(expected));
-            if (same) {
-              runtime.replaced(next);
-            }
-            return same;
-          };
-      return CompletableFuture.supplyAsync(change, thread).join();
+    public void replace(NodeIdentity expected, NodeIdentity next) {
+      lifecycle.goBack(expected, next);
     }
   }
 
-  private static void pause(Duration howLong) {
+  /** Resumes the membership that the data directory holds. */
+  public void start() {
+    loop.tell(new NodeEvent.TimePassed());
+    upkeep.scheduleWithFixedDelay(this::keepUp, UPKEEP_SECONDS, UPKEEP_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Periodic work that changes no state of this node. What throws would not be scheduled again. */
+  private void keepUp() {
     try {
-      Thread.sleep(howLong.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while requesting a copy of the Raft log", e);
+      backups.poll();
+      admission.noteExpired();
+    } catch (RuntimeException | Error e) {
+      LOG.log(Level.WARNING, "cannot check restores and certificates, retrying: " + e);
     }
-  }
-
-  private static ScheduledExecutorService lifecycleThread() {
-    return Executors.newSingleThreadScheduledExecutor(task -> Threads.daemon("waggle-node", task));
-  }
-
-  private void carriedOut(Runnable change) throws InterruptedException {
-    try {
-      thread.submit(change).get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(String.valueOf(e.getCause()), e);
-    }
-  }
-
-  /**
-   * Takes up the membership that the data directory holds.
-   *
-   * @param join carried out if it holds none
-   */
-  public void start(Optional<SwarmJoinRequest> join) {
-    lifecycle.resume(join);
-    thread.scheduleWithFixedDelay(this::poll, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
-    renewal.start();
-    epochs.start();
-  }
-
-  private void poll() {
-    lifecycle.look();
-    backups.poll();
   }
 
   /** Backup and restore. */
@@ -288,7 +191,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** The id of this node's swarm; empty outside of one. */
   public Optional<String> swarmId() {
-    return runtime.swarm().map(ClusterId::value);
+    return runtime.status().identity().map(NodeIdentity::clusterId).map(ClusterId::value);
   }
 
   /** For connections to other managers. */
@@ -304,9 +207,15 @@ public final class NodeMembership implements AutoCloseable {
   /** Closes what is open; the membership stays on the disk. */
   @Override
   public void close() {
-    renewal.close();
-    epochs.close();
-    lifecycle.close();
+    upkeep.shutdownNow();
+    loop.close();
+    poll.close();
+    if (!(runtime.status().state() instanceof LocalNodeState.Transient)) {
+      runtime.lock().fetches().allDelivered();
+      runtime.lock().follow(); // what came in the last moment
+    }
+    actions.perform(new Close(false));
+    logs.close();
     backups.close();
   }
 }

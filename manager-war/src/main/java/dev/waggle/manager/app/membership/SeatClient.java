@@ -8,6 +8,8 @@ import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.node.HttpAnswer;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -16,18 +18,26 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The client that asks the leader, through any manager, to add this node to the Raft voters or to
  * remove it.
  */
-final class SeatClient implements LogRecovery.Leader {
+final class SeatClient {
   private static final Logger LOG = System.getLogger(SeatClient.class.getName());
   private static final Duration ANSWER = Duration.ofSeconds(8);
   private final PeerHttp peers;
+  private final BooleanSupplier leads;
+  private final Admission here;
 
-  SeatClient(PeerHttp peers) {
+  /**
+   * @param here asked instead while this node leads
+   */
+  SeatClient(PeerHttp peers, BooleanSupplier leads, Admission here) {
     this.peers = peers;
+    this.leads = leads;
+    this.here = here;
   }
 
   /** Whether this node votes now. */
@@ -37,19 +47,37 @@ final class SeatClient implements LogRecovery.Leader {
 
   /** Whether this node votes no more. */
   boolean leave(NodeIdentity self) {
+    if (leads.getAsBoolean()) {
+      here.leaveSeat(self.nodeId());
+      return true;
+    }
     return ask(self, Paths.LEAVE_SEAT);
   }
 
-  @Override
-  public Optional<RaftSeat> again(NodeIdentity self) {
+  /** A new raft id; empty if nobody grants one now. */
+  Optional<RaftSeat> again(NodeIdentity self) {
     return granted(self, Paths.SEAT_AGAIN).map(SeatClient::seat);
   }
 
   /** Whether the leader took this node's new addresses. */
   boolean moved(NodeIdentity self, MovedDoors doors) {
+    if (leads.getAsBoolean()) {
+      return movedHere(self, doors);
+    }
     byte[] body = EngineJson.api().toJsonBytes(doors);
     return granted(self, Paths.SEAT_ADDRESS, HttpRequest.BodyPublishers.ofByteArray(body))
         .isPresent();
+  }
+
+  private boolean movedHere(NodeIdentity self, MovedDoors addresses) {
+    try {
+      here.moved(self.nodeId(), addresses);
+      return true;
+    } catch (RejectedException e) {
+      LOG.log(
+          Level.WARNING, "cannot report the new address to the managers yet: " + e.getMessage());
+      return false;
+    }
   }
 
   private static RaftSeat seat(byte[] body) {
@@ -72,6 +100,7 @@ final class SeatClient implements LogRecovery.Leader {
 
   private Optional<byte[]> granted(NodeIdentity self, String path, HttpRequest.BodyPublisher body) {
     return self.otherManagers().stream()
+        .takeWhile(any -> !Thread.currentThread().isInterrupted())
         .flatMap(manager -> ask(manager, path, body).stream())
         .findFirst();
   }

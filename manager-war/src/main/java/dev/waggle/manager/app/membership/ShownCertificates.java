@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.RootCertificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -12,12 +13,14 @@ import java.util.function.BooleanSupplier;
 record ShownCertificates(NodeRuntime runtime) implements Certificates {
   @Override
   public Worth of(X509Certificate shown) {
-    return runtime.worth(shown);
+    Instant now = runtime.clock().instant();
+    return runtime.listed().worth(shown, now, () -> runtime.certificate().isValidAt(now));
   }
 
   @Override
   public Listing listing(X509Certificate shown) {
-    return runtime.listing(shown);
+    // Its own always counts: a log that has lost its last entry may lack it.
+    return runtime.isOwn(shown) ? Listing.LISTED : runtime.listed().listing(shown);
   }
 
   @Override

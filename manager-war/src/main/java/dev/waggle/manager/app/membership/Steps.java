@@ -1,9 +1,10 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.manager.core.lifecycle.Step;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Is told of each step when it is done, on the lifecycle's thread, before the next one begins. */
+/** Is told of each step when it is done, on the actions' thread, before the next one begins. */
 @FunctionalInterface
 public interface Steps {
   /** Tells the log. */

@@ -1,6 +1,6 @@
 /**
- * This node's membership: what makes a swarm, joins one, leaves it, renews the certificate, follows
- * a new role or address, and restores what a kill or a damaged disk interrupted.
+ * Drives the state machine of {@code core.lifecycle}: {@link NodeLoop} is its thread, {@link
+ * NodeActions} and {@link NodeQueries} do what it asks. Nothing here decides a transition.
  */
 @NullMarked
 package dev.waggle.manager.app.membership;

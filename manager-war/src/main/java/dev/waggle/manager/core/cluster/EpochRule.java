@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.cluster;
 
 import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerLife;
 import java.util.Collection;
 import java.util.Comparator;
@@ -131,6 +132,18 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
         .filter(other -> !notOurs.contains(other.life().epoch()))
         .flatMap(other -> better(other, lastTerm, lastIndex).stream())
         .findFirst();
+  }
+
+  /** Why no epoch may begin: a locked manager cannot say how far its log is. */
+  public static Optional<String> forbidByLocked(Collection<ManagerAddress> locked) {
+    return locked.stream()
+        .findFirst()
+        .map(
+            other ->
+                "manager "
+                    + other.addr()
+                    + " is online and locked, and may have newer data: unlock it, or stop it to"
+                    + " give up that data");
   }
 
   private Optional<String> better(Told other, long lastTerm, long lastIndex) {

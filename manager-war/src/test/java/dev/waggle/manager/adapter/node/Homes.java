@@ -2,15 +2,16 @@ package dev.waggle.manager.adapter.node;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Doors;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.NodeCredentials;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,11 +2,12 @@ package dev.waggle.manager.adapter.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

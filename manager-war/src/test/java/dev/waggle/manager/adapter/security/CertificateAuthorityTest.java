@@ -160,9 +160,10 @@ class CertificateAuthorityTest {
   void renewal_falls_between_half_and_four_fifths_of_the_validity()
       throws GeneralSecurityException {
     NodeCertificate certificate = swarm.certificate(manager, Duration.ofDays(100));
-    assertThat(certificate.untilRenewal(Swarm.NOW, 0)).isEqualTo(Duration.ofDays(50));
-    assertThat(certificate.untilRenewal(Swarm.NOW, 0.999_999))
+    assertThat(certificate.validity("").untilRenewal(Swarm.NOW, 0)).isEqualTo(Duration.ofDays(50));
+    assertThat(certificate.validity("").untilRenewal(Swarm.NOW, 0.999_999))
         .isBetween(Duration.ofDays(79), Duration.ofDays(80));
-    assertThat(certificate.untilRenewal(Swarm.NOW.plus(Duration.ofDays(81)), 0.5)).isZero();
+    assertThat(certificate.validity("").untilRenewal(Swarm.NOW.plus(Duration.ofDays(81)), 0.5))
+        .isZero();
   }
 }

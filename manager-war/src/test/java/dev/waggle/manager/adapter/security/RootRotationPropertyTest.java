@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.RootCommands;
@@ -13,7 +14,6 @@ import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.SessionFeeds;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.node.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.security;
 
 import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.Desk;
 import dev.waggle.manager.core.cluster.ClusterCommands;
@@ -19,7 +20,6 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.CaConfig;
 import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;

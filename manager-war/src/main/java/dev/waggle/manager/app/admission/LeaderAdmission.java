@@ -1,0 +1,297 @@
+package dev.waggle.manager.app.admission;
+
+import dev.waggle.dispatch.Brief;
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.dispatch.MovedDoors;
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RenewGrant;
+import dev.waggle.dispatch.RenewRequest;
+import dev.waggle.dispatch.RootAnswer;
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.node.HostAndPort;
+import dev.waggle.manager.adapter.security.JoinClient;
+import dev.waggle.manager.adapter.security.JoinToken;
+import dev.waggle.manager.adapter.security.SameKey;
+import dev.waggle.manager.app.manager.LeaderContext;
+import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.manager.core.cluster.Admitted;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.cluster.OlderNodes;
+import dev.waggle.manager.core.cluster.RoleCommands;
+import dev.waggle.manager.core.cluster.RootCommands;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.lifecycle.Roster;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.JoinTokens;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Role;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Admits nodes, on the leader; its seats are {@link LeaderSeats}, its certificates {@link
+ * LeaderCertificates}.
+ */
+public final class LeaderAdmission implements Admission {
+  private static final Logger LOG = System.getLogger(LeaderAdmission.class.getName());
+  private static final long EXPIRY_CHECK_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private final AdmittingNode runtime;
+  private final LeaderSeats seats;
+  private final LeaderCertificates certificates;
+  private long checkedNanos = System.nanoTime() - EXPIRY_CHECK_NANOS;
+
+  public LeaderAdmission(AdmittingNode runtime) {
+    this.runtime = runtime;
+    this.seats = new LeaderSeats(runtime.current());
+    this.certificates = new LeaderCertificates(runtime.current(), runtime.clock());
+  }
+
+  @Override
+  public RootAnswer root() {
+    // The state first: in a rotation the tokens name the next root before this node's files do.
+    return new RootAnswer(
+        runtime
+            .current()
+            .known()
+            .flatMap(ClusterState::cluster)
+            .map(cluster -> cluster.bookkeeping().caCertPem())
+            .or(() -> runtime.credentials().map(NodeCredentials::root))
+            .orElseThrow(
+                () ->
+                    new RejectedException(
+                        Rejection.unavailable("This node is not part of a swarm"))));
+  }
+
+  @Override
+  public JoinGrant join(JoinRequest request, String peer) {
+    ClusterState state = runtime.current().read();
+    Cluster cluster = cluster(state);
+    Role role =
+        JoinToken.roleOf(request.token(), tokens(cluster))
+            .orElseThrow(() -> new RejectedException(JoinToken.REFUSED));
+    OlderNodes.refusal(state, request, role)
+        .ifPresent(
+            why -> {
+              throw new RejectedException(why);
+            });
+    Predicate<X509Certificate> hasItsKey = SameKey.as(request.certificateRequest());
+    NodeId id = askedBefore(state, hasItsKey, role).orElseGet(LeaderAdmission::freshNode);
+    String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
+    String addr = reachedAt(request.addr(), peer);
+    Optional<String> raftAddr =
+        role == Role.MANAGER ? Optional.of(reachedAt(request.raftAddr(), peer)) : Optional.empty();
+    Stream.concat(Stream.of(addr), raftAddr.stream())
+        .filter(text -> role == Role.MANAGER || !text.isEmpty())
+        .forEach(LeaderAdmission::requireAddress);
+    raftAddr.ifPresent(raft -> requireReached(List.of(addr, raft), request));
+    NewNode joining =
+        new NewNode(
+            id,
+            role,
+            request.availability().orElse(Availability.ACTIVE),
+            certificate,
+            NodeDescription.EMPTY,
+            addr,
+            raftAddr);
+    Admitted admitted =
+        runtime
+            .current()
+            .submit(
+                RootCommands.signedBy(
+                    cluster,
+                    OlderNodes.admitting(role, request.readsFormat(), once(joining, hasItsKey))));
+    Roster roster = Roster.of(runtime.current().stale());
+    return new JoinGrant(
+        id,
+        cluster.id(),
+        role,
+        certificate + cluster.bookkeeping().links(),
+        addr,
+        epoch(),
+        roster.managers(),
+        admitted.raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))),
+        admitted.raftId().map(seated -> LockSetting.of(cluster)));
+  }
+
+  /** A manager that the others do not reach would stay in the list of nodes, and never be one. */
+  private static void requireReached(List<String> addresses, JoinRequest request) {
+    for (String address : addresses) {
+      request
+          .greeting()
+          .ifPresent(said -> ReachabilityCheck.require(address, said, request.patienceMillis()));
+    }
+  }
+
+  /** A request that timed out may still be carried out, beside the one that repeats it. */
+  private Command<Admitted> once(NewNode joining, Predicate<X509Certificate> hasItsKey) {
+    return (draft, context) ->
+        askedBefore(draft.state(), hasItsKey, joining.role())
+                .orElse(joining.id())
+                .equals(joining.id())
+            ? ClusterCommands.admit(joining).decide(draft, context)
+            : Verdict.refused(Rejection.unavailable("this node has just been admitted: try again"));
+  }
+
+  /** The node that the same machine was admitted as, when it did not hear the answer. */
+  private Optional<NodeId> askedBefore(
+      ClusterState state, Predicate<X509Certificate> hasItsKey, Role role) {
+    return state.nodes().stream()
+        .filter(node -> node.bookkeeping().observedRole() == role)
+        .filter(node -> runtime.issued(node).newest().filter(hasItsKey).isPresent())
+        .map(Node::id)
+        .findFirst();
+  }
+
+  private static NodeId freshNode() {
+    return new NodeId(LeaderContext.randomId());
+  }
+
+  /** A host that the joiner left out is the one that it comes from. */
+  private static String reachedAt(Optional<String> asked, String peer) {
+    String text = asked.orElse("");
+    return text.startsWith(":") ? (peer.contains(":") ? "[" + peer + "]" : peer) + text : text;
+  }
+
+  @Override
+  public RenewGrant renew(NodeId id, RenewRequest request) {
+    ClusterState state = runtime.current().read();
+    Cluster cluster = cluster(state);
+    Node node = LeaderSeats.node(state, id);
+    request.raftAddr().ifPresent(LeaderAdmission::requireAddress);
+    String certificate = certificates.renew(state, node, request, runtime::isOwn);
+    Roster roster = Roster.of(runtime.current().stale());
+    return new RenewGrant(
+        node.role(),
+        certificate + cluster.bookkeeping().links(),
+        cluster.bookkeeping().caCertPem(),
+        epoch(),
+        roster.managers(),
+        node.bookkeeping().raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))),
+        node.bookkeeping().raftId().map(seated -> LockSetting.of(cluster)),
+        OptionalLong.of(node.bookkeeping().demotedEpoch().orElse(0)));
+  }
+
+  /** Once an hour the leader notes whose certificate has expired. One thread calls it. */
+  public void noteExpired() {
+    long now = System.nanoTime();
+    if (runtime.current().thisNodeLeads() && now - checkedNanos >= EXPIRY_CHECK_NANOS) {
+      checkedNanos = now;
+      try {
+        certificates.noteEnds(runtime::issued);
+      } catch (RejectedException e) {
+        LOG.log(Level.DEBUG, "cannot check for expired certificates, retrying later", e);
+      }
+    }
+  }
+
+  @Override
+  public ManagerLife life(Optional<NodeId> asking) {
+    return runtime.life(self(), asking);
+  }
+
+  private Epoch epoch() {
+    return self().epoch();
+  }
+
+  private NodeIdentity self() {
+    return runtime
+        .identity()
+        .orElseThrow(
+            () -> new RejectedException(Rejection.unavailable("This node is not part of a swarm")));
+  }
+
+  @Override
+  public void moved(NodeId manager, MovedDoors doors) {
+    requireAddress(doors.addr());
+    requireAddress(doors.raftAddr());
+    if (runtime.identity().filter(self -> self.nodeId().equals(manager)).isEmpty()) {
+      missed(manager, doors.addr())
+          .ifPresent(
+              why -> {
+                throw new RejectedException(
+                    Rejection.badParameter(
+                        "manager "
+                            + manager
+                            + " is not reachable at "
+                            + doors.addr()
+                            + ": "
+                            + why));
+              });
+    }
+    runtime
+        .current()
+        .submit(
+            RoleCommands.moved(
+                manager, Addressing.host(doors.addr()), doors.addr(), doors.raftAddr()));
+  }
+
+  /** It is stored, shown, and sent to every node. */
+  private static void requireAddress(String text) {
+    if (HostAndPort.parse(text).filter(HostAndPort::isWellFormed).isEmpty()) {
+      throw new RejectedException(
+          Rejection.badParameter("expected HOST:PORT, got " + Brief.text(text)));
+    }
+  }
+
+  private Optional<String> missed(NodeId manager, String address) {
+    try {
+      return new JoinClient(runtime.clock(), PATIENCE).miss(runtime.heldTls(), manager, address);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of("interrupted");
+    }
+  }
+
+  @Override
+  public void takeSeat(NodeId manager) {
+    seats.take(manager);
+  }
+
+  @Override
+  public RaftSeat readmit(NodeId manager) {
+    return seats.readmit(manager);
+  }
+
+  @Override
+  public void leaveSeat(NodeId manager) {
+    seats.leave(manager);
+  }
+
+  private static Cluster cluster(ClusterState state) {
+    return state
+        .cluster()
+        .orElseThrow(
+            () ->
+                new RejectedException(
+                    Rejection.unavailable("the swarm is still being initialized")));
+  }
+
+  private static JoinTokens tokens(Cluster cluster) {
+    return new JoinTokens(
+        cluster.bookkeeping().workerToken(), cluster.bookkeeping().managerToken());
+  }
+}

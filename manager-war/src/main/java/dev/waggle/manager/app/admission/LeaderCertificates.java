@@ -1,0 +1,129 @@
+package dev.waggle.manager.app.admission;
+
+import dev.waggle.dispatch.RenewRequest;
+import dev.waggle.manager.adapter.gate.access.KeyGuard;
+import dev.waggle.manager.adapter.security.CertificateAuthority;
+import dev.waggle.manager.adapter.security.Identity;
+import dev.waggle.manager.adapter.security.IssuedCertificates;
+import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.LateRenewal;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.dispatch.WriteBudget;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Signs the nodes' certificates, on the leader, and keeps in the state which they have. */
+public final class LeaderCertificates {
+  private final CurrentManager current;
+  private final InstantSource clock;
+
+  public LeaderCertificates(CurrentManager current, InstantSource clock) {
+    this.current = current;
+    this.clock = clock;
+  }
+
+  /**
+   * A certificate for the key in the request.
+   *
+   * @return PEM text
+   * @throws RejectedException if the request is unusable
+   */
+  public String sign(Cluster cluster, String request, NodeId id, Role role) {
+    try {
+      return CertificateAuthority.of(
+              cluster.bookkeeping().signerCertPem(), cluster.bookkeeping().signerKeyPem(), clock)
+          .sign(request, new Identity(id, role, cluster.id()), cluster.spec().nodeCertExpiry());
+    } catch (GeneralSecurityException e) {
+      throw new RejectedException(
+          Rejection.invalidArgument("the certificate request is unusable: " + e.getMessage()));
+    }
+  }
+
+  /**
+   * The next certificate of a node, with the role that it has now.
+   *
+   * @param isOwn whether a certificate is the leader's own, which counts even if it is not listed
+   * @return PEM text
+   * @throws RejectedException if the present one is not listed, or ended too long ago
+   */
+  String renew(
+      ClusterState state, Node node, RenewRequest request, Predicate<X509Certificate> isOwn) {
+    Optional<X509Certificate> held =
+        request.held().map(IssuedCertificates::of).flatMap(IssuedCertificates::newest);
+    // The note is of the listed certificate. After a restore the node may hold a newer one.
+    boolean valid = held.filter(one -> NodeCertificate.isValidAt(one, clock.instant())).isPresent();
+    if (!valid && LateRenewal.isOver(state, node)) {
+      throw new RejectedException(
+          new Rejection.ByEngine(
+              Rejection.EngineKind.FORBIDDEN,
+              "the certificate of node "
+                  + node.id()
+                  + " expired too long ago to be renewed: the node must leave the swarm and join it again"));
+    }
+    String next =
+        sign(state.cluster().orElseThrow(), request.certificateRequest(), node.id(), node.role());
+    current.submitFor(
+        node.id(),
+        WriteBudget.Cost.RENEWAL,
+        listing(node.id(), next, held, isOwn, request.raftAddr()));
+    return next;
+  }
+
+  /** One command, so that two renewals of a node cannot drop each other's keys. */
+  static Command<NodeId> listing(
+      NodeId id,
+      String next,
+      Optional<X509Certificate> held,
+      Predicate<X509Certificate> isOwn,
+      Optional<String> raftAddr) {
+    return (draft, context) -> {
+      Optional<Node> node = draft.state().nodes().get(id);
+      IssuedCertificates issued =
+          IssuedCertificates.of(
+              node.flatMap(found -> found.bookkeeping().certificatePem()).orElse(""));
+      if (node.isPresent()
+          && held.isPresent()
+          && !isOwn.test(held.get())
+          && !ListedCertificates.counts(draft.state(), node.get(), issued, held.get())) {
+        return Verdict.refused(
+            new Rejection.ByEngine(Rejection.EngineKind.FORBIDDEN, KeyGuard.OTHER_KEY));
+      }
+      return ClusterCommands.renewed(id, issued.add(next, held), raftAddr).decide(draft, context);
+    };
+  }
+
+  /**
+   * Writes down whose certificate has ended; to be called now and then.
+   *
+   * @param issued a node's certificates, parsed
+   */
+  void noteEnds(Function<Node, IssuedCertificates> issued) {
+    ClusterState state = current.stale();
+    Instant now = clock.instant();
+    Set<NodeId> ended =
+        state.nodes().stream()
+            .filter(node -> issued.apply(node).end().filter(now::isAfter).isPresent())
+            .map(Node::id)
+            .collect(Collectors.toSet());
+    if (!LateRenewal.isNoted(state, ended)) {
+      current.submit(LateRenewal.note(ended));
+    }
+  }
+}

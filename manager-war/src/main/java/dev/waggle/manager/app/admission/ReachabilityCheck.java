@@ -1,0 +1,190 @@
+package dev.waggle.manager.app.admission;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.node.Threads;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+
+/**
+ * Temporary listeners on the ports of a joining node, until the real ones open. Their greeting
+ * proves to a manager that the advertised addresses lead to this very machine.
+ */
+public final class ReachabilityCheck implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(ReachabilityCheck.class.getName());
+  private static final int GREETING_BYTES = 16;
+  private static final Duration END = Duration.ofSeconds(1);
+
+  /** Enough for one lost SYN. Older versions wait 5 s for the check of two ports. */
+  private static final long SHORTEST_MILLIS = 2_000;
+
+  private static final long LONGEST_MILLIS = 15_000;
+
+  private final String greeting;
+  private final List<ServerSocket> doors = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+
+  private ReachabilityCheck(String greeting) {
+    this.greeting = greeting;
+  }
+
+  /**
+   * Opens both doors.
+   *
+   * @param raft missed only by a manager, which is told by who cannot reach it
+   * @throws RejectedException if this machine cannot listen at the cluster door
+   */
+  public static ReachabilityCheck open(
+      InetSocketAddress cluster, InetSocketAddress raft, RandomGenerator random) {
+    byte[] bytes = new byte[GREETING_BYTES];
+    random.nextBytes(bytes);
+    ReachabilityCheck greeter = new ReachabilityCheck(HexFormat.of().formatHex(bytes));
+    try {
+      greeter.open(cluster);
+    } catch (IOException e) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "cannot listen on "
+                  + cluster.getHostString()
+                  + ":"
+                  + cluster.getPort()
+                  + " ("
+                  + e.getMessage()
+                  + "): free the port, or choose another address with --listen-addr"));
+    }
+    try {
+      greeter.open(raft);
+    } catch (IOException e) {
+      LOG.log(
+          Level.DEBUG,
+          "cannot listen on {0} for the reachability check: {1}",
+          raft,
+          e.getMessage());
+    }
+    return greeter;
+  }
+
+  /** Says that at one door. */
+  public static ReachabilityCheck saying(String greeting, InetSocketAddress at) throws IOException {
+    ReachabilityCheck greeter = new ReachabilityCheck(greeting);
+    greeter.open(at);
+    return greeter;
+  }
+
+  private void open(InetSocketAddress at) throws IOException {
+    ServerSocket door = new ServerSocket();
+    try {
+      door.setReuseAddress(true);
+      door.bind(at);
+    } catch (IOException e) {
+      door.close();
+      throw e;
+    }
+    doors.add(door);
+    Thread thread = Threads.daemon("waggle-greeter", () -> greet(door));
+    threads.add(thread);
+    thread.start();
+  }
+
+  private void greet(ServerSocket door) {
+    while (!door.isClosed()) {
+      try (Socket guest = door.accept();
+          OutputStream out = guest.getOutputStream()) {
+        out.write(greeting.getBytes(US_ASCII));
+      } catch (IOException e) {
+        LOG.log(Level.DEBUG, "cannot answer a reachability check: {0}", e.getMessage());
+      }
+    }
+  }
+
+  public String greeting() {
+    return greeting;
+  }
+
+  /**
+   * Returns if the machine greets at that address.
+   *
+   * @param at host and port
+   * @param patienceMillis how long the machine waits for the answer to its join
+   * @throws RejectedException 400 for a wrong greeting or a refused connection. Anything else may
+   *     be a lost packet or a busy machine: 503, so that it asks again
+   */
+  static void require(String at, String greeting, OptionalLong patienceMillis) {
+    long millis = Math.max(SHORTEST_MILLIS, Math.min(patienceMillis.orElse(0) / 3, LONGEST_MILLIS));
+    try {
+      if (!greets(at, greeting, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis))) {
+        throw unreachable(at, "a different process answers at that address");
+      }
+    } catch (ConnectException | IllegalArgumentException e) {
+      throw unreachable(at, String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw new RejectedException(
+          Rejection.unavailable(
+              ("the managers get no answer from this node at %s (%s): if this lasts, open that"
+                      + " port in the firewall, and check --advertise-addr")
+                  .formatted(at, e.getMessage())));
+    }
+  }
+
+  private static boolean greets(String at, String greeting, long deadline) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.connect(Addressing.socketAddress(at), millisUntil(deadline));
+      InputStream in = socket.getInputStream();
+      for (byte expected : greeting.getBytes(US_ASCII)) {
+        socket.setSoTimeout(millisUntil(deadline));
+        int heard = in.read();
+        if (heard < 0) {
+          throw new EOFException("the connection was closed");
+        }
+        if (heard != expected) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
+
+  /** Never zero, which a socket takes for no limit. */
+  private static int millisUntil(long deadline) {
+    return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+  }
+
+  private static RejectedException unreachable(String at, String why) {
+    return new RejectedException(
+        Rejection.badParameter(
+            ("the managers cannot reach this node at %s (%s): set --advertise-addr to an address"
+                    + " of this machine, and open that port in the firewall")
+                .formatted(at, why)));
+  }
+
+  @Override
+  public void close() {
+    for (ServerSocket door : doors) {
+      try {
+        door.close();
+      } catch (IOException e) {
+        LOG.log(Level.DEBUG, "cannot close a listener: {0}", e.getMessage());
+      }
+    }
+    // The port is free only when its thread has come back from accepting.
+    threads.forEach(thread -> Threads.end(END, thread));
+  }
+}

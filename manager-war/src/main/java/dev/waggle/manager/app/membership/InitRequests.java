@@ -1,0 +1,159 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Place;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.adapter.node.NetworkRules;
+import dev.waggle.manager.adapter.security.CertificateAuthority;
+import dev.waggle.manager.adapter.security.Identity;
+import dev.waggle.manager.adapter.security.JoinToken;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.adapter.security.Roots;
+import dev.waggle.manager.app.manager.LeaderContext;
+import dev.waggle.manager.core.cluster.Autolock;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.NewCluster;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.cluster.UnlockKeys;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.lifecycle.NodeRequest;
+import dev.waggle.model.api.SwarmInitRequest;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.Role;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks a {@code swarm init}, and prepares a new swarm's CA, identity and first entries. */
+final class InitRequests {
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final NodeRuntime runtime;
+  private final NodeAddresses addresses;
+
+  InitRequests(NodeRuntime runtime, NodeAddresses addresses) {
+    this.runtime = runtime;
+    this.addresses = addresses;
+  }
+
+  NodeRequest.Found found(SwarmInitRequest request) {
+    Doors doors = addresses.forInit(request);
+    NewCluster.Addresses networks = networks(request);
+    Availability availability = NodeAvailability.parse(request.availability());
+    CertificateAuthority authority =
+        new Roots(runtime.clock())
+            .first(request.spec().flatMap(ClusterSpec::caConfig).orElse(CaConfig.DEFAULT));
+    NodeIdentity identity = identity(doors);
+    NodeCredentials credentials = credentials(authority, identity, request);
+    Command<ClusterId> first =
+        ClusterCommands.found(
+            new NewCluster(
+                identity.clusterId(),
+                request.spec(),
+                networks,
+                stored(authority),
+                node(identity, availability, credentials)));
+    Optional<String> unlockKey = unlockKey(request);
+    return new NodeRequest.Found(
+        new Install(identity, credentials, new LockSetting(unlockKey, 0, 0)),
+        Optional.empty(),
+        Stream.<Command<?>>concat(Stream.of(first), unlockKey.map(Autolock::begin).stream())
+            .toList());
+  }
+
+  NodeRequest.Force force(SwarmInitRequest request) {
+    return new NodeRequest.Force(
+        request
+            .advertiseAddr()
+            .filter(asked -> !asked.isEmpty())
+            .map(any -> addresses.forInit(request)),
+        unlockKey(request).map(Autolock::switchOn));
+  }
+
+  /** A new CA as the state keeps it, with new join tokens. */
+  static NewCluster.Authority stored(CertificateAuthority authority) {
+    return new NewCluster.Authority(
+        authority.keyPem(),
+        authority.root().pem(),
+        authority.root().tlsInfo(),
+        JoinToken.createPair(authority.root(), RANDOM));
+  }
+
+  private static NewNode node(
+      NodeIdentity identity, Availability availability, NodeCredentials credentials) {
+    return new NewNode(
+        identity.nodeId(),
+        Role.MANAGER,
+        availability,
+        credentials.certificate(),
+        NodeDescription.EMPTY,
+        identity.doors().advertise(),
+        Optional.of(identity.doors().raft()));
+  }
+
+  /** Some clients ask for autolock in the spec, others beside it. */
+  private static Optional<String> unlockKey(SwarmInitRequest request) {
+    boolean asked =
+        request.autoLockManagers().orElse(false)
+            || request.spec().filter(ClusterSpec::autoLockManagers).isPresent();
+    return asked ? Optional.of(UnlockKeys.fresh(LeaderContext::randomId)) : Optional.empty();
+  }
+
+  private static NewCluster.Addresses networks(SwarmInitRequest request) {
+    List<String> pools = request.defaultAddrPool().orElse(List.of());
+    return new NewCluster.Addresses(
+        request.defaultAddrPool(),
+        NetworkRules.subnetSize(pools, request.subnetSize().orElse(0L)),
+        NetworkRules.dataPathPort(request.dataPathPort().orElse(0L)));
+  }
+
+  private NodeIdentity identity(Doors doors) {
+    NodeId id = new NodeId(LeaderContext.randomId());
+    String raftId = RaftSeat.raftId(id, 1);
+    return new NodeIdentity(
+        NodeIdentity.FORMAT,
+        id,
+        new ClusterId(LeaderContext.randomId()),
+        Role.MANAGER,
+        Stage.ISSUED,
+        runtime.facts().freshEpoch(1),
+        List.of(new ManagerAddress(id, doors.advertise())),
+        Optional.of(new RaftSeat(raftId, List.of(new RaftSeat.Voter(raftId, doors.raft())))),
+        doors,
+        Place.NONE);
+  }
+
+  private static NodeCredentials credentials(
+      CertificateAuthority authority, NodeIdentity identity, SwarmInitRequest request) {
+    NodeKey key = NodeKey.generate();
+    Duration lifetime =
+        request
+            .spec()
+            .map(spec -> spec.nodeCertExpiry())
+            .orElse(CertificateAuthority.DEFAULT_NODE_LIFETIME);
+    try {
+      String certificate =
+          authority.sign(
+              key.request(),
+              new Identity(identity.nodeId(), Role.MANAGER, identity.clusterId()),
+              lifetime);
+      return new NodeCredentials(certificate, key.pem(), authority.root().pem());
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("cannot sign the first certificate: " + e.getMessage(), e);
+    }
+  }
+}

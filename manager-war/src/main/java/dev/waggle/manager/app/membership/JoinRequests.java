@@ -1,0 +1,118 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.manager.adapter.node.Addresses;
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.security.JoinClient;
+import dev.waggle.manager.adapter.security.JoinOutcome;
+import dev.waggle.manager.adapter.security.JoinToken;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.app.admission.ReachabilityCheck;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.JoinAnswer;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.model.api.SwarmJoinRequest;
+import dev.waggle.model.object.Cluster;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The I/O of {@code swarm join}: checks the request, greets on both ports, and asks a manager. */
+final class JoinRequests implements AutoCloseable {
+  private final NodeAddresses addresses;
+  private final InstantSource clock;
+  private final Optional<SwarmJoinRequest> configured;
+  private volatile Optional<ReachabilityCheck> greeter = Optional.empty();
+
+  /**
+   * @param configured by the node's options
+   */
+  JoinRequests(
+      NodeAddresses addresses, InstantSource clock, Optional<SwarmJoinRequest> configured) {
+    this.addresses = addresses;
+    this.clock = clock;
+    this.configured = configured;
+  }
+
+  Optional<PendingJoin> configured() {
+    return configured.map(this::prepare);
+  }
+
+  /** The join that a request asks for, checked as far as this machine can. */
+  PendingJoin prepare(SwarmJoinRequest request) {
+    Addresses.Resolved resolved = addresses.forJoin(request);
+    String remote = Addresses.remote(request.remoteAddrs().orElse(List.of())).toString();
+    String token = request.joinToken().orElse("");
+    if (!token.isEmpty() && JoinToken.parse(token).isEmpty()) {
+      throw new RejectedException(JoinToken.INVALID);
+    }
+    NodeKey key = NodeKey.generate();
+    return new PendingJoin(
+        remote,
+        token,
+        key.pem(),
+        key.request(),
+        resolved.listen().toString(),
+        resolved.advertise().map(Object::toString),
+        resolved.dataPath(),
+        request.availability().map(any -> NodeAvailability.parse(request.availability())));
+  }
+
+  /** Until {@link #close}. */
+  void greet(PendingJoin join) {
+    InetSocketAddress cluster = Addressing.socketAddress(join.listen());
+    InetSocketAddress raft = Addressing.socketAddress(addresses.raft(join.listen(), join.listen()));
+    greeter = Optional.of(ReachabilityCheck.open(cluster, raft, new SecureRandom()));
+  }
+
+  /**
+   * One attempt.
+   *
+   * @throws RejectedException if the join is refused
+   */
+  JoinAnswer ask(PendingJoin join, Duration timeout) throws InterruptedException {
+    NodeKey key = new NodeKey(join.key(), join.certificateRequest());
+    JoinOutcome<JoinGrant> outcome =
+        new JoinClient(clock, timeout).join(join.remote(), request(join, timeout), key);
+    if (outcome instanceof JoinOutcome.Granted<JoinGrant> granted) {
+      JoinGrant grant = granted.grant();
+      return new JoinAnswer.Granted(
+          grant,
+          new NodeCredentials(grant.certificate(), join.key(), granted.certificate().root().pem()),
+          addresses.doors(
+              join.listen(), grant.addr(), join.dataPath(), join.advertise().orElse("")));
+    }
+    if (outcome instanceof JoinOutcome.Unanswered<JoinGrant> unanswered) {
+      return new JoinAnswer.Unanswered(unanswered.why(), unanswered.reached());
+    }
+    throw new RejectedException(((JoinOutcome.Refused<JoinGrant>) outcome).rejection());
+  }
+
+  private JoinRequest request(PendingJoin join, Duration timeout) {
+    return new JoinRequest(
+        join.token(),
+        join.certificateRequest(),
+        join.availability(),
+        Optional.of(join.advertise().orElse(":" + Addressing.port(join.listen()))),
+        Optional.of(
+            join.advertise()
+                .map(advertise -> addresses.raft(join.listen(), advertise))
+                .orElse(":" + Addressing.port(addresses.raft(join.listen(), join.listen())))),
+        join.dataPath(),
+        Optional.of(greeter.orElseThrow().greeting()),
+        OptionalLong.of(Cluster.FORMAT),
+        OptionalLong.of(timeout.toMillis()));
+  }
+
+  @Override
+  public void close() {
+    greeter.ifPresent(ReachabilityCheck::close);
+    greeter = Optional.empty();
+  }
+}

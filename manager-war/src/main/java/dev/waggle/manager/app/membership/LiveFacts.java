@@ -1,0 +1,83 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.core.lifecycle.NodeFacts;
+import dev.waggle.manager.core.lifecycle.OpenLog;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The facts of the running node. Any thread may read them. */
+final class LiveFacts implements NodeFacts {
+  private static final int NONCE_BYTES = 16;
+
+  private final NodeHome home;
+  private final Supplier<Optional<OpenLog>> log;
+  private final InstantSource clock;
+  private final SecureRandom random = new SecureRandom();
+  private final long startNanos = System.nanoTime();
+
+  LiveFacts(NodeHome home, Supplier<Optional<OpenLog>> log, InstantSource clock) {
+    this.home = home;
+    this.log = log;
+    this.clock = clock;
+  }
+
+  @Override
+  public long nanos() {
+    return System.nanoTime() - startNanos;
+  }
+
+  @Override
+  public Instant wallClock() {
+    return clock.instant();
+  }
+
+  @Override
+  public double chance() {
+    return random.nextDouble();
+  }
+
+  @Override
+  public Epoch freshEpoch(long count) {
+    byte[] nonce = new byte[NONCE_BYTES];
+    random.nextBytes(nonce);
+    return new Epoch(count, HexFormat.of().formatHex(nonce));
+  }
+
+  @Override
+  public String directory() {
+    return home.directory().toString();
+  }
+
+  @Override
+  public Optional<NodeIdentity> identity() {
+    return home.identity();
+  }
+
+  @Override
+  public Optional<String> identityLost() {
+    return home.lost();
+  }
+
+  @Override
+  public Optional<PendingJoin> pendingJoin() {
+    return home.pendingJoin();
+  }
+
+  @Override
+  public boolean isLocked() {
+    return home.isLocked();
+  }
+
+  @Override
+  public Optional<OpenLog> log() {
+    return log.get();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.adapter.history.HistoryFeed;
+import dev.waggle.manager.app.manager.MachineProbes;
+import dev.waggle.manager.app.manager.ManagerRuntime;
+import dev.waggle.manager.core.dispatch.ProbeRequest;
+import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.manager.core.lifecycle.Roster;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectKind;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Passes on what one open log applies. Called on the log's threads, so nothing here blocks. */
+record LogWatcher(
+    NodeRuntime runtime,
+    HistoryFeed history,
+    EventFeed events,
+    MachineProbes probes,
+    Runnable stateChanged)
+    implements ManagerRuntime.Watcher {
+
+  @Override
+  public void leadershipChanged() {
+    runtime.current().leadershipChanged();
+  }
+
+  @Override
+  public void applied(Applied entry) {
+    runtime.listed().told(entry.state());
+    history.applied(entry);
+    events.applied(entry);
+    if (changes(entry, ObjectKind.NODE)) {
+      runtime.current().lookAtRoles();
+      stateChanged.run();
+      leadershipChanged(); // a leader counts as known only with its address
+    } else if (changes(entry, ObjectKind.CLUSTER)) {
+      stateChanged.run();
+    }
+  }
+
+  private static boolean changes(Applied entry, ObjectKind kind) {
+    return entry.events().stream().anyMatch(event -> event.ref().kind() == kind);
+  }
+
+  @Override
+  public void restored(ClusterState state) {
+    runtime.listed().told(state);
+    history.restored(state);
+    events.restored(state);
+    stateChanged.run();
+  }
+
+  @Override
+  public void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result) {
+    runtime.identity().ifPresent(self -> probe(self, requests, result));
+  }
+
+  private void probe(NodeIdentity self, List<ProbeRequest> requests, Consumer<ProbeResult> result) {
+    probes.probe(self, requests, result);
+    for (ProbeRequest request : requests) {
+      runtime
+          .current()
+          .known()
+          .flatMap(state -> Roster.manager(state, request.node()))
+          .ifPresent(manager -> probes.listen(self, manager, request, result));
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.manager.adapter.node.LogBackup;
+import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.core.lifecycle.NodeAction;
+import dev.waggle.manager.core.lifecycle.NodeAction.Close;
+import dev.waggle.manager.core.lifecycle.NodeAction.ConnectManagers;
+import dev.waggle.manager.core.lifecycle.NodeAction.CopyLog;
+import dev.waggle.manager.core.lifecycle.NodeAction.DropLogCopy;
+import dev.waggle.manager.core.lifecycle.NodeAction.FollowAutolock;
+import dev.waggle.manager.core.lifecycle.NodeAction.GreetAsJoining;
+import dev.waggle.manager.core.lifecycle.NodeAction.GreetAsLocked;
+import dev.waggle.manager.core.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.lifecycle.NodeAction.LogStart;
+import dev.waggle.manager.core.lifecycle.NodeAction.Mark;
+import dev.waggle.manager.core.lifecycle.NodeAction.OpenClusterPort;
+import dev.waggle.manager.core.lifecycle.NodeAction.OpenKeys;
+import dev.waggle.manager.core.lifecycle.NodeAction.PutLogBack;
+import dev.waggle.manager.core.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.lifecycle.NodeAction.SaveJoin;
+import dev.waggle.manager.core.lifecycle.NodeAction.SaveRenewed;
+import dev.waggle.manager.core.lifecycle.NodeAction.SaveRole;
+import dev.waggle.manager.core.lifecycle.NodeAction.SetLogAside;
+import dev.waggle.manager.core.lifecycle.NodeAction.StartLog;
+import dev.waggle.manager.core.lifecycle.NodeAction.StopLog;
+import dev.waggle.manager.core.lifecycle.NodeAction.Wipe;
+import dev.waggle.manager.core.lifecycle.NodeAction.WriteLog;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/** Performs the lifecycle's actions, on one thread. */
+final class NodeActions {
+  private static final Logger LOG = System.getLogger(NodeActions.class.getName());
+
+  private final NodeRuntime runtime;
+  private final NodeHome home;
+  private final ManagerStart logs;
+  private final JoinRequests joins;
+  private final Steps steps;
+  private final LogBackup copy;
+
+  NodeActions(NodeRuntime runtime, ManagerStart logs, JoinRequests joins, Steps steps) {
+    this.runtime = runtime;
+    this.home = runtime.home();
+    this.logs = logs;
+    this.joins = joins;
+    this.steps = steps;
+    this.copy = new LogBackup(home.raftDirectory());
+  }
+
+  void perform(NodeAction action) {
+    try {
+      if (action instanceof Mark mark) {
+        steps.done(mark.step());
+      } else {
+        changeMembership(action);
+      }
+    } finally {
+      home.identity(); // reads the file if it has changed, which the loop must not do
+    }
+  }
+
+  private void changeMembership(NodeAction action) {
+    if (action instanceof SaveJoin save) {
+      home.save(save.join());
+    } else if (action instanceof Install install) {
+      home.install(install.identity(), install.credentials(), install.lock());
+    } else if (action instanceof Save save) {
+      home.save(save.identity());
+    } else if (action instanceof SaveRenewed save) {
+      home.replace(save.identity(), save.credentials());
+      runtime.present(save.credentials());
+    } else if (action instanceof SaveRole save) {
+      home.become(save.identity(), save.credentials(), save.lock());
+    } else if (action instanceof Wipe) {
+      home.wipe();
+    } else if (action instanceof OpenKeys open) {
+      runtime.lock().unlock(open.key());
+    } else if (action instanceof FollowAutolock) {
+      runtime.lock().follow();
+    } else {
+      changeLog(action);
+    }
+  }
+
+  private void changeLog(NodeAction action) {
+    if (action instanceof WriteLog write) {
+      logs.write(write.raftId(), write.state());
+    } else if (action instanceof SetLogAside) {
+      setLogAside();
+    } else if (action instanceof CopyLog keep) {
+      copy.keep(keep.identity());
+    } else if (action instanceof PutLogBack) {
+      copy.restore().ifPresent(home::save);
+      copy.drop();
+    } else if (action instanceof DropLogCopy) {
+      copy.drop();
+    } else if (action instanceof StartLog start) {
+      startLog(start);
+    } else if (action instanceof ConnectManagers connect) {
+      logs.connect(connect.voters());
+    } else if (action instanceof StopLog) {
+      runtime.closeLog();
+    } else {
+      changePorts(action);
+    }
+  }
+
+  private void changePorts(NodeAction action) {
+    if (action instanceof GreetAsJoining greet) {
+      joins.greet(greet.join());
+    } else if (action instanceof GreetAsLocked greet) {
+      runtime.lock().greet(greet.identity());
+    } else if (action instanceof OpenClusterPort open) {
+      runtime.openClusterPort(open.identity());
+    } else if (action instanceof Close close) {
+      joins.close();
+      runtime.close(close.staysManager());
+    } else {
+      throw new AssertionError("unreachable: " + action);
+    }
+  }
+
+  private void startLog(StartLog start) {
+    if (start.how() == LogStart.FORCED && copy.isBeingPutBack()) { // the log may be cut
+      throw new IllegalStateException(
+          "this node stopped while it was undoing a failed --force-new-cluster: try again");
+    }
+    logs.start(start.identity(), start.how());
+  }
+
+  private void setLogAside() {
+    String kept =
+        home.setRaftAside(Instant.now()).map(Path::toString).orElse("(nothing was left to move)");
+    LOG.log(
+        Level.WARNING,
+        "moved the Raft log to " + kept + "; requesting a copy from the other managers");
+  }
+}

@@ -1,0 +1,185 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.LocalStatus;
+import dev.waggle.manager.core.lifecycle.NodeAction;
+import dev.waggle.manager.core.lifecycle.NodeEffect;
+import dev.waggle.manager.core.lifecycle.NodeEvent;
+import dev.waggle.manager.core.lifecycle.NodeFacts;
+import dev.waggle.manager.core.lifecycle.NodeQuery;
+import dev.waggle.manager.core.lifecycle.NodeRequest;
+import dev.waggle.manager.core.lifecycle.NodeStepper;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * The one thread of the {@link NodeStepper}. It never blocks: actions run on a second thread,
+ * queries on a pool, and their ends come back as events.
+ */
+final class NodeLoop implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(NodeLoop.class.getName());
+  private static final Rejection STOPPED =
+      Rejection.unavailable(
+          "This node is stopping. \"docker info\" shows its state after a start.");
+  private static final long END_SECONDS = 5;
+
+  private final NodeFacts facts;
+  private final NodeStepper stepper;
+  private final Edge edge;
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(1, task -> Threads.daemon("waggle-node", task));
+  private final ExecutorService actions =
+      Executors.newSingleThreadExecutor(task -> Threads.daemon("waggle-node-action", task));
+  private final ExecutorService queries =
+      Executors.newCachedThreadPool(task -> Threads.daemon("waggle-node-query", task));
+  private final AtomicLong numbers = new AtomicLong();
+  private final Map<Long, CompletableFuture<Void>> clients = new ConcurrentHashMap<>();
+  private final Map<Long, Future<?>> running = new HashMap<>();
+  private Optional<Future<?>> alarm = Optional.empty();
+
+  /** Answers a query; may block. */
+  interface Answers {
+    Object to(NodeQuery<?> query) throws InterruptedException;
+  }
+
+  /** Where the effects go. */
+  record Edge(Consumer<LocalStatus> publish, Consumer<NodeAction> perform, Answers answers) {}
+
+  /** Starts no thread yet. */
+  NodeLoop(NodeFacts facts, Edge edge) {
+    this.facts = facts;
+    this.stepper = new NodeStepper(facts);
+    this.edge = edge;
+    thread.setRemoveOnCancelPolicy(true);
+  }
+
+  /** From any thread. After the end it is dropped, as by a kill. */
+  void tell(NodeEvent event) {
+    onThread(() -> step(event));
+  }
+
+  CompletableFuture<Void> request(NodeRequest request) {
+    long client = numbers.incrementAndGet();
+    CompletableFuture<Void> answer = new CompletableFuture<>();
+    clients.put(client, answer);
+    tell(new NodeEvent.Requested(client, request));
+    if (thread.isShutdown()) {
+      refuseAll();
+    }
+    return answer;
+  }
+
+  private void onThread(Runnable work) {
+    try {
+      thread.execute(work);
+    } catch (RejectedExecutionException e) {
+      LOG.log(Level.DEBUG, "dropping an event: the node has stopped");
+    }
+  }
+
+  private void step(NodeEvent event) {
+    long delay = TimeUnit.SECONDS.toNanos(1);
+    try {
+      stepper.step(event).forEach(this::carryOut);
+      delay = stepper.deadlineNanos().orElse(Long.MAX_VALUE) - facts.nanos();
+    } catch (RuntimeException | Error e) {
+      LOG.log(thread.isShutdown() ? Level.DEBUG : Level.ERROR, "the node's lifecycle failed", e);
+    }
+    alarm.ifPresent(set -> set.cancel(false));
+    Runnable ring = () -> step(new NodeEvent.TimePassed());
+    alarm = Optional.of(thread.schedule(ring, delay, TimeUnit.NANOSECONDS));
+  }
+
+  private void carryOut(NodeEffect effect) {
+    if (effect instanceof NodeEffect.Publish publish) {
+      edge.publish().accept(publish.status());
+    } else if (effect instanceof NodeEffect.Perform perform) {
+      Runnable action = () -> edge.perform().accept(perform.action());
+      start(actions, perform.job(), Executors.callable(action, true));
+    } else if (effect instanceof NodeEffect.Send send) {
+      start(queries, send.job(), () -> edge.answers().to(send.query()));
+    } else if (effect instanceof NodeEffect.Cancel cancel) {
+      Optional.ofNullable(running.remove(cancel.job())).ifPresent(job -> job.cancel(true));
+    } else if (effect instanceof NodeEffect.Reply reply) {
+      answer(reply.client(), reply.failure());
+    } else if (effect instanceof NodeEffect.Log line) {
+      LOG.log(line.level(), line.message());
+      line.cause().ifPresent(cause -> LOG.log(Level.DEBUG, "stack trace of the failure", cause));
+    }
+  }
+
+  private void start(ExecutorService where, long job, Callable<?> work) {
+    Runnable report =
+        () -> {
+          NodeEvent end = outcome(job, work);
+          onThread(
+              () -> {
+                running.remove(job);
+                step(end);
+              });
+        };
+    try {
+      running.put(job, where.submit(report));
+    } catch (OutOfMemoryError noThread) {
+      tell(failed(job, noThread));
+    }
+  }
+
+  /** Every job ends in an event, or its flow would wait for ever. */
+  private static NodeEvent outcome(long job, Callable<?> work) {
+    try {
+      return new NodeEvent.Completed(job, work.call());
+    } catch (Exception | Error e) {
+      return failed(job, e);
+    }
+  }
+
+  private static NodeEvent failed(long job, Throwable cause) {
+    return new NodeEvent.JobFailed(
+        job,
+        cause instanceof RuntimeException known
+            ? known
+            : new IllegalStateException(cause.toString(), cause));
+  }
+
+  private void answer(long client, Optional<RuntimeException> failure) {
+    CompletableFuture<Void> answer = clients.remove(client);
+    if (answer != null) {
+      failure.ifPresentOrElse(answer::completeExceptionally, () -> answer.complete(null));
+    }
+  }
+
+  private void refuseAll() {
+    clients.keySet().forEach(client -> answer(client, Optional.of(new RejectedException(STOPPED))));
+  }
+
+  /** Whatever is in progress is left as a kill would leave it. */
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    queries.shutdownNow();
+    actions.shutdownNow();
+    refuseAll();
+    try {
+      actions.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RenewGrant;
+import dev.waggle.manager.adapter.security.JoinClient;
+import dev.waggle.manager.adapter.security.JoinOutcome;
+import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.NodeQuery.Issued;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
+import dev.waggle.manager.core.lifecycle.NodeQuery.SigningRequest;
+import dev.waggle.manager.core.lifecycle.NodeQuery.TryCertificate;
+import dev.waggle.manager.core.lifecycle.Validity;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Fetches this node's next certificate. A leader signs its own without a connection, because its
+ * current one may have expired. Any other node asks a manager, which forwards to the leader.
+ */
+final class RenewalClient {
+  private static final Logger LOG = System.getLogger(RenewalClient.class.getName());
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+  private final NodeRuntime runtime;
+  private final Admission admission;
+  private final JoinClient client;
+
+  RenewalClient(NodeRuntime runtime, Admission admission) {
+    this.runtime = runtime;
+    this.admission = admission;
+    this.client = new JoinClient(runtime.clock(), TIMEOUT);
+  }
+
+  Validity held() {
+    NodeCredentials held = runtime.heldCredentials();
+    return NodeCertificate.of(held).validity(held.trust());
+  }
+
+  SigningRequest key(boolean same) {
+    NodeKey key = same ? NodeKey.of(runtime.certificate()) : NodeKey.generate();
+    return new SigningRequest(key.pem(), key.request());
+  }
+
+  Optional<Issued> next(NextCertificate asked) throws InterruptedException {
+    NodeKey key = new NodeKey(asked.key().key(), asked.key().request());
+    NodeIdentity self = asked.self();
+    JoinOutcome<RenewGrant> outcome =
+        runtime.current().thisNodeLeads()
+            ? own(self, key)
+            : client.renew(runtime.heldTls(), asked.manager().addr(), key, self.doors().raft());
+    if (outcome instanceof JoinOutcome.Granted<RenewGrant> granted) {
+      RenewGrant grant = granted.grant();
+      NodeCredentials next = new NodeCredentials(grant.certificate(), key.pem(), grant.root());
+      return Optional.of(new Issued(grant, next, granted.certificate().validity(next.trust())));
+    }
+    LOG.log(Level.DEBUG, "no certificate from {0}: {1}", asked.manager(), outcome);
+    return Optional.empty();
+  }
+
+  private JoinOutcome<RenewGrant> own(NodeIdentity self, NodeKey key) {
+    NodeCertificate held = runtime.certificate();
+    try {
+      RenewGrant grant =
+          admission.renew(self.nodeId(), JoinClient.request(held, key, self.doors().raft()));
+      return JoinClient.renewed(held, key, grant);
+    } catch (RejectedException e) {
+      return new JoinOutcome.Unanswered<>(e.rejection().message());
+    }
+  }
+
+  boolean isAccepted(TryCertificate asked) throws InterruptedException {
+    return client.isTaken(runtime.tls(NodeCertificate.of(asked.next())), asked.manager().addr());
+  }
+}

@@ -1,0 +1,209 @@
+package dev.waggle.manager.app.membership;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.adapter.node.Addresses;
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.adapter.security.RestoreClient;
+import dev.waggle.manager.adapter.security.Roots;
+import dev.waggle.manager.app.admission.LeaderCertificates;
+import dev.waggle.manager.app.backup.OldSwarm;
+import dev.waggle.manager.app.manager.LeaderContext;
+import dev.waggle.manager.core.backup.Rehearsal;
+import dev.waggle.manager.core.backup.RestoredState;
+import dev.waggle.manager.core.cluster.EpochRule;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.lifecycle.NodeRequest;
+import dev.waggle.manager.core.lifecycle.Roster;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.model.api.SwarmInitRequest;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.spec.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks a {@code waggle restore} against the old swarm, and prepares the new epoch's first state.
+ */
+final class RestoreRequests {
+  private static final String LOOPBACK = "127.0.0.1";
+
+  private final NodeRuntime runtime;
+  private final NodeAddresses addresses;
+  private final ManagerPoll poll;
+
+  /** What to ask of the lifecycle, and what to report if that succeeds. */
+  record Prepared(NodeRequest.Found request, RestoreReport report) {}
+
+  RestoreRequests(NodeRuntime runtime, NodeAddresses addresses, ManagerPoll poll) {
+    this.runtime = runtime;
+    this.addresses = addresses;
+    this.poll = poll;
+  }
+
+  Prepared restore(RestoredState restored, RestoreRequest request) throws InterruptedException {
+    ClusterState backup = restored.backup();
+    Doors doors = doors(request.listenAddr(), request.advertiseAddr(), request);
+    NodeId id =
+        restored.managerAt(doors.advertise()).orElseGet(() -> new NodeId(LeaderContext.randomId()));
+    NodeCredentials credentials = credentials(backup.cluster().orElseThrow(), id);
+    OldSwarm old =
+        new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
+    refuseIf(old.refusal());
+    refuseIf(EpochRule.forbidByLocked(poll.locked(old.listening(), true).keySet()));
+    refuseIf(old.doubt().filter(any -> !request.force()));
+    Epoch epoch =
+        runtime.facts().freshEpoch(restored.epoch(old.epochs(), runtime.clock().instant()));
+    ClusterState state =
+        restored.with(
+            node(backup, id, credentials, doors), epoch.count(), old.alive(), context(backup, id));
+    return new Prepared(
+        found(identity(state, id, epoch, doors), credentials, state),
+        report(state, doors, old.found()));
+  }
+
+  private static void refuseIf(Optional<String> why) {
+    if (why.isPresent()) {
+      throw new RejectedException(Rejection.conflict(why.get()));
+    }
+  }
+
+  /** It asks nobody, and by default listens on loopback only. */
+  Prepared rehearse(RestoredState real, RestoreRequest request) {
+    Doors doors = onLoopback(request);
+    NodeId id = new NodeId(LeaderContext.randomId());
+    DecisionContext context = context(real.backup(), id);
+    Rehearsal rehearsal =
+        new Rehearsal(
+            new ClusterId(LeaderContext.randomId()),
+            InitRequests.stored(new Roots(runtime.clock()).first(CaConfig.DEFAULT)));
+    RestoredState copy = rehearsal.detach(real, context);
+    NodeCredentials credentials = credentials(copy.backup().cluster().orElseThrow(), id);
+    Epoch epoch = runtime.facts().freshEpoch(copy.epoch(List.of(), context.wallClock()));
+    NewNode self = node(copy.backup(), id, credentials, doors);
+    ClusterState state =
+        Rehearsal.mark(copy.with(self, epoch.count(), Set.of(), context), id, context);
+    List<RestoreReport.Found> nodes =
+        real.backup().nodes().stream()
+            .map(
+                node ->
+                    new RestoreReport.Found(
+                        node.id(),
+                        node.hostname(),
+                        node.role() == Role.MANAGER,
+                        Optional.of(Rehearsal.NOT_CALLED)))
+            .toList();
+    return new Prepared(
+        found(identity(state, id, epoch, doors).withRehearsal(true), credentials, state),
+        report(state, doors, nodes));
+  }
+
+  /** With the node's own port, so that it can run beside a real node. */
+  private Doors onLoopback(RestoreRequest request) {
+    Optional<String> advertise = request.advertiseAddr().or(() -> Optional.of(LOOPBACK));
+    Doors asked = doors(request.listenAddr(), advertise, request);
+    String listen = request.listenAddr().orElse(Addressing.withHost(asked.listen(), LOOPBACK));
+    return doors(Optional.of(listen), advertise, request);
+  }
+
+  private static DecisionContext context(ClusterState backup, NodeId self) {
+    return LeaderContext.now(backup.clusterMillis(), self);
+  }
+
+  private static NewNode node(
+      ClusterState backup, NodeId id, NodeCredentials credentials, Doors doors) {
+    // The state lists a node's own certificate, without those that link it to a root.
+    String certificate = credentials.certificate();
+    String own =
+        certificate.substring(
+            0,
+            certificate.length() - backup.cluster().orElseThrow().bookkeeping().links().length());
+    return new NewNode(
+        id,
+        Role.MANAGER,
+        Availability.ACTIVE,
+        own,
+        NodeDescription.EMPTY,
+        doors.advertise(),
+        Optional.of(doors.raft()));
+  }
+
+  private static RestoreReport report(
+      ClusterState state, Doors doors, List<RestoreReport.Found> nodes) {
+    return new RestoreReport(
+        doors.advertise(),
+        state.services().size(),
+        state.secrets().size(),
+        state.configs().size(),
+        state.cluster().orElseThrow().spec().autoLockManagers(),
+        nodes);
+  }
+
+  private Doors doors(Optional<String> listen, Optional<String> advertise, RestoreRequest request) {
+    return addresses.forInit(
+        new SwarmInitRequest(
+            listen.or(() -> Optional.of(Addresses.DEFAULT_LISTEN)),
+            advertise,
+            request.dataPathAddr(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Extra.NONE));
+  }
+
+  /** A backup holds no node's key, so its age does not matter: the CA signs a new one. */
+  private NodeCredentials credentials(Cluster cluster, NodeId id) {
+    NodeKey key = NodeKey.generate();
+    String certificate =
+        new LeaderCertificates(runtime.current(), runtime.clock())
+            .sign(cluster, key.request(), id, Role.MANAGER);
+    return new NodeCredentials(
+        certificate + cluster.bookkeeping().links(), key.pem(), cluster.bookkeeping().caCertPem());
+  }
+
+  private static NodeIdentity identity(ClusterState state, NodeId id, Epoch epoch, Doors doors) {
+    Roster roster = Roster.of(state);
+    return new NodeIdentity(
+        NodeIdentity.FORMAT,
+        id,
+        state.cluster().orElseThrow().id(),
+        Role.MANAGER,
+        Stage.ISSUED,
+        epoch,
+        roster.managers(),
+        Optional.of(new RaftSeat(roster.voters().get(0).raftId(), roster.voters())),
+        doors,
+        NodeIdentity.Place.NONE);
+  }
+
+  private static NodeRequest.Found found(
+      NodeIdentity identity, NodeCredentials credentials, ClusterState state) {
+    Install install =
+        new Install(identity, credentials, LockSetting.of(state.cluster().orElseThrow()));
+    return new NodeRequest.Found(install, Optional.of(state), List.of());
+  }
+}

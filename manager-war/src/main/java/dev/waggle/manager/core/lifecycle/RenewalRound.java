@@ -1,0 +1,177 @@
+package dev.waggle.manager.core.lifecycle;
+
+import static dev.waggle.manager.core.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.cluster.RoleChange;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.lifecycle.NodeQuery.Issued;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.lifecycle.NodeQuery.SigningRequest;
+import dev.waggle.manager.core.lifecycle.NodeQuery.TryCertificate;
+import dev.waggle.manager.core.state.ClusterState;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** One attempt to get a usable certificate: asks the managers in turn, and checks what comes. */
+final class RenewalRound {
+  private final LocalNode node;
+  private final Validity held;
+  private final RenewalSigns signs;
+  private final RenewalTiming timing;
+  private Optional<Issued> usable = Optional.empty();
+
+  RenewalRound(LocalNode node, Validity held, RenewalSigns signs, RenewalTiming timing) {
+    this.node = node;
+    this.held = held;
+    this.signs = signs;
+    this.timing = timing;
+  }
+
+  /** With the key that the earlier epoch lists, a worker that followed by mistake can go back. */
+  Flow ask() {
+    return flow()
+        .ask(
+            new NextKey(signs.followsLaterEpoch(node.self())),
+            key -> flow().ask(new AgentNews(node.self()), news -> ask(inTurn(news), key)));
+  }
+
+  /** The result of {@link #ask}. If it is empty, the next attempt is scheduled. */
+  Optional<Issued> usable() {
+    return usable;
+  }
+
+  boolean hasExpired() {
+    return node.facts().wallClock().isAfter(held.until());
+  }
+
+  /**
+   * The other managers, then this node itself, which may lead. A worker's identity names the
+   * managers of its last renewal, which may all be gone. Its agent knows the current ones.
+   */
+  private List<ManagerAddress> inTurn(AgentReport agent) {
+    NodeIdentity self = node.self();
+    Stream<ManagerAddress> current =
+        Stream.concat(agent.restored().stream(), agent.managers().stream())
+            .filter(manager -> self.seat().isEmpty() && !manager.nodeId().equals(self.nodeId()));
+    Stream<ManagerAddress> own =
+        self.seat().stream().map(any -> new ManagerAddress(self.nodeId(), self.doors().fromHere()));
+    return Stream.concat(Stream.concat(current, self.otherManagers().stream()).distinct(), own)
+        .toList();
+  }
+
+  private Flow ask(List<ManagerAddress> managers, SigningRequest key) {
+    if (managers.isEmpty()) {
+      timing.failed(node.facts().nanos());
+      return flow();
+    }
+    ManagerAddress first = managers.get(0);
+    Supplier<Flow> others = () -> ask(managers.subList(1, managers.size()), key);
+    return flow()
+        .ask(
+            new NextCertificate(first, node.self(), key),
+            answer ->
+                answer.isEmpty()
+                    ? others.get()
+                    : flow()
+                        .ask(new AgentFence(), fence -> check(answer.get(), first, fence, others)));
+  }
+
+  private Flow check(
+      Issued next, ManagerAddress from, Optional<Fence> fence, Supplier<Flow> others) {
+    String ignoring = "ignoring the certificate from " + from.addr() + ": ";
+    if (isOfAnotherSwarm(next.grant().epoch(), fence)) {
+      return flow().log(Level.DEBUG, ignoring + "that manager is in another swarm").then(others);
+    }
+    RoleChange change = RoleChange.of(node.self(), next.grant());
+    if (change instanceof RoleChange.Foreign foreign) {
+      return flow().log(Level.WARNING, ignoring + foreign.why()).then(others);
+    }
+    if (change instanceof RoleChange.Keeps && isAheadOfLog(next.validity().trust())) {
+      timing.failed(node.facts().nanos());
+      return flow()
+          .log(
+              Level.INFO,
+              "this manager keeps its current certificate until its Raft log has the new root CA");
+    }
+    if (next.validity().from().isAfter(node.facts().wallClock())) {
+      return keepCurrent(
+          "the new one is not valid until "
+              + next.validity().from()
+              + " by this machine's clock; check the clocks of this machine and of the leader");
+    }
+    List<ManagerAddress> peers =
+        Stream.concat(Stream.of(from), node.self().otherManagers().stream())
+            .filter(manager -> !manager.nodeId().equals(node.self().nodeId()))
+            .distinct()
+            .toList();
+    return peers.isEmpty() ? accept(next) : tryAt(peers, next);
+  }
+
+  /** A leader whose clock is fast issues a certificate that would cut this node off. */
+  private Flow tryAt(List<ManagerAddress> peers, Issued next) {
+    if (peers.isEmpty()) {
+      return keepCurrent(
+          "no other manager accepts the new one, which is valid from "
+              + next.validity().from()
+              + "; if this lasts, compare the clocks of the managers");
+    }
+    return flow()
+        .ask(
+            new TryCertificate(peers.get(0), next.credentials()),
+            accepted -> accepted ? accept(next) : tryAt(peers.subList(1, peers.size()), next));
+  }
+
+  private Flow accept(Issued next) {
+    usable = Optional.of(next);
+    return flow();
+  }
+
+  private Flow keepCurrent(String why) {
+    timing.notTaken(node.facts().nanos());
+    return flow().log(Level.WARNING, "this node keeps its current certificate: " + why);
+  }
+
+  /**
+   * Another epoch counts only for a node without a leader in its own. An agent whose certificate
+   * has expired cannot find out whether there is one.
+   */
+  private boolean isOfAnotherSwarm(Epoch offered, Optional<Fence> fence) {
+    NodeIdentity self = node.self();
+    if (offered.equals(self.epoch())) {
+      return signs.followsLaterEpoch(self);
+    }
+    boolean led =
+        self.seat().isPresent()
+            ? node.facts().hasLeader()
+            : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
+                && !(hasExpired() && timing.isLeftToOthers(node.facts().nanos()));
+    return led || self.notOurs().contains(offered);
+  }
+
+  /** Never with a certificate that is not valid: its log cannot go on without the next one. */
+  private boolean isAheadOfLog(String trust) {
+    return !mayTrust(node, trust)
+        && !held.trust().equals(trust)
+        && held.includes(node.facts().wallClock());
+  }
+
+  /** A manager stays behind its log: a cluster that is forced from it must have the root in use. */
+  static boolean mayTrust(LocalNode node, String trust) {
+    return node.self().seat().isEmpty()
+        || node.facts()
+            .applied()
+            .flatMap(ClusterState::cluster)
+            .filter(cluster -> cluster.bookkeeping().trust().equals(trust))
+            .isPresent();
+  }
+}

@@ -1,0 +1,186 @@
+package dev.waggle.manager.app.admission;
+
+import static dev.waggle.manager.core.Clusters.at;
+import static dev.waggle.manager.core.Clusters.clusterWith;
+import static dev.waggle.manager.core.Clusters.node;
+import static dev.waggle.manager.core.Clusters.nodeId;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
+import dev.waggle.manager.adapter.gate.access.Certificates.Worth;
+import dev.waggle.manager.adapter.security.CertificateAuthority;
+import dev.waggle.manager.adapter.security.Identity;
+import dev.waggle.manager.adapter.security.IssuedCertificates;
+import dev.waggle.manager.adapter.security.NodeKey;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ListedCertificatesTest {
+  private static final ClusterId CLUSTER = new ClusterId(Clusters.id("c"));
+
+  private static final NodeId M1 = nodeId("m1");
+
+  private Instant now = Instant.now();
+  private final CertificateAuthority authority = CertificateAuthority.create(() -> now);
+  private final ListedCertificates known = new ListedCertificates();
+  private ClusterState state = clusterWith(Clusters.cluster(), aManager(), node("w1"));
+
+  private static Clusters.Part aManager() {
+    Node node = node("m1").build();
+    return () -> Stream.of(node.withBookkeeping(node.bookkeeping().withObservedRole(Role.MANAGER)));
+  }
+
+  private static Identity manager(String name) {
+    return new Identity(nodeId(name), Role.MANAGER, CLUSTER);
+  }
+
+  private String signed(NodeId to) throws GeneralSecurityException {
+    return authority.sign(
+        NodeKey.generate().request(), new Identity(to, Role.MANAGER, CLUSTER), Duration.ZERO);
+  }
+
+  /** Of a renewal that this state has not seen, or that somebody with the CA's key has forged. */
+  private X509Certificate unknown(NodeId to) throws GeneralSecurityException {
+    return IssuedCertificates.of(signed(to)).newest().orElseThrow();
+  }
+
+  private X509Certificate issued(NodeId to) throws GeneralSecurityException {
+    return renewed(to, Optional.empty());
+  }
+
+  private X509Certificate renewed(NodeId to, Optional<X509Certificate> held)
+      throws GeneralSecurityException {
+    String pem = signed(to);
+    write(
+        draft ->
+            LeaderCertificates.listing(to, pem, held, own -> false, Optional.empty())
+                .decide(draft, at(1))
+                .orThrow());
+    return IssuedCertificates.of(pem).newest().orElseThrow();
+  }
+
+  private void write(Consumer<Draft> change) {
+    Draft draft = new Draft(state);
+    change.accept(draft);
+    state = Clusters.committed(draft, at(1));
+    known.told(state);
+  }
+
+  @Test
+  void a_valid_certificate_counts_and_renews_only_with_one_of_the_last_two_keys() throws Exception {
+    X509Certificate first = issued(M1);
+    X509Certificate second = renewed(M1, Optional.of(first));
+    assertThat(known.listing(first)).as("the answer may be lost").isEqualTo(Listing.LISTED);
+    renewed(M1, Optional.of(second));
+
+    for (X509Certificate other : List.of(first, unknown(M1))) {
+      assertThat(known.listing(other)).isEqualTo(Listing.OTHER_KEY);
+      assertThat(known.keepsOutOfLog(other, true)).isTrue();
+      assertThatThrownBy(() -> renewed(M1, Optional.of(other)))
+          .hasMessageContaining("does not list this node's key");
+    }
+    assertThat(known.listing(unknown(nodeId("gone")))).isEqualTo(Listing.NO_NODE);
+  }
+
+  @Test
+  void without_a_leader_the_log_is_open_to_newer_keys_and_not_to_older_ones() throws Exception {
+    X509Certificate old = issued(M1);
+    now = now.plus(Duration.ofDays(2));
+    issued(M1);
+    issued(M1);
+    now = now.minus(Duration.ofHours(1)); // the next leader's clock
+
+    assertThat(known.keepsOutOfLog(unknown(M1), false)).isFalse();
+    assertThat(known.keepsOutOfLog(old, false)).isTrue();
+  }
+
+  @Test
+  void a_swarm_that_was_recreated_from_a_backup_takes_a_newer_key_until_the_next_renewal()
+      throws Exception {
+    X509Certificate old = issued(M1);
+    now = now.plus(Duration.ofDays(2));
+    issued(M1);
+    issued(M1);
+    X509Certificate missed = unknown(M1);
+    Cluster swarm = state.cluster().orElseThrow();
+    write(draft -> draft.put(swarm.withBookkeeping(swarm.bookkeeping().withEpoch(2))));
+    assertThat(known.listing(missed)).isEqualTo(Listing.LISTED);
+    assertThat(known.listing(old)).isEqualTo(Listing.OTHER_KEY);
+
+    renewed(M1, Optional.of(missed));
+    assertThat(known.listing(missed)).isEqualTo(Listing.LISTED);
+    assertThat(known.listing(unknown(M1))).isEqualTo(Listing.OTHER_KEY);
+  }
+
+  @Test
+  void of_an_older_leader_only_a_list_with_the_former_key_is_complete() throws Exception {
+    X509Certificate held = unknown(M1);
+    now = now.plus(Duration.ofDays(50));
+    Node node = state.nodes().get(M1).orElseThrow();
+    String one = signed(M1);
+    write(draft -> draft.put(node.withBookkeeping(node.bookkeeping().withCertificatePem(one))));
+    assertThat(known.listing(held)).isEqualTo(Listing.LISTED);
+
+    String two = signed(M1) + one;
+    write(draft -> draft.put(node.withBookkeeping(node.bookkeeping().withCertificatePem(two))));
+    assertThat(known.listing(unknown(M1))).isEqualTo(Listing.OTHER_KEY);
+  }
+
+  @Test
+  void a_key_counts_for_the_node_that_it_was_issued_to() throws Exception {
+    X509Certificate shown = issued(nodeId("m1"));
+
+    assertThat(known.worth(shown)).isEqualTo(Worth.ENDED);
+    assertThat(known.areOfManager(manager("m1"), shown.getPublicKey())).isTrue();
+    issued(nodeId("m1"));
+    assertThat(known.worth(shown)).as("the one before").isEqualTo(Worth.ENDED);
+    issued(nodeId("m1"));
+    assertThat(known.worth(shown)).as("an earlier one").isEqualTo(Worth.FORGOTTEN);
+    assertThat(known.areOfManager(manager("m1"), shown.getPublicKey())).isFalse();
+  }
+
+  @Test
+  void who_finds_its_own_not_valid_either_leaves_it_to_the_state() throws Exception {
+    X509Certificate shown = issued(nodeId("w1"));
+    Instant aYearAhead = Instant.now().plus(Duration.ofDays(365));
+
+    assertThat(known.worth(shown, aYearAhead, () -> true)).isEqualTo(Worth.ENDED);
+    assertThat(known.worth(shown, aYearAhead, () -> false)).isEqualTo(Worth.VALID);
+    assertThat(known.worth(shown, Instant.EPOCH, () -> false)).isEqualTo(Worth.VALID);
+    known.told(clusterWith(aManager()));
+    assertThat(known.worth(shown, aYearAhead, () -> false)).isEqualTo(Worth.FORGOTTEN);
+  }
+
+  /** It may get the certificate of a worker, and stays out of the log. */
+  @Test
+  void who_is_no_manager_any_more_is_none_by_an_old_certificate() throws Exception {
+    X509Certificate shown = issued(nodeId("w1"));
+
+    assertThat(known.worth(shown)).isEqualTo(Worth.ENDED);
+    assertThat(known.areOfManager(manager("w1"), shown.getPublicKey())).isFalse();
+  }
+
+  @Test
+  void a_node_that_was_removed_has_none() throws Exception {
+    X509Certificate shown = issued(nodeId("w1"));
+    known.told(clusterWith(aManager()));
+
+    assertThat(known.worth(shown)).isEqualTo(Worth.FORGOTTEN);
+  }
+}

@@ -1,0 +1,26 @@
+package dev.waggle.dispatch;
+
+import dev.waggle.model.object.TrustMark;
+
+/**
+ * The three files of a node's mutual TLS, as PEM text.
+ *
+ * @param certificate the node's certificate, then what leads from it to the root
+ * @param key PKCS #8; a secret
+ * @param root what the swarm trusts
+ */
+public record NodeCredentials(String certificate, String key, String root) {
+
+  private static final String END = "-----END CERTIFICATE-----";
+
+  /** Their {@link TrustMark}. */
+  public String trust() {
+    int own = certificate.indexOf(END);
+    return TrustMark.of(root, own < 0 ? "" : certificate.substring(own + END.length()));
+  }
+
+  @Override
+  public String toString() {
+    return "NodeCredentials[***]";
+  }
+}
