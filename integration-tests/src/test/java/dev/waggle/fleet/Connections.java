@@ -1,6 +1,6 @@
 package dev.waggle.fleet;
 
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.Headers;
 import io.netty.bootstrap.Bootstrap;
@@ -62,7 +62,7 @@ final class Connections {
   }
 
   /** Without a body it is a GET. */
-  static FullHttpRequest request(Door door, String target, Optional<byte[]> body) {
+  static FullHttpRequest request(LeaderRoute door, String target, Optional<byte[]> body) {
     FullHttpRequest request =
         new DefaultFullHttpRequest(
             HttpVersion.HTTP_1_1,

@@ -1,6 +1,6 @@
 package dev.waggle.fleet;
 
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionAction;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
@@ -51,7 +51,7 @@ final class PlayedAgent {
   private @Nullable Future<?> alarm;
 
   private static final class Session {
-    private final Door door;
+    private final LeaderRoute door;
     private final String path;
     private Runnable hangUp = () -> {};
     private long sequence;
@@ -60,7 +60,7 @@ final class PlayedAgent {
     private boolean reportedAll;
     private boolean reporting;
 
-    Session(Door door, ManagerMessage.SessionStarted started) {
+    Session(LeaderRoute door, ManagerMessage.SessionStarted started) {
       this.door = door;
       this.path = Paths.SESSION + "/" + started.sessionId() + "/";
     }
@@ -127,7 +127,7 @@ final class PlayedAgent {
     }
   }
 
-  private void connect(Door door) {
+  private void connect(LeaderRoute door) {
     AgentMessage hello = node.hello().withTable(Optional.of(table.digest()));
     post(
         door,
@@ -269,7 +269,7 @@ final class PlayedAgent {
       return;
     }
     FullHttpRequest offer =
-        Connections.request(new Door(manager, false), Paths.CALL, Optional.empty());
+        Connections.request(new LeaderRoute(manager, false), Paths.CALL, Optional.empty());
     offer.headers().set("Connection", "Upgrade").set("Upgrade", "tcp");
     long pause = ThreadLocalRandom.current().nextLong(500, 1_000);
     connections.send(
@@ -280,7 +280,7 @@ final class PlayedAgent {
   }
 
   private void post(
-      Door door,
+      LeaderRoute door,
       String path,
       AgentMessage message,
       Duration limit,

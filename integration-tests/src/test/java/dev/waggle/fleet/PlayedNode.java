@@ -14,9 +14,9 @@ import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
 import java.time.Duration;
@@ -105,7 +105,7 @@ record PlayedNode(String address, JoinGrant grant, SSLContext tls, Hello hello) 
             applied,
             List.of(),
             List.of(),
-            Optional.of(LeaseWishes.NONE),
+            Optional.of(LeaseClaims.NONE),
             List.of());
     return new Heartbeat(
         sequence,

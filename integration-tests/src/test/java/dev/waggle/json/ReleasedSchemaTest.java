@@ -50,7 +50,7 @@ class ReleasedSchemaTest {
           "dispatch.RenewGrant",
           "dispatch.RootAnswer",
           "dispatch.ManagerLife",
-          "dispatch.MovedDoors",
+          "dispatch.AddressChange",
           "dispatch.ProbeAnswer",
           "dispatch.RaftSeat",
           "dispatch.exec.ExecFrame$Open",
@@ -61,7 +61,11 @@ class ReleasedSchemaTest {
 
   /** The present class of what a released version stored or sent under another name. */
   private static final Map<String, String> RENAMED =
-      Map.of("dispatch.Epoch", "dispatch.ManagerLife");
+      Map.of(
+          "dispatch.Epoch",
+          "dispatch.ManagerLife",
+          "dispatch.MovedDoors",
+          "dispatch.AddressChange");
 
   /** Roots of a released version that are now reached from another root. */
   private static final List<String> FORMER_ROOTS = List.of("agent.core.task.LocalTask");
@@ -105,7 +109,9 @@ class ReleasedSchemaTest {
     Stream.concat(ROOTS.stream(), FORMER_ROOTS.stream())
         .filter(released::containsKey)
         .forEach(name -> compare(released, name, name, name));
-    RENAMED.forEach((name, now) -> compare(released, name, now, now));
+    RENAMED.entrySet().stream()
+        .filter(root -> released.containsKey(root.getKey()))
+        .forEach(root -> compare(released, root.getKey(), root.getValue(), root.getValue()));
     assertThat(troubles).isEmpty();
     assertThat(seen.stream().map(pair -> pair.get(0)))
         .as("every released type is compared; add a root that has moved to RENAMED")

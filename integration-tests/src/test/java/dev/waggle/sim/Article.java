@@ -2,7 +2,7 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import java.util.Map;

@@ -4,9 +4,9 @@ import dev.waggle.agent.core.assign.FollowedEpoch;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.schedule.Scheduler;
-import dev.waggle.model.spec.ClusterSpec;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.RestartPolicy;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.RestartPolicy;
 
 /** What may have to be waited for, summed from settings and from what simulated parts take. */
 final class Budgets {

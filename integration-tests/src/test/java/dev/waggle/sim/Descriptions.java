@@ -1,9 +1,9 @@
 package dev.waggle.sim;
 
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.EngineDescription;
-import dev.waggle.model.object.NodeDescription;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.EngineDescription;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
 import java.util.List;

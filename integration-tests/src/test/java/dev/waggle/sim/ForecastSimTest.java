@@ -82,7 +82,7 @@ class ForecastSimTest {
     private final Simulation world;
     private final Operator operator;
     private final Dice dice;
-    private final Wishes wishes;
+    private final RandomRequests wishes;
     private final UnaryOperator<ClusterState> mistake;
     private final List<SimHost> workers = new ArrayList<>();
 
@@ -90,7 +90,7 @@ class ForecastSimTest {
       this.world = new Simulation(seed);
       this.operator = new Operator(world);
       this.dice = world.workDice();
-      this.wishes = new Wishes(world);
+      this.wishes = new RandomRequests(world);
       this.mistake = mistake;
     }
 

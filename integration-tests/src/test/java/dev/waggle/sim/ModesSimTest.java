@@ -6,7 +6,7 @@ import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.testing.SeedShare;
 import java.util.Comparator;
 import java.util.List;

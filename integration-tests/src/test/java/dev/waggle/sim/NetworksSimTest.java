@@ -11,7 +11,7 @@ import dev.waggle.manager.core.network.NetworkCommands;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.testing.NetworkInvariants;
 import dev.waggle.testing.SeedShare;
 import java.util.List;

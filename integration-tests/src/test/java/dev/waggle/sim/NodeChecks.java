@@ -2,12 +2,12 @@ package dev.waggle.sim;
 
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.PortConfig;
-import dev.waggle.model.spec.PublishMode;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.HashSet;

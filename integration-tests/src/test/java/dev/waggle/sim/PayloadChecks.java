@@ -6,8 +6,8 @@ import dev.waggle.manager.core.state.PayloadIds;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,8 +3,8 @@ package dev.waggle.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.NodeState;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.container.ContainerSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

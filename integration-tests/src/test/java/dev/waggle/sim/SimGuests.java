@@ -1,6 +1,6 @@
 package dev.waggle.sim;
 
-import dev.waggle.agent.core.lease.Admission;
+import dev.waggle.agent.core.lease.AttachAnswer;
 import dev.waggle.agent.core.lease.LeaseBook;
 import dev.waggle.agent.core.lease.Tenancy;
 import dev.waggle.agent.core.network.IdleNetworks;
@@ -10,7 +10,7 @@ import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,20 +41,20 @@ final class SimGuests {
   }
 
   private void await(String ticket, NetworkId network) {
-    Admission admission = book.decide(ticket, site.get(), true, world.now());
-    if (admission instanceof Admission.Granted granted) {
+    AttachAnswer admission = book.decide(ticket, site.get(), true, world.now());
+    if (admission instanceof AttachAnswer.Granted granted) {
       host.later(
           CREATE_TAKES,
           () -> {
             granted.ip().ifPresent(ip -> host.guests().add(MemberRow.Address.of(network, ip)));
             book.done(ticket);
           });
-    } else if (admission instanceof Admission.Waiting) {
+    } else if (admission instanceof AttachAnswer.Waiting) {
       host.later(POLL, () -> await(ticket, network));
     }
   }
 
-  Optional<LeaseWishes> wishes() {
+  Optional<LeaseClaims> wishes() {
     return site.get()
         .flatMap(
             told -> {

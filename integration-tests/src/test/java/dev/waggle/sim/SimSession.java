@@ -1,7 +1,7 @@
 package dev.waggle.sim;
 
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionAction;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
@@ -125,7 +125,7 @@ final class SimSession {
   }
 
   /** The machine of the manager; empty if it is gone for good. */
-  private Optional<SimHost> machineOf(Door door) {
+  private Optional<SimHost> machineOf(LeaderRoute door) {
     return world.hosts().stream()
         .filter(machine -> door.manager().addr().equals(machine.name() + PORT))
         .findFirst();

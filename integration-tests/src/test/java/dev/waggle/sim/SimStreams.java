@@ -3,7 +3,7 @@ package dev.waggle.sim;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.dispatch.AssignmentPlanner;
 import dev.waggle.manager.core.engine.Leader;
 import dev.waggle.manager.core.state.ClusterState;
@@ -61,7 +61,7 @@ final class SimStreams {
         .isPresent();
   }
 
-  private final class Connection implements AgentDesk.Stream {
+  private final class Connection implements AgentDispatch.Stream {
     private final SimHost to;
     private final int attempt;
     private long lastDelivery;

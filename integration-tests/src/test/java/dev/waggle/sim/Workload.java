@@ -2,13 +2,13 @@ package dev.waggle.sim;
 
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.Resources;
-import dev.waggle.model.spec.RestartPolicy;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.service.RestartPolicy;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

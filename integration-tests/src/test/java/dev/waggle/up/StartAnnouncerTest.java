@@ -40,7 +40,7 @@ class StartAnnouncerTest {
           new Epoch(1, "abc"),
           List.of(),
           Optional.empty(),
-          new NodeIdentity.Doors("127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty()),
+          new NodeIdentity.Listeners("127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty()),
           NodeIdentity.Place.NONE);
 
   @TempDir private Path data;

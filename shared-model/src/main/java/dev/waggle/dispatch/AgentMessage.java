@@ -5,7 +5,7 @@ import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;

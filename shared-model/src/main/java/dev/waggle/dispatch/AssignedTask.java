@@ -3,7 +3,7 @@ package dev.waggle.dispatch;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.TaskState;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;

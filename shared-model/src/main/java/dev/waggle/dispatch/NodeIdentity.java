@@ -30,7 +30,7 @@ public record NodeIdentity(
     Epoch epoch,
     List<ManagerAddress> managers,
     Optional<RaftSeat> seat,
-    Doors doors,
+    Listeners listeners,
     Place place,
     List<Epoch> notOurs,
     boolean rehearsal)
@@ -69,7 +69,7 @@ public record NodeIdentity(
    * @param elsewhere whether the advertised address never was one of this machine's: another one
    *     hands on what comes there
    */
-  public record Doors(
+  public record Listeners(
       String listen,
       String advertise,
       String raft,
@@ -78,7 +78,7 @@ public record NodeIdentity(
       boolean elsewhere) {
 
     /** As an older version wrote them down. */
-    public Doors(String listen, String advertise, String raft, Optional<String> dataPath) {
+    public Listeners(String listen, String advertise, String raft, Optional<String> dataPath) {
       this(listen, advertise, raft, dataPath, Optional.empty(), false);
     }
 
@@ -124,10 +124,10 @@ public record NodeIdentity(
       Epoch epoch,
       List<ManagerAddress> managers,
       Optional<RaftSeat> seat,
-      Doors doors,
+      Listeners listeners,
       Place place) {
     this(
-        format, nodeId, clusterId, role, stage, epoch, managers, seat, doors, place, List.of(),
+        format, nodeId, clusterId, role, stage, epoch, managers, seat, listeners, place, List.of(),
         false);
   }
 

@@ -28,8 +28,17 @@ final class FieldNames {
           Map.entry("cpus", "CPUs"),
           Map.entry("selinux", "SELinux"));
 
-  /** The one identity that the API writes in its own way. */
-  private static final Map<String, String> EXCEPTIONS = Map.of("NetworkInspect.id", "Id");
+  /** Fields that the API, or the format of released versions, names otherwise than the code. */
+  private static final Map<String, String> EXCEPTIONS =
+      Map.of(
+          "NetworkInspect.id",
+          "Id",
+          "NodeIdentity.listeners",
+          "Doors",
+          "Bookkeeping.impairment",
+          "Lapse",
+          "LogOrder.selection",
+          "Wish");
 
   /** Written as null in answers when absent, where the reference system does so. */
   private static final Set<String> NULL_WHEN_ABSENT =

@@ -3,7 +3,7 @@ package dev.waggle.json;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.service.ServiceMode;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
@@ -40,7 +40,7 @@ class NodeDirectoryTest {
               new RaftSeat(
                   RaftSeat.raftId(NODE, 3),
                   List.of(new RaftSeat.Voter(NODE + ".3", "10.56.0.1:2378")))),
-          new Doors("0.0.0.0:2377", "10.56.0.1:2377", "10.56.0.1:2378", Optional.empty()),
+          new Listeners("0.0.0.0:2377", "10.56.0.1:2377", "10.56.0.1:2378", Optional.empty()),
           new Place("b1946ac92492d2347c6235b4d2611184", 64769, 1234567));
 
   @TempDir Path data;
@@ -72,8 +72,8 @@ class NodeDirectoryTest {
     assertThat(then).isNotEqualTo(now);
     write(NodeDirectory.IDENTITY, then);
     assertThat(directory.identity()).contains(IDENTITY);
-    assertThat(IDENTITY.doors().asked()).isEmpty();
-    assertThat(IDENTITY.doors().fromHere()).isEqualTo("127.0.0.1:2377");
+    assertThat(IDENTITY.listeners().asked()).isEmpty();
+    assertThat(IDENTITY.listeners().fromHere()).isEqualTo("127.0.0.1:2377");
   }
 
   @Test

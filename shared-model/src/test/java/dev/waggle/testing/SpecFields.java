@@ -2,11 +2,11 @@ package dev.waggle.testing;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.NetworkCreateRequest;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
-import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.node.Effect;
 import dev.waggle.agent.core.node.NodeTasks;
@@ -290,7 +290,7 @@ final class AgentLoop
       ports
           .networks()
           .node(
-              member.map(m -> NetworkDesk.Self.of(m.identity())),
+              member.map(m -> NetworkCoordinator.Self.of(m.identity())),
               swarm.hasSession(),
               tasks.tasks().values());
     }

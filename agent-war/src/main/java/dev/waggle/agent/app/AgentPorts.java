@@ -4,9 +4,9 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
-import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.NodeDirectory;
 
@@ -21,7 +21,7 @@ record AgentPorts(
     LocalTaskStore store,
     NodeDirectory directory,
     AgentCondition condition,
-    NetworkDesk networks) {
+    NetworkCoordinator networks) {
 
   /** Makes the way to the managers of a swarm. */
   interface Dialer {

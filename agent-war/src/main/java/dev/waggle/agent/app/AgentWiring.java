@@ -21,7 +21,7 @@ import dev.waggle.agent.app.exec.ContainerCalls;
 import dev.waggle.agent.app.logs.LogSender;
 import dev.waggle.agent.app.network.GateRequests;
 import dev.waggle.agent.app.network.LeaseKeeper;
-import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.app.network.NetworkKeeper;
 import dev.waggle.agent.app.network.NetworkedEngine;
 import dev.waggle.agent.core.lease.Tenants;
@@ -117,7 +117,7 @@ public class AgentWiring {
     keepRuntime(config, store);
     Engine chosen = engineOf(config);
     clients = chosen instanceof DockerEngine docker ? Optional.of(docker) : Optional.empty();
-    NetworkDesk desk = new NetworkDesk();
+    NetworkCoordinator desk = new NetworkCoordinator();
     engine.use(new NetworkedEngine(chosen, desk, config.networks()));
     NetworkFile file = new NetworkFile(config.dataDir());
     NetworkKeeper wiring =

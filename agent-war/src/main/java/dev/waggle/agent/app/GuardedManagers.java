@@ -3,7 +3,7 @@ package dev.waggle.agent.app;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.adapter.managerlink.Standby;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
@@ -66,7 +66,7 @@ public class GuardedManagers implements ManagerClient {
 
   @Override
   @Timeout(OPEN_MILLIS)
-  public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
+  public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
     return managers().open(door, hello);
   }
 

@@ -3,8 +3,8 @@ package dev.waggle.agent.app;
 import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.NodeDescription;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Resources;
 import java.util.Optional;
 

@@ -43,7 +43,7 @@ final class SelfDescription implements AutoCloseable {
             member.identity().nodeId(),
             processId,
             BootId.read(),
-            Optional.of(probe.address(member.identity().doors().advertise())),
+            Optional.of(probe.address(member.identity().listeners().advertise())),
             NodeDescriber.describe(facts, config, link.tls()))
         .withTrust(member.credentials().map(NodeCredentials::trust));
   }

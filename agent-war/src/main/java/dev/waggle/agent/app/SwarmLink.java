@@ -128,7 +128,7 @@ final class SwarmLink implements AutoCloseable {
             .map(
                 seat ->
                     new ManagerAddress(
-                        member.identity().nodeId(), member.identity().doors().fromHere()));
+                        member.identity().nodeId(), member.identity().listeners().fromHere()));
     if (managers.filter(m -> m == reached).isPresent() && session.isPresent()) {
       return;
     }

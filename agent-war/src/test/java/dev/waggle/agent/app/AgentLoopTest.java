@@ -11,7 +11,7 @@ import dev.waggle.agent.adapter.managerlink.PlainManagers;
 import dev.waggle.agent.adapter.managerlink.TestManager;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
-import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.AgentMessage.Hello;
@@ -32,12 +32,12 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.object.TlsInfo;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.FileTarget;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.spec.SecretReference;
 import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.FileTarget;
+import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.node.AgentDirectory;
@@ -75,7 +75,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The whole agent but for CDI: real processes, real files, HTTP to a manager of the test's. */
 @EnabledOnOs(OS.LINUX)
 class AgentLoopTest {
-  private final NetworkDesk networks = new NetworkDesk();
+  private final NetworkCoordinator networks = new NetworkCoordinator();
 
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static final int FIRST =

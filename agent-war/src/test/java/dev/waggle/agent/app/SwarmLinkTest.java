@@ -9,7 +9,7 @@ import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
@@ -22,7 +22,7 @@ import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -140,7 +140,7 @@ class SwarmLinkTest {
         following(
             new OneSession() {
               @Override
-              public ManagerMessage.SessionStarted open(Door door, Hello hello) {
+              public ManagerMessage.SessionStarted open(LeaderRoute door, Hello hello) {
                 return new ManagerMessage.SessionStarted(
                     1, new SessionId("s".repeat(25)), Duration.ofHours(1), List.of(MANAGER));
               }
@@ -353,7 +353,7 @@ class SwarmLinkTest {
   /** Opens, tells a role and goes on for ever. */
   private static class OneSession implements ManagerClient {
     @Override
-    public ManagerMessage.SessionStarted open(Door door, Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute door, Hello hello) {
       return new ManagerMessage.SessionStarted(
           1,
           new SessionId("s".repeat(25)),
@@ -402,7 +402,7 @@ class SwarmLinkTest {
   /** Says that the node is no longer part of the swarm. */
   private static final class Removing extends OneSession {
     @Override
-    public ManagerMessage.SessionStarted open(Door door, Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute door, Hello hello) {
       throw new ManagerFailure.Removed(Optional.empty());
     }
   }

@@ -12,7 +12,7 @@ import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.EngineDescription;
+import dev.waggle.model.object.node.EngineDescription;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -12,9 +12,9 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.time.Instant;
@@ -45,7 +45,7 @@ public final class TestTasks {
         new Epoch(1, "e"),
         List.of(manager),
         Optional.empty(),
-        new NodeIdentity.Doors("127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty()),
+        new NodeIdentity.Listeners("127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty()),
         NodeIdentity.Place.NONE);
   }
 

@@ -108,7 +108,7 @@ final class FakeEngine implements AutoCloseable {
                     channel
                         .pipeline()
                         .addLast(new HttpServerCodec(), new HttpObjectAggregator(MOST_BYTES))
-                        .addLast(new FakeEngineDoor(FakeEngine.this));
+                        .addLast(new FakeEngineConnection(FakeEngine.this));
                   }
                 });
     door =

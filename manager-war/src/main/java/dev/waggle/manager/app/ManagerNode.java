@@ -25,14 +25,14 @@ import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.RemoteClients;
 import dev.waggle.manager.app.membership.Steps;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.cluster.Admission;
-import dev.waggle.manager.core.cluster.ClientDesk;
+import dev.waggle.manager.core.cluster.ClientIssuer;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.monitor.ManagerCondition;
 import dev.waggle.manager.core.monitor.Metric;
 import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.ConsoleLogins;
 import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.node.SharedSocket;
 import java.io.IOException;
@@ -242,16 +242,16 @@ final class ManagerNode implements AutoCloseable {
     return membership.admission();
   }
 
-  BackupDesk backups() {
+  BackupService backups() {
     return membership.backups();
   }
 
-  ClientDesk clients() {
+  ClientIssuer clients() {
     return clients;
   }
 
   /** The console's desk for one request. */
-  ConsoleDesk console(Asker asker) {
+  ConsoleLogins console(Asker asker) {
     return new Reception(console, asker);
   }
 

@@ -8,21 +8,21 @@ import dev.waggle.manager.adapter.rest.EngineHeaders;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.Forecasts;
 import dev.waggle.manager.app.manager.RequestProposals;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.cluster.Admission;
-import dev.waggle.manager.core.cluster.ClientDesk;
+import dev.waggle.manager.core.cluster.ClientIssuer;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.MachineProbe;
 import dev.waggle.manager.core.cluster.ManagerView;
 import dev.waggle.manager.core.cluster.RootMaker;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.forecast.Forecaster;
 import dev.waggle.manager.core.history.HistoryReader;
 import dev.waggle.manager.core.monitor.Monitor;
 import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.ConsoleLogins;
 import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.model.id.ConsoleSessionId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -97,7 +97,7 @@ public class ManagerWiring {
   /** One for each request. */
   @Produces
   @RequestScoped
-  ConsoleDesk consoleDesk(HttpServletRequest request) {
+  ConsoleLogins consoleDesk(HttpServletRequest request) {
     return node()
         .console(new Asker(actor(request).map(node()::onThisNode).orElse(""), session(request)));
   }
@@ -145,7 +145,7 @@ public class ManagerWiring {
 
   @Produces
   @Singleton
-  AgentDesk agentDesk() {
+  AgentDispatch agentDesk() {
     return node().current();
   }
 
@@ -169,13 +169,13 @@ public class ManagerWiring {
 
   @Produces
   @Singleton
-  BackupDesk backupDesk() {
+  BackupService backupDesk() {
     return node().backups();
   }
 
   @Produces
   @Singleton
-  ClientDesk clientDesk() {
+  ClientIssuer clientDesk() {
     return node().clients();
   }
 

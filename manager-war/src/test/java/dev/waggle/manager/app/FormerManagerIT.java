@@ -313,7 +313,7 @@ class FormerManagerIT {
                 FreePorts.address(),
                 "waggle-" + led.clusterId() + "-" + led.epoch())
             .withVoters(leader.current().log().voters())
-            .withManagers(List.of(Addressing.socketAddress(led.doors().raft())))
+            .withManagers(List.of(Addressing.socketAddress(led.listeners().raft())))
             .withTls(shown);
     RaftGroup.open(config, LogCipher.of(Map.of(1, KEY)), new ReplicatedState(new Nobody())).close();
   }

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.waggle.manager.app;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.model.id.ClusterId;
@@ -27,7 +27,7 @@ public final class Identities {
           new Epoch(1, "abc"),
           List.of(),
           Optional.empty(),
-          new Doors("192.0.2.1:2377", "192.0.2.1:2377", "192.0.2.1:2378", Optional.empty()),
+          new Listeners("192.0.2.1:2377", "192.0.2.1:2377", "192.0.2.1:2378", Optional.empty()),
           Place.NONE);
 
   /** The same without a seat in the log. */

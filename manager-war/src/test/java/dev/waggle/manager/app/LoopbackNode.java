@@ -13,9 +13,9 @@ import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.Step;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.cluster.Admission;
-import dev.waggle.manager.core.cluster.ClientDesk;
+import dev.waggle.manager.core.cluster.ClientIssuer;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -215,7 +215,7 @@ final class LoopbackNode implements AutoCloseable {
   }
 
   /** What it does for other nodes while it leads. */
-  ClientDesk clients() {
+  ClientIssuer clients() {
     return node.orElseThrow().clients();
   }
 
@@ -223,7 +223,7 @@ final class LoopbackNode implements AutoCloseable {
     return node.orElseThrow().admission();
   }
 
-  BackupDesk backups() {
+  BackupService backups() {
     return node.orElseThrow().backups();
   }
 

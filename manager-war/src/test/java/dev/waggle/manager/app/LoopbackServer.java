@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.RenewRequest;
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
@@ -33,7 +33,7 @@ final class LoopbackServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private volatile Admission admission;
-  private volatile BackupDesk backups;
+  private volatile BackupService backups;
 
   private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
 
@@ -48,7 +48,7 @@ final class LoopbackServer implements AutoCloseable {
     server.start();
   }
 
-  void serve(Admission by, BackupDesk desk) {
+  void serve(Admission by, BackupService desk) {
     backups = desk;
     admission = by;
   }
@@ -109,7 +109,7 @@ final class LoopbackServer implements AutoCloseable {
         admission.leaveSeat(caller(exchange));
         return new byte[0];
       case "/waggle/v1/seat/address":
-        admission.moved(caller(exchange), decoded(body, MovedDoors.class));
+        admission.moved(caller(exchange), decoded(body, AddressChange.class));
         return new byte[0];
       case "/waggle/v1/raft/epoch":
         return JSON.toJsonBytes(admission.life(Optional.of(caller(exchange))));

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.core.cluster.LocalSwarm.State;
@@ -72,7 +72,7 @@ class MovedMachineIT {
   /** As if all had been done at an address that the machine does not have any more. */
   private static void haveBeenAt(String host, LoopbackNode self) {
     NodeIdentity identity = self.identity().orElseThrow();
-    Doors doors = identity.doors();
+    Listeners doors = identity.listeners();
     String advertise = Addressing.withHost(doors.advertise(), host);
     String raft = Addressing.withHost(doors.raft(), host);
     RaftSeat seat = identity.seat().orElseThrow();
@@ -81,8 +81,8 @@ class MovedMachineIT {
             identity
                 .withManagers(List.of(new ManagerAddress(self.id(), advertise)))
                 .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), raft))))
-                .withDoors(
-                    new Doors(
+                .withListeners(
+                    new Listeners(
                         doors.listen(), advertise, raft, Optional.empty(), doors.asked(), false)));
   }
 
@@ -100,7 +100,7 @@ class MovedMachineIT {
     String here = before.clusterAddr().orElseThrow();
     await()
         .atMost(PATIENCE)
-        .until(() -> moved.identity().orElseThrow().doors().advertise().equals(here));
+        .until(() -> moved.identity().orElseThrow().listeners().advertise().equals(here));
     awaitLeads(moved);
     assertThat(inState(moved)).isEqualTo(before);
 

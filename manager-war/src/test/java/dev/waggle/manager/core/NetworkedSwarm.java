@@ -20,7 +20,7 @@ import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Outcome;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.manager.core.dispatch.ShownStatus;
@@ -43,14 +43,14 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.JoinTokens;
 import dev.waggle.model.object.Network;
-import dev.waggle.model.object.NodeDescription;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.NetworkSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.testing.NetworkFixtures;
@@ -87,7 +87,7 @@ public final class NetworkedSwarm {
   private long entryMillis;
 
   /** An agent, as far as networks go. */
-  public static final class PlayedAgent implements AgentDesk.Stream {
+  public static final class PlayedAgent implements AgentDispatch.Stream {
     public final List<ManagerMessage.Networks> told = new ArrayList<>();
     public NetworkTable table = NetworkTable.EMPTY;
 

@@ -2,10 +2,10 @@ package dev.waggle.manager.core;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Version;
-import dev.waggle.model.object.JobIteration;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.Trial;
+import dev.waggle.model.object.service.JobIteration;
+import dev.waggle.model.object.service.Trial;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** A manager asks for the output of one task. A call may carry many of them, at any time. */
-public record LogQuestion(TaskId task, LogWish wish, Order order) {
+public record LogQuestion(TaskId task, LogSelection selection, Order order) {
   /**
    * The first byte of a call about logs in this form. An agent hangs up on what it does not know.
    */
@@ -25,18 +25,18 @@ public record LogQuestion(TaskId task, LogWish wish, Order order) {
     SORTED_LAST
   }
 
-  public LogQuestion(TaskId task, LogWish wish) {
-    this(task, wish, Order.ANY);
+  public LogQuestion(TaskId task, LogSelection selection) {
+    this(task, selection, Order.ANY);
   }
 
   public byte[] encoded() {
     return ByteBuffer.allocate(BYTES)
         .put(task.value().getBytes(StandardCharsets.US_ASCII))
-        .put(stream(wish.stdout()))
-        .put(stream(wish.stderr()))
-        .put((byte) (wish.follow() ? 1 : 0))
-        .putLong(wish.sinceNanos())
-        .putLong(wish.tail())
+        .put(stream(selection.stdout()))
+        .put(stream(selection.stderr()))
+        .put((byte) (selection.follow() ? 1 : 0))
+        .putLong(selection.sinceNanos())
+        .putLong(selection.tail())
         .array();
   }
 
@@ -51,7 +51,7 @@ public record LogQuestion(TaskId task, LogWish wish, Order order) {
     byte stderr = from.get();
     return new LogQuestion(
         task,
-        new LogWish(stdout != 0, stderr != 0, from.get() != 0, from.getLong(), from.getLong()),
+        new LogSelection(stdout != 0, stderr != 0, from.get() != 0, from.getLong(), from.getLong()),
         switch (stdout | stderr) {
           case 2 -> Order.SORTED;
           case 3 -> Order.SORTED_LAST;

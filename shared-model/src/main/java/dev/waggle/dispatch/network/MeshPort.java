@@ -1,6 +1,6 @@
 package dev.waggle.dispatch.network;
 
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 
 /**
  * A port that every node answers on.

@@ -1,7 +1,7 @@
 package dev.waggle.dispatch.network;
 
 import dev.waggle.model.meta.Copies;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public record NetworkReport(
     long applied,
     List<String> otherAddresses,
     List<String> stopping,
-    Optional<LeaseWishes> leases,
+    Optional<LeaseClaims> leases,
     List<String> shared)
     implements NetworkReportBuilder.With {
   public NetworkReport {

@@ -2,7 +2,7 @@ package dev.waggle.model.api;
 
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.ConfigFrom;
+import dev.waggle.model.spec.network.ConfigFrom;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;

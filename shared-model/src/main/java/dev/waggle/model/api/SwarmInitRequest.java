@@ -2,7 +2,7 @@ package dev.waggle.model.api;
 
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,6 +3,11 @@ package dev.waggle.model.object;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.ManagerStatus;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.NodeStatus;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -71,7 +76,7 @@ public record Node(
    *     report none
    * @param certifiedEpoch the epoch in which the last certificate was issued; older versions drop
    *     it, which only makes the check of keys more lenient
-   * @param lapse empty while nothing is wrong with its part in networks
+   * @param impairment empty while nothing is wrong with its part in networks
    * @param demotedEpoch the epoch in which it was last demoted; older versions drop it, and then an
    *     old manager keeps its log until it leaves
    */
@@ -91,7 +96,7 @@ public record Node(
       Optional<String> trust,
       OptionalLong readsFormat,
       OptionalLong certifiedEpoch,
-      Optional<Lapse> lapse,
+      Optional<Impairment> impairment,
       OptionalLong demotedEpoch)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";

@@ -2,7 +2,12 @@ package dev.waggle.model.object;
 
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Version;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.ServiceStatus;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.spec.service.ServiceSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;

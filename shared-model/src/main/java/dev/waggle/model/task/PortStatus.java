@@ -1,7 +1,7 @@
 package dev.waggle.model.task;
 
 import dev.waggle.model.meta.Copies;
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,10 +2,10 @@ package dev.waggle.model.template;
 
 import static dev.waggle.model.validation.GoText.quoted;
 
-import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.Mount;
-import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,16 +1,16 @@
 package dev.waggle.model.validation;
 
-import dev.waggle.model.spec.BindOptions;
-import dev.waggle.model.spec.ConfigReference;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.DnsConfig;
-import dev.waggle.model.spec.FileTarget;
-import dev.waggle.model.spec.Healthcheck;
-import dev.waggle.model.spec.Mount;
-import dev.waggle.model.spec.MountType;
-import dev.waggle.model.spec.SecretReference;
-import dev.waggle.model.spec.TmpfsOptions;
-import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.DnsConfig;
+import dev.waggle.model.spec.container.FileTarget;
+import dev.waggle.model.spec.container.Healthcheck;
+import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.spec.volume.BindOptions;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.TmpfsOptions;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static dev.waggle.model.validation.Checks.first;
 import static dev.waggle.model.validation.Checks.when;
 import static dev.waggle.model.validation.Violation.invalid;
 
-import dev.waggle.model.spec.IpamConfig;
-import dev.waggle.model.spec.IpamOptions;
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,19 +1,19 @@
 package dev.waggle.model.validation;
 
 import dev.waggle.model.api.SwarmInitRequest;
-import dev.waggle.model.spec.ConfigReference;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.CredentialSpec;
-import dev.waggle.model.spec.Healthcheck;
-import dev.waggle.model.spec.Limit;
-import dev.waggle.model.spec.Mount;
-import dev.waggle.model.spec.Placement;
-import dev.waggle.model.spec.Privileges;
-import dev.waggle.model.spec.ResourceRequirements;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
-import dev.waggle.model.spec.TmpfsOptions;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.CredentialSpec;
+import dev.waggle.model.spec.container.Healthcheck;
+import dev.waggle.model.spec.container.Privileges;
+import dev.waggle.model.spec.service.Limit;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.ResourceRequirements;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.TmpfsOptions;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,16 +1,16 @@
 package dev.waggle.model.validation;
 
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.DnsConfig;
-import dev.waggle.model.spec.FailureAction;
-import dev.waggle.model.spec.ResourceRequirements;
-import dev.waggle.model.spec.RestartCondition;
-import dev.waggle.model.spec.RestartPolicy;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
-import dev.waggle.model.spec.UpdateConfig;
-import dev.waggle.model.spec.UpdateOrder;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.DnsConfig;
+import dev.waggle.model.spec.service.FailureAction;
+import dev.waggle.model.spec.service.ResourceRequirements;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.spec.service.RestartPolicy;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.service.UpdateConfig;
+import dev.waggle.model.spec.service.UpdateOrder;
 import java.util.Optional;
 
 /** What holds where a stored spec says nothing, filled in for {@code insertDefaults=true}. */

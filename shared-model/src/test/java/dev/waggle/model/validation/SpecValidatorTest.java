@@ -3,11 +3,11 @@ package dev.waggle.model.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.model.spec.ClusterSpec;
-import dev.waggle.model.spec.NetworkSpec;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.Violation.Kind;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

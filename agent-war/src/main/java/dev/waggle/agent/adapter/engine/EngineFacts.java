@@ -1,8 +1,8 @@
 package dev.waggle.agent.adapter.engine;
 
 import dev.waggle.model.meta.Copies;
-import dev.waggle.model.object.EngineDescription;
-import dev.waggle.model.object.PluginDescription;
+import dev.waggle.model.object.node.EngineDescription;
+import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.Platform;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.waggle.agent.core.localnet.Forwarding;
 import dev.waggle.agent.core.localnet.Forwarding.Entrance;
 import dev.waggle.agent.core.localnet.LocalLimits;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.localnet;
 
 import dev.waggle.agent.core.localnet.Forwarding;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;

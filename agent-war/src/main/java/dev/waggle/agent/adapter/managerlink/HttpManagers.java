@@ -6,7 +6,7 @@ import dev.waggle.agent.adapter.managerlink.ManagerFailure.NotLeader;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure.Refused;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure.Removed;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure.Unreachable;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.Headers;
@@ -63,7 +63,7 @@ public final class HttpManagers implements ManagerClient {
   }
 
   @Override
-  public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
+  public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
     ManagerMessage message = decoded(sent(post(door, Paths.SESSION, hello), OPEN.plus(leeway)));
     if (message instanceof ManagerMessage.SessionStarted started) {
       if (started.format() > AgentMessage.FORMAT) {
@@ -132,12 +132,12 @@ public final class HttpManagers implements ManagerClient {
     return Paths.SESSION + "/" + session.id() + "/" + what;
   }
 
-  private HttpRequest.Builder post(Door door, String path, AgentMessage message) {
+  private HttpRequest.Builder post(LeaderRoute door, String path, AgentMessage message) {
     byte[] body = EngineJson.log().toJsonBytes(message, AgentMessage.class);
     return request(door, path).header("Content-Type", JSON).POST(BodyPublishers.ofByteArray(body));
   }
 
-  private HttpRequest.Builder request(Door door, String path) {
+  private HttpRequest.Builder request(LeaderRoute door, String path) {
     String scheme = tls.isPresent() ? "https" : "http";
     try {
       HttpRequest.Builder request =

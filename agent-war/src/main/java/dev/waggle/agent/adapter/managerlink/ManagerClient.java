@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.managerlink;
 
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
@@ -15,10 +15,10 @@ import java.util.function.Consumer;
  */
 public interface ManagerClient {
   /** An open session. */
-  record Session(Door door, SessionId id) {}
+  record Session(LeaderRoute door, SessionId id) {}
 
   /** Opens a session; answered after the leader has found out that it still leads. */
-  ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello);
+  ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello);
 
   /**
    * Hands on all messages of the assignment stream, in order, in the calling thread, for as long as

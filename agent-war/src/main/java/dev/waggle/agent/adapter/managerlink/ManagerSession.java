@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient.Session;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionAction;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
@@ -232,7 +232,7 @@ public final class ManagerSession implements AutoCloseable {
     if (hello.isEmpty()) {
       return Ending.NO_SESSION;
     }
-    Optional<Door> door = pick(events.knownManagers(), hello.get().nodeId());
+    Optional<LeaderRoute> door = pick(events.knownManagers(), hello.get().nodeId());
     if (door.isEmpty()) {
       complaints.say("no manager is known", Level.WARNING);
       return Ending.NO_SESSION;
@@ -266,7 +266,7 @@ public final class ManagerSession implements AutoCloseable {
     return Ending.NO_SESSION;
   }
 
-  private synchronized Optional<Door> pick(List<ManagerAddress> known, NodeId self) {
+  private synchronized Optional<LeaderRoute> pick(List<ManagerAddress> known, NodeId self) {
     return stepper.pick(known, self);
   }
 

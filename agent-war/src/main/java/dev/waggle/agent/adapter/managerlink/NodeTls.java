@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.model.id.ClusterId;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.node.NodeCredentials;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

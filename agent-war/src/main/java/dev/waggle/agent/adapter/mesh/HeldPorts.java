@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.model.id.ClusterId;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;

@@ -31,7 +31,7 @@ final class MeshKernel {
   private final Nftables rules;
   private final NameService names;
   private final Links links = new Links();
-  private final Routes routes = new Routes();
+  private final KernelRoutes routes = new KernelRoutes();
   private final HeldPorts ports;
   private final Iptables firewall = new Iptables();
   private final Conntrack flows = new Conntrack();

@@ -147,8 +147,8 @@ public final class MeshPlane implements DataPlane {
 
   @Override
   public Optional<String> leftovers(Optional<ClusterId> own) {
-    return Leftovers.advice(
-        KernelLock.DIRECTORY, own, () -> lock.isFree() && Leftovers.kernelHasRules());
+    return LeftoverPorts.advice(
+        KernelLock.DIRECTORY, own, () -> lock.isFree() && LeftoverPorts.kernelHasRules());
   }
 
   @Override

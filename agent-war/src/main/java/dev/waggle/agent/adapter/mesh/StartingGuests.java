@@ -20,7 +20,9 @@ final class StartingGuests {
   /** Of a restart nobody tells the end, and it may fail. */
   private static final Duration LONGEST = Duration.ofMinutes(1);
 
-  /** That table comes last, so the route hides no other. {@link Routes} sweeps protocol 187. */
+  /**
+   * That table comes last, so the route hides no other. {@link KernelRoutes} sweeps protocol 187.
+   */
   private static final String ROUTE = " dev lo table default proto 188";
 
   private final Map<String, Start> starts = new ConcurrentHashMap<>();

@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.store;
 
-import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
@@ -174,7 +174,7 @@ public final class NetworkFile {
 
   private static <T> List<T> come(
       List<T> before, List<T> after, Function<T, String> id, List<String> gone) {
-    Change<T> change = Change.between(before, after, Comparator.comparing(id));
+    CollectionDiff<T> change = CollectionDiff.between(before, after, Comparator.comparing(id));
     change.gone().forEach(row -> gone.add(id.apply(row)));
     return change.come();
   }

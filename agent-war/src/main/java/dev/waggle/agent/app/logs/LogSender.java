@@ -192,7 +192,7 @@ public final class LogSender implements Standby.Callee {
       if (places.tryAcquire()) {
         TaskRef task = new TaskRef(self, question.task());
         return Optional.of(
-            new TaskReader(task, question.wish(), source, scratch, lines, System::nanoTime));
+            new TaskReader(task, question.selection(), source, scratch, lines, System::nanoTime));
       }
       send(
           LogPiece.end(

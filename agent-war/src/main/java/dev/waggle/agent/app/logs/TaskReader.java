@@ -5,7 +5,7 @@ import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -36,7 +36,7 @@ final class TaskReader {
   private final LongSupplier nanoTime;
   private final LineJoiner stdout;
   private final LineJoiner stderr;
-  private LogWish wish;
+  private LogSelection wish;
   private Optional<TaskOutput> output = Optional.empty();
   private long movedNanos;
   private long lookNanos;
@@ -45,7 +45,7 @@ final class TaskReader {
 
   TaskReader(
       TaskRef task,
-      LogWish wish,
+      LogSelection wish,
       TaskOutput.Source source,
       Path scratch,
       Consumer<Outgoing> out,

@@ -3,7 +3,7 @@ package dev.waggle.agent.app.network;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.gate.GateSocket.Answer;
 import dev.waggle.agent.adapter.gate.GateSocket.Endpoint;
-import dev.waggle.agent.core.lease.Admission;
+import dev.waggle.agent.core.lease.AttachAnswer;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.Attach;
 import dev.waggle.dispatch.network.Attach.Step;
@@ -26,7 +26,8 @@ import java.util.function.Consumer;
  *
  * @param provider creates a network with a local driver; throws {@link EngineFailure}
  */
-public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Network> provider) {
+public record GateRequests(
+    NetworkCoordinator desk, LeaseKeeper leases, Consumer<Network> provider) {
   /** Docker waits as long for an attachment. */
   private static final Duration BRIDGE = Duration.ofSeconds(20);
 
@@ -64,8 +65,8 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
 
   private Answer attach(Attach wish) throws InterruptedException {
     String ticket = UUID.randomUUID().toString().replace("-", "");
-    Admission admission = leases.admit(ticket, wish);
-    if (admission instanceof Admission.Refused refused) {
+    AttachAnswer admission = leases.admit(ticket, wish);
+    if (admission instanceof AttachAnswer.Refused refused) {
       return Answer.error(refused.status(), refused.message());
     }
     // With a bridge the container joins, though the mesh has a fault: it may need only its machine.
@@ -75,7 +76,7 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
       leases.done(ticket);
       return Answer.error(503, "Could not attach to network " + nameOf(wish) + ": " + fault.get());
     }
-    Optional<String> ip = ((Admission.Granted) admission).ip();
+    Optional<String> ip = ((AttachAnswer.Granted) admission).ip();
     if (wish.step() != Step.CREATE && ip.isPresent()) {
       desk.awaitRoutes(wish.network(), ip.get(), START);
     }

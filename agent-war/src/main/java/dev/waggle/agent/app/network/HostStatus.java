@@ -1,6 +1,6 @@
 package dev.waggle.agent.app.network;
 
-import dev.waggle.agent.app.network.NetworkDesk.Self;
+import dev.waggle.agent.app.network.NetworkCoordinator.Self;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.NetworkFailure;

@@ -1,7 +1,7 @@
 package dev.waggle.agent.app.network;
 
-import dev.waggle.agent.app.network.NetworkDesk.Wish;
-import dev.waggle.agent.core.lease.Admission;
+import dev.waggle.agent.app.network.NetworkCoordinator.Desired;
+import dev.waggle.agent.core.lease.AttachAnswer;
 import dev.waggle.agent.core.lease.LeaseBook;
 import dev.waggle.agent.core.lease.Tenancy;
 import dev.waggle.agent.core.lease.Tenants;
@@ -31,7 +31,7 @@ public final class LeaseKeeper implements AutoCloseable {
   /** While somebody waits for an address. */
   private static final Duration HURRY = Duration.ofMillis(250);
 
-  private final NetworkDesk desk;
+  private final NetworkCoordinator desk;
   private final Tenants tenants;
   private final Thread thread = Threads.daemon("waggle-leases", this::run);
 
@@ -44,7 +44,7 @@ public final class LeaseKeeper implements AutoCloseable {
   private long listedFromNanos = System.nanoTime();
 
   /** Nothing happens before {@link #start}. */
-  public LeaseKeeper(NetworkDesk desk, Tenants tenants) {
+  public LeaseKeeper(NetworkCoordinator desk, Tenants tenants) {
     this.desk = desk;
     this.tenants = tenants;
   }
@@ -59,19 +59,19 @@ public final class LeaseKeeper implements AutoCloseable {
   }
 
   /** Blocks until the ticket is granted or refused. A granted one must be {@link #done}. */
-  Admission admit(String ticket, Attach wish) throws InterruptedException {
+  AttachAnswer admit(String ticket, Attach wish) throws InterruptedException {
     list();
     synchronized (book) {
       book.open(ticket, wish, millis());
     }
     while (true) {
-      Wish seen = desk.next(Optional.empty(), Duration.ZERO);
+      Desired seen = desk.next(Optional.empty(), Duration.ZERO);
       Optional<Site> site = desk.known();
       boolean led = seen.told().isPresent() && desk.apart().isZero();
       synchronized (book) {
-        Admission admission = book.decide(ticket, site, led, millis());
+        AttachAnswer admission = book.decide(ticket, site, led, millis());
         publish();
-        if (!(admission instanceof Admission.Waiting)) {
+        if (!(admission instanceof AttachAnswer.Waiting)) {
           return admission;
         }
       }
@@ -102,7 +102,7 @@ public final class LeaseKeeper implements AutoCloseable {
     long listedMillis = millis();
     long hurryUntilMillis = listedMillis;
     try {
-      Wish wish = desk.next(Optional.empty(), Duration.ZERO);
+      Desired wish = desk.next(Optional.empty(), Duration.ZERO);
       while (!Thread.currentThread().isInterrupted()) {
         List<NetworkRow> rows = desk.known().map(LeaseBook::networksOf).orElse(List.of());
         List<Object> now = List.of(rows, desk.inEffect().map(Site::busy).orElse(List.of()));

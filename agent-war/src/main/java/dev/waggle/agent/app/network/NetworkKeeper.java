@@ -1,8 +1,8 @@
 package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.adapter.store.NetworkFile;
-import dev.waggle.agent.app.network.NetworkDesk.Standing;
-import dev.waggle.agent.app.network.NetworkDesk.Wish;
+import dev.waggle.agent.app.network.NetworkCoordinator.Desired;
+import dev.waggle.agent.app.network.NetworkCoordinator.Standing;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.IdleNetworks;
@@ -47,7 +47,7 @@ public final class NetworkKeeper implements AutoCloseable {
    */
   private static final int REST = 20;
 
-  private final NetworkDesk desk;
+  private final NetworkCoordinator desk;
   private final DataPlane plane;
   private final NetworkFile file;
   private final TunnelKey key;
@@ -73,7 +73,7 @@ public final class NetworkKeeper implements AutoCloseable {
 
   /** Nothing happens before {@link #start}. */
   public NetworkKeeper(
-      NetworkDesk desk, DataPlane plane, NetworkFile file, Supplier<HostAddresses> survey) {
+      NetworkCoordinator desk, DataPlane plane, NetworkFile file, Supplier<HostAddresses> survey) {
     this.desk = desk;
     this.plane = plane;
     this.file = file;
@@ -115,7 +115,7 @@ public final class NetworkKeeper implements AutoCloseable {
     held = written;
     desk.keep(written);
     try {
-      Wish wish = desk.next(Optional.empty(), Duration.ZERO);
+      Desired wish = desk.next(Optional.empty(), Duration.ZERO);
       while (!closed) {
         turn(wish);
         desk.taken(wish);
@@ -143,7 +143,7 @@ public final class NetworkKeeper implements AutoCloseable {
     return held.isPresent() && applied.isEmpty() && (host.supportsNetworks() || fault.isPresent());
   }
 
-  private void turn(Wish wish) {
+  private void turn(Desired wish) {
     long now = System.nanoTime();
     boolean repair = now - repairAtNanos >= 0;
     try {
@@ -189,7 +189,7 @@ public final class NetworkKeeper implements AutoCloseable {
    *
    * @return whether a membership has ended or begun
    */
-  private boolean follow(Wish wish) {
+  private boolean follow(Desired wish) {
     Optional<Site> over = held.filter(site -> wish.ends(site.self()));
     if (over.isPresent()) {
       inspect();
@@ -211,7 +211,7 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   /** A member that has no table yet cannot tell its own rules from those of others. */
-  private void findLeftovers(Wish wish) {
+  private void findLeftovers(Desired wish) {
     leftovers =
         host.supportsNetworks() && (held.isPresent() || wish.left())
             ? plane.leftovers(held.map(Site::swarm))
@@ -228,7 +228,7 @@ public final class NetworkKeeper implements AutoCloseable {
     host.inspect(Stream.concat(held.stream(), applied.stream()).toList());
   }
 
-  private void apply(Site told, Wish wish, boolean repair) {
+  private void apply(Site told, Desired wish, boolean repair) {
     NetworkTable needed = TableCorrections.needed(told.table());
     Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
     Set<String> gone = new HashSet<>(wish.ended());
@@ -260,7 +260,7 @@ public final class NetworkKeeper implements AutoCloseable {
     appliedHints = wish.hints();
   }
 
-  private NetworkReport report(NetworkDesk.Self self, Wish wish, List<String> troubles) {
+  private NetworkReport report(NetworkCoordinator.Self self, Desired wish, List<String> troubles) {
     // The guests of before the start are still there, and must not leave the others' names.
     List<MemberRow> guests =
         applied.isPresent() ? result.guests() : held.map(Site::guests).orElse(List.of());
@@ -273,7 +273,7 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   /** Each is written to the log when it begins. */
-  private List<String> troubles(Wish wish) {
+  private List<String> troubles(Desired wish) {
     List<String> troubles = new ArrayList<>(fault.stream().toList());
     for (NetworkRow network : held.map(site -> site.table().networks()).orElse(List.of())) {
       Optional.ofNullable(unready.get(network.id()))

@@ -15,7 +15,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.NetworkAttachment;
-import dev.waggle.model.object.PluginDescription;
+import dev.waggle.model.object.node.PluginDescription;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,12 +37,12 @@ public final class NetworkedEngine implements Engine {
   private static final Duration DRAIN = Duration.ofSeconds(5);
 
   private final Engine engine;
-  private final NetworkDesk desk;
+  private final NetworkCoordinator desk;
 
   /** For the last connections to be accepted. In local mode clients hold a task's own address. */
   private final Duration quiet;
 
-  public NetworkedEngine(Engine engine, NetworkDesk desk, NetworkForm form) {
+  public NetworkedEngine(Engine engine, NetworkCoordinator desk, NetworkForm form) {
     this.engine = engine;
     this.desk = desk;
     this.quiet = Duration.ofMillis(form == NetworkForm.LOCAL ? 1_000 : 300);

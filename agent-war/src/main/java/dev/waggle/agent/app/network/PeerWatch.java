@@ -22,7 +22,7 @@ final class PeerWatch implements AutoCloseable {
   /** An election is over sooner. */
   private static final Duration LEADERLESS = Duration.ofSeconds(5);
 
-  private final NetworkDesk desk;
+  private final NetworkCoordinator desk;
   private final PeerChecks checks = new PeerChecks();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -30,7 +30,7 @@ final class PeerWatch implements AutoCloseable {
   private long round;
 
   /** Nothing happens before {@link #start}. */
-  PeerWatch(NetworkDesk desk) {
+  PeerWatch(NetworkCoordinator desk) {
     this.desk = desk;
   }
 

@@ -1,8 +1,8 @@
 package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.adapter.store.NetworkFile;
-import dev.waggle.agent.app.network.NetworkDesk.Self;
-import dev.waggle.agent.app.network.NetworkDesk.Wish;
+import dev.waggle.agent.app.network.NetworkCoordinator.Desired;
+import dev.waggle.agent.app.network.NetworkCoordinator.Self;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NodeId;
@@ -28,7 +28,7 @@ final class TunnelKey {
    * @param held the table; it tells whose key an older version has left on disk
    * @return whether a membership begins, which needs a key
    */
-  boolean follow(Wish wish, Optional<Site> held) {
+  boolean follow(Desired wish, Optional<Site> held) {
     Optional<NodeId> self = wish.self().map(Self::node);
     boolean begins = self.isPresent() && !self.equals(owner);
     if (wish.left()

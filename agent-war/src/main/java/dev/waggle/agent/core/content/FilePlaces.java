@@ -1,9 +1,9 @@
 package dev.waggle.agent.core.content;
 
-import dev.waggle.model.spec.ConfigReference;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.FileTarget;
-import dev.waggle.model.spec.SecretReference;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.FileTarget;
+import dev.waggle.model.spec.container.SecretReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

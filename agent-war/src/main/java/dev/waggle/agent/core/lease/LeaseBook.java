@@ -6,7 +6,7 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class LeaseBook {
   private final Set<MemberRow.Address> yielded = new HashSet<>();
 
   private Map<NetworkId, Tenancy> found = Map.of();
-  private LeaseWishes last = LeaseWishes.NONE;
+  private LeaseClaims last = LeaseClaims.NONE;
 
   /** The networks that take standalone containers. */
   public static List<NetworkRow> networksOf(Site site) {
@@ -50,11 +50,11 @@ public final class LeaseBook {
   }
 
   /**
-   * Asked again while it says {@link Admission.Waiting}.
+   * Asked again while it says {@link AttachAnswer.Waiting}.
    *
    * @param led whether the node has a session, and the site is from a leader
    */
-  public Admission decide(String id, Optional<Site> site, boolean led, long nowMillis) {
+  public AttachAnswer decide(String id, Optional<Site> site, boolean led, long nowMillis) {
     Ticket ticket = tickets.get(id);
     Optional<Addresses> network =
         site.stream()
@@ -63,7 +63,7 @@ public final class LeaseBook {
             .findFirst();
     if (ticket == null || network.isEmpty()) {
       tickets.remove(id);
-      return new Admission.Refused(404, "network not found");
+      return new AttachAnswer.Refused(404, "network not found");
     }
     Ticket.Circumstances now =
         new Ticket.Circumstances(
@@ -74,10 +74,10 @@ public final class LeaseBook {
                 .filter(ip -> used(network.get()).anyMatch(ip::equals))
                 .isPresent(),
             on(ticket.network()).filter(Ticket::startsInSlice).count(),
-            networks(network.get().site()).flatMap(this::used).count() >= LeaseWishes.MOST,
+            networks(network.get().site()).flatMap(this::used).count() >= LeaseClaims.MOST,
             nowMillis);
-    Admission admission = ticket.decide(network.get(), now);
-    if (admission instanceof Admission.Refused) {
+    AttachAnswer admission = ticket.decide(network.get(), now);
+    if (admission instanceof AttachAnswer.Refused) {
       tickets.remove(id);
     }
     ticket.held().ifPresent(ip -> yielded.remove(MemberRow.Address.of(ticket.network(), ip)));
@@ -135,26 +135,26 @@ public final class LeaseBook {
    * @param site from a leader, with its idle networks: an older one may lack a network
    * @param stored the site that a restart would begin with
    */
-  public Optional<LeaseWishes> wishes(Site site, Optional<Site> stored) {
+  public Optional<LeaseClaims> wishes(Site site, Optional<Site> stored) {
     if (!networksOf(site).stream().map(NetworkRow::id).allMatch(found::containsKey)) {
       return Optional.empty();
     }
-    List<LeaseWishes.Kept> kept = new ArrayList<>();
+    List<LeaseClaims.Kept> kept = new ArrayList<>();
     List<NetworkId> returned = new ArrayList<>();
     for (Addresses network :
         networks(site).filter(one -> one.row().leasing().isPresent()).toList()) {
       List<String> ips = toKeep(network);
       if (!ips.isEmpty()) {
-        kept.add(new LeaseWishes.Kept(network.row().id(), ips));
+        kept.add(new LeaseClaims.Kept(network.row().id(), ips));
       }
       if (returns(network, stored)) {
         returned.add(network.row().id());
       }
     }
-    List<LeaseWishes.Request> requests =
+    List<LeaseClaims.Request> requests =
         tickets.values().stream().flatMap(ticket -> ticket.request().stream()).toList();
-    if (!last.equals(new LeaseWishes(kept, requests, returned, last.serial()))) {
-      last = new LeaseWishes(kept, requests, returned, last.serial() + 1);
+    if (!last.equals(new LeaseClaims(kept, requests, returned, last.serial()))) {
+      last = new LeaseClaims(kept, requests, returned, last.serial() + 1);
     }
     return Optional.of(last);
   }

@@ -1,13 +1,13 @@
 package dev.waggle.agent.core.lease;
 
-import dev.waggle.agent.core.lease.Admission.Granted;
-import dev.waggle.agent.core.lease.Admission.Refused;
-import dev.waggle.agent.core.lease.Admission.Waiting;
+import dev.waggle.agent.core.lease.AttachAnswer.Granted;
+import dev.waggle.agent.core.lease.AttachAnswer.Refused;
+import dev.waggle.agent.core.lease.AttachAnswer.Waiting;
 import dev.waggle.dispatch.network.Attach;
 import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -52,18 +52,18 @@ final class Ticket {
     this.openedMillis = nowMillis;
   }
 
-  Admission decide(Addresses network, Circumstances now) {
+  AttachAnswer decide(Addresses network, Circumstances now) {
     if (refusedMillis.isEmpty()
         && (now.full()
             || network.row().leasing().filter(l -> l.refused().contains(id)).isPresent())) {
       refusedMillis = OptionalLong.of(now.nowMillis());
     }
-    Admission admission =
+    AttachAnswer admission =
         network
             .leases()
             .filter(lease -> lease.answers(id))
             .findFirst()
-            .<Admission>map(lease -> new Granted(lease.addressOn(wish.network())))
+            .<AttachAnswer>map(lease -> new Granted(lease.addressOn(wish.network())))
             .orElseGet(
                 () ->
                     wish.ip()
@@ -74,7 +74,7 @@ final class Ticket {
     return admission;
   }
 
-  private Admission chosen(Addresses network, String ip, Circumstances now) {
+  private AttachAnswer chosen(Addresses network, String ip, Circumstances now) {
     if (!network.isHostAddress(ip)) {
       return new Refused(
           400,
@@ -102,7 +102,7 @@ final class Ticket {
   }
 
   /** A container that is only created needs no address yet: its start asks again. */
-  private Admission any(Addresses network, Circumstances now) {
+  private AttachAnswer any(Addresses network, Circumstances now) {
     boolean fits = wish.step() == Step.CREATE || network.room() > 0;
     boolean prefersSlice =
         switch (wish.step()) {
@@ -119,7 +119,7 @@ final class Ticket {
     }
     String why =
         now.full()
-            ? "this node has " + LeaseWishes.MOST + " addresses: remove containers that have ended"
+            ? "this node has " + LeaseClaims.MOST + " addresses: remove containers that have ended"
             : refusedMillis.isPresent()
                 ? "remove containers that have ended, or create the network with a larger --subnet"
                 : leases
@@ -139,7 +139,7 @@ final class Ticket {
         : now.nowMillis() >= openedMillis + ANSWER_MILLIS;
   }
 
-  private static Admission refused(int status, Addresses network, String why) {
+  private static AttachAnswer refused(int status, Addresses network, String why) {
     return new Refused(status, "Could not attach to network " + network.row().name() + ": " + why);
   }
 
@@ -164,7 +164,7 @@ final class Ticket {
     return wish.step() != Step.CREATE && granted.isPresent() && held().isEmpty();
   }
 
-  Optional<LeaseWishes.Request> request() {
-    return Optional.of(new LeaseWishes.Request(id, wish.network(), wish.ip())).filter(any -> asks);
+  Optional<LeaseClaims.Request> request() {
+    return Optional.of(new LeaseClaims.Request(id, wish.network(), wish.ip())).filter(any -> asks);
   }
 }

@@ -7,7 +7,7 @@ import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.waggle.agent.core.mesh.MeshPlan.Backend;
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
 import dev.waggle.agent.core.network.Bag;
-import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.id.NetworkId;
@@ -55,9 +55,9 @@ public final class Endpoints {
 
   /** What goes and comes with a change of members. */
   private static final class Changes {
-    private final Change<Neighbour> neighbours = new Change<>();
-    private final Map<Pool<NetworkId>, Change<String>> targets = new HashMap<>();
-    private final Map<Pool<HostPort>, Change<Backend>> backends = new HashMap<>();
+    private final CollectionDiff<Neighbour> neighbours = new CollectionDiff<>();
+    private final Map<Pool<NetworkId>, CollectionDiff<String>> targets = new HashMap<>();
+    private final Map<Pool<HostPort>, CollectionDiff<Backend>> backends = new HashMap<>();
     private boolean touchesOwn;
 
     void add(MemberRow member, Layout layout, boolean comes) {
@@ -71,8 +71,8 @@ public final class Endpoints {
       }
     }
 
-    private static <K, T> List<T> side(Map<K, Change<T>> pools, K pool, boolean comes) {
-      Change<T> change = pools.computeIfAbsent(pool, none -> new Change<>());
+    private static <K, T> List<T> side(Map<K, CollectionDiff<T>> pools, K pool, boolean comes) {
+      CollectionDiff<T> change = pools.computeIfAbsent(pool, none -> new CollectionDiff<>());
       return comes ? change.come() : change.gone();
     }
   }
@@ -85,7 +85,7 @@ public final class Endpoints {
     own = List.of();
     neighbours =
         new Bag<Neighbour>(one -> one.ip().hashCode(), NEIGHBOURS)
-            .changed(new Change<>(List.of(), fixed));
+            .changed(new CollectionDiff<>(List.of(), fixed));
     senders = new HashMap<>();
     count(fixed, layout, 1);
     targets = Map.of();
@@ -102,7 +102,7 @@ public final class Endpoints {
       changes.neighbours.gone().addAll(before.layout.fixedNeighbours());
       changes.neighbours.come().addAll(layout.fixedNeighbours());
     }
-    Change<MemberRow> rows = Change.between(before.members, members, BY_ID, moved);
+    CollectionDiff<MemberRow> rows = CollectionDiff.between(before.members, members, BY_ID, moved);
     rows.gone().forEach(member -> changes.add(member, before.layout, false));
     rows.come().forEach(member -> changes.add(member, layout, true));
     own =
@@ -123,7 +123,7 @@ public final class Endpoints {
     return new Endpoints(new Endpoints(layout), layout, site.table().members());
   }
 
-  /** The same as {@link #of}, but for the order of the {@link Turns} in large services. */
+  /** The same as {@link #of}, but for the order of the {@link BackendOrder} in large services. */
   Endpoints next(Site site) {
     Layout next = layout.isOf(site) ? layout : new Layout(site);
     return next.machines().here().number() == layout.machines().here().number()
@@ -173,14 +173,15 @@ public final class Endpoints {
   }
 
   private static <K, T> Map<K, List<T>> changed(
-      Map<K, List<T>> held, Map<K, Change<T>> changes, Comparator<T> order, int machine) {
+      Map<K, List<T>> held, Map<K, CollectionDiff<T>> changes, Comparator<T> order, int machine) {
     if (changes.isEmpty()) {
       return held;
     }
     Map<K, List<T>> pools = new HashMap<>(held);
     changes.forEach(
         (pool, change) -> {
-          List<T> turns = Turns.changed(held.getOrDefault(pool, List.of()), change, order, machine);
+          List<T> turns =
+              BackendOrder.changed(held.getOrDefault(pool, List.of()), change, order, machine);
           if (turns.isEmpty()) {
             pools.remove(pool);
           } else {

@@ -9,7 +9,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

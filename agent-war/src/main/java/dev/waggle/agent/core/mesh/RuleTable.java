@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.CollectionDiff;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -217,7 +217,7 @@ public final class RuleTable {
       String set,
       Map<String, String> held,
       Map<String, String> wanted,
-      Change<String> tasks) {
+      CollectionDiff<String> tasks) {
     List<String> gone = new ArrayList<>();
     tasks.gone().forEach(element -> gone.add(key(element)));
     held.forEach(

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.network.Bag;
-import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.CollectionDiff;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class TaskElements {
   }
 
   TaskElements next(Map<String, Tasks> services) {
-    Change<String> change = new Change<>();
+    CollectionDiff<String> change = new CollectionDiff<>();
     services.forEach(
         (key, tasks) -> compare(byService.getOrDefault(key, Tasks.NONE), tasks, change));
     byService.forEach(
@@ -48,7 +48,7 @@ final class TaskElements {
           }
         });
     Bag<String> next = elements.changed(change);
-    Change<String> distinct = next.since(elements);
+    CollectionDiff<String> distinct = next.since(elements);
     return new TaskElements(
         services,
         next,
@@ -56,7 +56,7 @@ final class TaskElements {
         digest + digest(distinct.come()) - digest(distinct.gone()));
   }
 
-  Change<String> since(TaskElements before) {
+  CollectionDiff<String> since(TaskElements before) {
     return elements.since(before.elements);
   }
 
@@ -70,7 +70,7 @@ final class TaskElements {
     return digest;
   }
 
-  private static void compare(Tasks before, Tasks after, Change<String> change) {
+  private static void compare(Tasks before, Tasks after, CollectionDiff<String> change) {
     List<?> old = before.turns();
     List<?> fresh = after.turns();
     if (Objects.equals(old, fresh)) {

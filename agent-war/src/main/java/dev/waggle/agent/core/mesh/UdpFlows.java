@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.names;
 
-import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
@@ -29,9 +29,9 @@ public final class Catalog {
   private final Map<NetworkId, NetworkNames> networks;
 
   /** The rows of one network that have gone and come. */
-  private record Rows(Change<ServiceRow> services, Change<MemberRow> members) {
+  private record Rows(CollectionDiff<ServiceRow> services, CollectionDiff<MemberRow> members) {
     Rows() {
-      this(new Change<>(), new Change<>());
+      this(new CollectionDiff<>(), new CollectionDiff<>());
     }
   }
 
@@ -73,11 +73,12 @@ public final class Catalog {
 
   /** Hands the rows that differ to the networks that they are on. */
   private static void distribute(NetworkTable before, NetworkTable after, Map<NetworkId, Rows> to) {
-    Change<ServiceRow> services =
-        Change.between(before.services(), after.services(), Comparator.comparing(ServiceRow::id));
+    CollectionDiff<ServiceRow> services =
+        CollectionDiff.between(
+            before.services(), after.services(), Comparator.comparing(ServiceRow::id));
     Set<ServiceId> restacked = restacked(services);
-    Change<MemberRow> members =
-        Change.between(
+    CollectionDiff<MemberRow> members =
+        CollectionDiff.between(
             before.members(),
             after.members(),
             Comparator.comparing(MemberRow::id),
@@ -97,7 +98,7 @@ public final class Catalog {
   }
 
   /** The services whose tasks belong to another stack on some network, or to none any more. */
-  private static Set<ServiceId> restacked(Change<ServiceRow> services) {
+  private static Set<ServiceId> restacked(CollectionDiff<ServiceRow> services) {
     Map<ServiceId, List<Object>> before = stacks(services.gone());
     Map<ServiceId, List<Object>> after = stacks(services.come());
     return services

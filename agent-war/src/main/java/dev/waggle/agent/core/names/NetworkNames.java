@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.network.Bag;
-import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.NetworkRow;
@@ -96,15 +96,17 @@ final class NetworkNames {
   /**
    * @param members with all those whose service has another stack on this network
    */
-  NetworkNames(NetworkNames before, Change<ServiceRow> rows, Change<MemberRow> members) {
+  NetworkNames(
+      NetworkNames before, CollectionDiff<ServiceRow> rows, CollectionDiff<MemberRow> members) {
     network = before.network;
     services = new HashMap<>(before.services);
     rows.gone().forEach(row -> services.remove(row.id()));
     rows.come().forEach(row -> services.put(row.id(), row));
-    Change<Entry> change = new Change<>();
-    Map<ServiceId, Change<String>> tasks = new HashMap<>();
-    rows.items().forEach(row -> tasks.put(row.id(), new Change<>()));
-    Function<ServiceId, Change<String>> of = id -> tasks.computeIfAbsent(id, any -> new Change<>());
+    CollectionDiff<Entry> change = new CollectionDiff<>();
+    Map<ServiceId, CollectionDiff<String>> tasks = new HashMap<>();
+    rows.items().forEach(row -> tasks.put(row.id(), new CollectionDiff<>()));
+    Function<ServiceId, CollectionDiff<String>> of =
+        id -> tasks.computeIfAbsent(id, any -> new CollectionDiff<>());
     members.gone().forEach(row -> before.add(row, change.gone(), id -> of.apply(id).gone()));
     members.come().forEach(row -> add(row, change.come(), id -> of.apply(id).come()));
     serving = new HashMap<>(before.serving);
@@ -243,8 +245,8 @@ final class NetworkNames {
   }
 
   /** A service's claim goes and comes with each task, but most of its lines stay. */
-  private static Change<Line> lines(Change<Entry> change) {
-    Change<Line> lines = new Change<>();
+  private static CollectionDiff<Line> lines(CollectionDiff<Entry> change) {
+    CollectionDiff<Line> lines = new CollectionDiff<>();
     Map<List<Object>, Entry> gone = new HashMap<>();
     for (Entry entry : change.gone()) {
       if (gone.putIfAbsent(key(entry), entry) != null) {
@@ -253,8 +255,8 @@ final class NetworkNames {
     }
     for (Entry entry : change.come()) {
       Entry old = gone.isEmpty() ? null : gone.remove(key(entry));
-      Change<String> addresses =
-          Change.between(
+      CollectionDiff<String> addresses =
+          CollectionDiff.between(
               old == null ? List.of() : old.claim().addresses(),
               entry.claim().addresses(),
               Comparator.naturalOrder());

@@ -2,7 +2,7 @@ package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.names.NetworkNames.Claim;
 import dev.waggle.agent.core.names.NetworkNames.Kind;
-import dev.waggle.agent.core.network.Change;
+import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.model.id.NetworkId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,7 +57,7 @@ public final class Zone {
     }
     Set<Integer> parts = new TreeSet<>();
     for (String name : namesSince(before)) {
-      Change.between(before.addresses(name), addresses(name), Comparator.naturalOrder())
+      CollectionDiff.between(before.addresses(name), addresses(name), Comparator.naturalOrder())
           .net(Comparator.naturalOrder())
           .items()
           .forEach(ip -> parts.add(ZoneFiles.part(ip)));

@@ -46,13 +46,13 @@ public final class Bag<T> {
   /**
    * @throws IllegalArgumentException if an item goes that is not there
    */
-  public Bag<T> changed(Change<T> change) {
+  public Bag<T> changed(CollectionDiff<T> change) {
     if (change.isEmpty()) {
       return this;
     }
-    Map<Integer, Change<T>> parts = new TreeMap<>();
-    Function<T, Change<T>> partOf =
-        item -> parts.computeIfAbsent(number(key.applyAsInt(item)), none -> new Change<>());
+    Map<Integer, CollectionDiff<T>> parts = new TreeMap<>();
+    Function<T, CollectionDiff<T>> partOf =
+        item -> parts.computeIfAbsent(number(key.applyAsInt(item)), none -> new CollectionDiff<>());
     change.gone().forEach(item -> partOf.apply(item).gone().add(item));
     change.come().forEach(item -> partOf.apply(item).come().add(item));
     SortedMap<Integer, List<T>> next = new TreeMap<>(shards);
@@ -76,9 +76,9 @@ public final class Bag<T> {
   /** The items with this key whose text is that one. The order must begin with that text. */
   public List<T> find(int of, Function<T, String> text, String wanted) {
     List<T> shard = shard(of);
-    int from = Change.firstFrom(shard, 0, one -> text.apply(one).compareTo(wanted) >= 0);
+    int from = CollectionDiff.firstFrom(shard, 0, one -> text.apply(one).compareTo(wanted) >= 0);
     return shard.subList(
-        from, Change.firstFrom(shard, from, one -> !text.apply(one).equals(wanted)));
+        from, CollectionDiff.firstFrom(shard, from, one -> !text.apply(one).equals(wanted)));
   }
 
   /** Hands over each shard that differs, as it was and as it is. */
@@ -102,12 +102,12 @@ public final class Bag<T> {
   }
 
   /** The items that have gone altogether, and those that are new, each once. */
-  public Change<T> since(Bag<T> before) {
-    Change<T> all = new Change<>();
+  public CollectionDiff<T> since(Bag<T> before) {
+    CollectionDiff<T> all = new CollectionDiff<>();
     compare(
         before,
         (old, shard) -> {
-          Change<T> part = Change.between(old, shard, order);
+          CollectionDiff<T> part = CollectionDiff.between(old, shard, order);
           addAbsent(part.gone(), shard, all.gone());
           addAbsent(part.come(), old, all.come());
         });

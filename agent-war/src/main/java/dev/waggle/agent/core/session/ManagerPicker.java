@@ -24,7 +24,7 @@ import java.util.function.LongBinaryOperator;
  */
 final class ManagerPicker {
   private final LongBinaryOperator random;
-  private final List<Door> waiting = new ArrayList<>();
+  private final List<LeaderRoute> waiting = new ArrayList<>();
   private Optional<ManagerAddress> last = Optional.empty();
   private Optional<ManagerAddress> suspect = Optional.empty();
 
@@ -43,13 +43,13 @@ final class ManagerPicker {
    * @param known all managers that are known now
    * @param self the node that asks
    */
-  Optional<Door> next(List<ManagerAddress> known, NodeId self) {
+  Optional<LeaderRoute> next(List<ManagerAddress> known, NodeId self) {
     if (waiting.isEmpty()) {
       List<ManagerAddress> order = new ArrayList<>(known);
       last.filter(manager -> !known.contains(manager)).ifPresent(order::add);
       shuffle(order);
       order.sort(Comparator.comparingInt(manager -> rank(manager, self)));
-      order.forEach(manager -> waiting.add(new Door(manager, false)));
+      order.forEach(manager -> waiting.add(new LeaderRoute(manager, false)));
       last = Optional.empty();
     }
     return waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.remove(0));
@@ -72,23 +72,23 @@ final class ManagerPicker {
   }
 
   /** {@code asked} says that {@code leader} leads. */
-  void redirected(Door asked, ManagerAddress leader) {
+  void redirected(LeaderRoute asked, ManagerAddress leader) {
     waiting.clear();
-    waiting.add(new Door(leader, false));
+    waiting.add(new LeaderRoute(leader, false));
     if (!asked.manager().equals(leader)) {
-      waiting.add(new Door(asked.manager(), true));
+      waiting.add(new LeaderRoute(asked.manager(), true));
     }
   }
 
   /** {@code door} led to a session. */
-  void succeeded(Door door) {
+  void succeeded(LeaderRoute door) {
     waiting.clear();
     last = door.relay() ? Optional.empty() : Optional.of(door.manager());
     suspect = suspect.filter(manager -> !manager.equals(door.manager()));
   }
 
   /** The session through {@code door} broke: nothing was heard any more. */
-  void broken(Door door) {
+  void broken(LeaderRoute door) {
     last = Optional.empty();
     suspect = door.relay() ? suspect : Optional.of(door.manager());
   }

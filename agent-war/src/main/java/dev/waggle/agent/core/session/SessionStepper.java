@@ -69,7 +69,7 @@ public final class SessionStepper {
   private final LongBinaryOperator random;
   private final ManagerPicker picker;
   private Phase phase = Phase.APART;
-  private Optional<Door> asked = Optional.empty();
+  private Optional<LeaderRoute> asked = Optional.empty();
   private long connectAtMillis = Long.MIN_VALUE;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private long spreadMillis;
@@ -156,7 +156,7 @@ public final class SessionStepper {
    * @param known all managers that are known now
    * @param self the node that asks
    */
-  public Optional<Door> pick(List<ManagerAddress> known, NodeId self) {
+  public Optional<LeaderRoute> pick(List<ManagerAddress> known, NodeId self) {
     asked = picker.next(known, self);
     return asked;
   }

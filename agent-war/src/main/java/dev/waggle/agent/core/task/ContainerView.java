@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.task;
 
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.task;
 
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.PortStatus;
 import dev.waggle.model.task.TaskState;

@@ -8,11 +8,11 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,20 +107,20 @@ public abstract class EngineContractTest {
   void output_is_followed_to_the_end_and_stays_for_this_node_only() throws IOException {
     AssignedTask task = task(shell("echo one; echo bad >&2; sleep 1; echo two; echo three"));
     TaskRef ref = TaskRef.of(task);
-    LogWish all = new LogWish(true, true, true, 0, LogWish.ALL);
+    LogSelection all = new LogSelection(true, true, true, 0, LogSelection.ALL);
     engine().pull(task);
     engine().create(task);
     assertThat(((TaskOutput.Source) engine()).output(ref, all)).isEmpty();
     engine().start(task);
     assertThat(read(ref, all).lines).containsExactlyInAnyOrder("one", "!bad", "two", "three");
-    LogWish tail = new LogWish(true, false, false, 0, 2);
+    LogSelection tail = new LogSelection(true, false, false, 0, 2);
     ReadLines last = read(ref, tail);
     assertThat(last.lines).containsExactly("two", "three");
     assertThat(read(ref, tail.allSince(last.times.get(0) + 1)).lines).containsExactly("three");
     assertThat(read(new TaskRef(new NodeId("z".repeat(25)), ref.task()), all).lines).isEmpty();
   }
 
-  private ReadLines read(TaskRef task, LogWish wish) throws IOException {
+  private ReadLines read(TaskRef task, LogSelection wish) throws IOException {
     return ReadLines.of(((TaskOutput.Source) engine()).output(task, wish).orElseThrow());
   }
 

@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.localnet;
 
-import static dev.waggle.model.spec.PortProtocol.TCP;
-import static dev.waggle.model.spec.PortProtocol.UDP;
+import static dev.waggle.model.spec.network.PortProtocol.TCP;
+import static dev.waggle.model.spec.network.PortProtocol.UDP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +10,7 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.Forwarding;
 import dev.waggle.agent.core.localnet.Forwarding.Entrance;
 import dev.waggle.agent.core.localnet.Forwarding.Target;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.node.Threads;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.waggle.agent.adapter.managerlink.ManagerClient.Session;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.SessionId;
@@ -48,7 +48,7 @@ class HttpManagersTest {
         });
     server.start();
     String address = "127.0.0.1:" + server.getAddress().getPort();
-    Door door = new Door(new ManagerAddress(TestTasks.NODE, address), false);
+    LeaderRoute door = new LeaderRoute(new ManagerAddress(TestTasks.NODE, address), false);
     session = new Session(door, new SessionId("s".repeat(25)));
   }
 

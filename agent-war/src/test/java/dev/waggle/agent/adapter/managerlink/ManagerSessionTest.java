@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient.Session;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AssignmentSet;
@@ -22,7 +22,7 @@ import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.node.Packing;
 import dev.waggle.testing.NetworkFixtures;
@@ -147,7 +147,7 @@ class ManagerSessionTest {
     private final ManagerClient real = HttpManagers.plain();
 
     @Override
-    public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
       return real.open(door, hello);
     }
 
@@ -219,7 +219,7 @@ class ManagerSessionTest {
     }
 
     @Override
-    public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
       call("open");
       return super.open(door, hello);
     }
@@ -331,7 +331,7 @@ class ManagerSessionTest {
     sessionOver(
         new Forwarding() {
           @Override
-          public ManagerMessage.SessionStarted open(Door door, AgentMessage.Hello hello) {
+          public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
             ManagerMessage.SessionStarted said = super.open(door, hello);
             return new ManagerMessage.SessionStarted(
                 said.format(),

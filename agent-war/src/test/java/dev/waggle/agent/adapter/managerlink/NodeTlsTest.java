@@ -8,13 +8,13 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.json.EngineJson;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.node.NodeCredentials;
 import java.io.StringWriter;
 import java.math.BigInteger;
@@ -65,7 +65,7 @@ class NodeTlsTest {
 
   @Test
   void a_manager_of_the_swarm_is_spoken_to_and_learns_who_speaks() throws Exception {
-    Door door = serve(ours, MANAGER);
+    LeaderRoute door = serve(ours, MANAGER);
     assertThat(opened(door).sessionId()).isEqualTo(new SessionId("1".repeat(25)));
     assertThat(new X500Principal(caller.get())).isEqualTo(new X500Principal(WORKER));
   }
@@ -104,7 +104,7 @@ class NodeTlsTest {
         .hasMessageStartingWith("this node's certificate is unusable: ");
   }
 
-  private ManagerMessage.SessionStarted opened(Door door) {
+  private ManagerMessage.SessionStarted opened(LeaderRoute door) {
     return HttpManagers.over(NodeTls.of(ours.node(WORKER), SWARM))
         .open(
             door,
@@ -117,14 +117,14 @@ class NodeTlsTest {
                 NodeDescription.EMPTY));
   }
 
-  private void refused(Door door, String why) {
+  private void refused(LeaderRoute door, String why) {
     assertThatThrownBy(() -> opened(door))
         .isInstanceOf(ManagerFailure.Unreachable.class)
         .hasMessageContaining(why);
     assertThat(caller.get()).as("nothing was said").isEmpty();
   }
 
-  private Door serve(Authority issuer, String subject) throws Exception {
+  private LeaderRoute serve(Authority issuer, String subject) throws Exception {
     SSLContext context = issuer.server(subject, ours.root);
     HttpsServer started =
         HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -162,7 +162,7 @@ class NodeTlsTest {
         });
     started.start();
     server = Optional.of(started);
-    return new Door(
+    return new LeaderRoute(
         new ManagerAddress(TestTasks.NODE, "127.0.0.1:" + started.getAddress().getPort()), false);
   }
 

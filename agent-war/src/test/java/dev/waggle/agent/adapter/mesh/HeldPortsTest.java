@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -11,7 +11,7 @@ import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.ServiceRow;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.model.id.ClusterId;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -20,13 +20,13 @@ class LeftoversTest {
     earlier.release();
 
     Optional<ClusterId> another = Optional.of(new ClusterId("o".repeat(25)));
-    assertThat(Leftovers.advice(mesh, Optional.empty(), () -> true).orElseThrow())
+    assertThat(LeftoverPorts.advice(mesh, Optional.empty(), () -> true).orElseThrow())
         .contains("8080", "waggle clean");
-    assertThat(Leftovers.advice(mesh, another, () -> true)).isPresent();
-    assertThat(Leftovers.advice(mesh, another, () -> false)).as("a node keeps them").isEmpty();
-    assertThat(Leftovers.advice(mesh, Optional.of(TestTasks.SWARM), () -> true)).isEmpty();
+    assertThat(LeftoverPorts.advice(mesh, another, () -> true)).isPresent();
+    assertThat(LeftoverPorts.advice(mesh, another, () -> false)).as("a node keeps them").isEmpty();
+    assertThat(LeftoverPorts.advice(mesh, Optional.of(TestTasks.SWARM), () -> true)).isEmpty();
 
     earlier.giveUp();
-    assertThat(Leftovers.advice(mesh, another, () -> true)).isEmpty();
+    assertThat(LeftoverPorts.advice(mesh, another, () -> true)).isEmpty();
   }
 }

@@ -7,7 +7,7 @@ import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
 import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.dispatch.logs.LogQuestion;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class LogSenderTest {
-  private static final LogWish FOLLOW = new LogWish(true, true, true, 0, 0);
+  private static final LogSelection FOLLOW = new LogSelection(true, true, true, 0, 0);
   private static final TaskId LOUD = new TaskId("a".repeat(25));
   private static final TaskId QUIET = new TaskId("b".repeat(25));
   private static final int LOOKS = 1_000;
@@ -90,7 +90,7 @@ class LogSenderTest {
             .write(
                 new LogQuestion(
                         new TaskId(String.format(Locale.ROOT, "%025d", i)),
-                        new LogWish(false, true, false, 0, LogWish.ALL),
+                        new LogSelection(false, true, false, 0, LogSelection.ALL),
                         i == 1 ? LogQuestion.Order.SORTED_LAST : LogQuestion.Order.SORTED)
                     .encoded());
       }

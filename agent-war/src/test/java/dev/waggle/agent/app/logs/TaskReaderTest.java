@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
 import dev.waggle.agent.adapter.engine.TaskRef;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class TaskReaderTest {
   private TaskReader reader(boolean follow) {
     return new TaskReader(
         new TaskRef(new NodeId("n".repeat(25)), new TaskId("t".repeat(25))),
-        new LogWish(true, true, follow, 0, LogWish.ALL),
+        new LogSelection(true, true, follow, 0, LogSelection.ALL),
         (task, wish) -> output,
         scratch,
         Outgoing::close,

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Keeper and desk with real threads and files, on a host that does what it is told. */
 class NetworkKeeperTest {
   private static final Duration BUDGET = Duration.ofSeconds(60);
-  private static final Optional<NetworkDesk.Self> SELF =
-      Optional.of(new NetworkDesk.Self(Shop.node(1), "10.71.0.1"));
+  private static final Optional<NetworkCoordinator.Self> SELF =
+      Optional.of(new NetworkCoordinator.Self(Shop.node(1), "10.71.0.1"));
   private static final TaskId WEB = new TaskId(Shop.id("web1"));
   private static final Map<NetworkId, String> FRONT = Map.of(Shop.FRONT.id(), "front");
   private static final HostAddresses HOST =
@@ -57,7 +57,7 @@ class NetworkKeeperTest {
           List.of());
 
   @TempDir Path data;
-  private NetworkDesk desk;
+  private NetworkCoordinator desk;
   private NetworkKeeper keeper;
   private volatile Optional<NetworkTable> inKernel = Optional.empty();
   private volatile boolean failing;
@@ -68,7 +68,7 @@ class NetworkKeeperTest {
   @BeforeEach
   void start() throws IOException {
     Files.createDirectories(data.resolve("agent"));
-    desk = new NetworkDesk();
+    desk = new NetworkCoordinator();
     keeper = new NetworkKeeper(desk, new Obedient(), new NetworkFile(data), () -> HOST);
     keeper.start();
     desk.node(SELF, true, List.of(web()));
@@ -211,7 +211,7 @@ class NetworkKeeperTest {
   void a_membership_that_follows_another_at_once_has_a_key_of_its_own() {
     String first = keyOf(SELF);
 
-    assertThat(keyOf(Optional.of(new NetworkDesk.Self(Shop.node(2), "10.71.0.2"))))
+    assertThat(keyOf(Optional.of(new NetworkCoordinator.Self(Shop.node(2), "10.71.0.2"))))
         .isNotEqualTo(first);
   }
 
@@ -234,11 +234,11 @@ class NetworkKeeperTest {
     }
     stop();
 
-    desk = new NetworkDesk();
+    desk = new NetworkCoordinator();
     keeper = new NetworkKeeper(desk, new Obedient(), new NetworkFile(data), () -> HOST);
     keeper.start();
 
-    assertThat(keyOf(Optional.of(new NetworkDesk.Self(Shop.node(2), "10.71.0.2"))))
+    assertThat(keyOf(Optional.of(new NetworkCoordinator.Self(Shop.node(2), "10.71.0.2"))))
         .isNotEqualTo(first);
   }
 
@@ -256,7 +256,7 @@ class NetworkKeeperTest {
   }
 
   /** Already the first report of a membership has it: the scheduler goes by that. */
-  private String keyOf(Optional<NetworkDesk.Self> self) {
+  private String keyOf(Optional<NetworkCoordinator.Self> self) {
     desk.node(self, true, List.of());
     return await()
         .atMost(BUDGET)

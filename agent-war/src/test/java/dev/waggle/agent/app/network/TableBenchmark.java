@@ -24,7 +24,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
@@ -51,7 +51,7 @@ public final class TableBenchmark {
   private static final NetworkRow INGRESS = network("ingress", 200).withIngress(true);
   private static final NetworkRow SHARED = network("shared", 201);
 
-  private final NetworkDesk desk = new NetworkDesk();
+  private final NetworkCoordinator desk = new NetworkCoordinator();
   private final int nodes;
   private final int services;
   private long index;
@@ -71,7 +71,8 @@ public final class TableBenchmark {
     Files.createDirectories(data.resolve("agent"));
     NetworkFile file = new NetworkFile(data);
     Bridges bridges = new EngineLike(new ProcessEngine(data, "boot").bridges());
-    desk.node(Optional.of(new NetworkDesk.Self(node(0).id(), node(0).address())), true, List.of());
+    desk.node(
+        Optional.of(new NetworkCoordinator.Self(node(0).id(), node(0).address())), true, List.of());
     new NetworkKeeper(desk, new MeshPlane(bridges, file.tunnelKey()), file, HostSurvey::look)
         .start();
     Cost begin = Cost.now();

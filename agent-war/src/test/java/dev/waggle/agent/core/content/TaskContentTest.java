@@ -12,14 +12,14 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.ConfigReference;
 import dev.waggle.model.spec.ConfigSpec;
-import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.FileTarget;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.spec.SecretReference;
 import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.FileTarget;
+import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.task.TaskState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -141,7 +141,7 @@ class TaskContentTest {
     ConfigReference runtime =
         new ConfigReference(
             Optional.empty(),
-            Optional.of(new dev.waggle.model.spec.RuntimeTarget(Extra.NONE)),
+            Optional.of(new dev.waggle.model.spec.container.RuntimeTarget(Extra.NONE)),
             Optional.of(CONF.value()),
             Optional.of("c"),
             Extra.NONE);

@@ -2,9 +2,9 @@ package dev.waggle.agent.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.lease.Admission.Granted;
-import dev.waggle.agent.core.lease.Admission.Refused;
-import dev.waggle.agent.core.lease.Admission.Waiting;
+import dev.waggle.agent.core.lease.AttachAnswer.Granted;
+import dev.waggle.agent.core.lease.AttachAnswer.Refused;
+import dev.waggle.agent.core.lease.AttachAnswer.Waiting;
 import dev.waggle.agent.core.lease.Tenancy.State;
 import dev.waggle.agent.core.lease.Tenancy.Tenant;
 import dev.waggle.agent.core.network.IdleNetworks;
@@ -18,7 +18,7 @@ import dev.waggle.dispatch.network.NetworkRow.Leasing;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Lease;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,17 +70,17 @@ class LeaseBookTest {
     leases.add(MemberRow.of(Shop.node(node), new Lease(FRONT, ip, request)));
   }
 
-  private Admission open(String id, String ip, Step step) {
+  private AttachAnswer open(String id, String ip, Step step) {
     book.open(
         id, new Attach(FRONT.value(), Optional.of(ip).filter(one -> !one.isEmpty()), step), 0);
     return decide(id, 0);
   }
 
-  private Admission decide(String id, long millis) {
+  private AttachAnswer decide(String id, long millis) {
     return book.decide(id, Optional.of(site()), led, millis);
   }
 
-  private LeaseWishes wishes() {
+  private LeaseClaims wishes() {
     return book.wishes(site(), Optional.of(site())).orElseThrow();
   }
 
@@ -100,7 +100,7 @@ class LeaseBookTest {
         .toList();
   }
 
-  private static String why(Admission admission) {
+  private static String why(AttachAnswer admission) {
     return admission instanceof Refused no
         ? no.status() + " " + no.message()
         : admission.toString();
@@ -109,7 +109,7 @@ class LeaseBookTest {
   @Test
   void an_address_is_held_from_its_grant_until_a_list_that_began_after_the_create() {
     assertThat(open("t", "", Step.CREATE)).isInstanceOf(Waiting.class);
-    assertThat(wishes().requests()).map(LeaseWishes.Request::id).containsExactly("t");
+    assertThat(wishes().requests()).map(LeaseClaims.Request::id).containsExactly("t");
     lease(3, IP, "t");
     assertThat(decide("t", 1)).isEqualTo(new Granted(Optional.of(IP)));
     assertThat(wishes().requests()).isEmpty();

@@ -14,7 +14,7 @@ import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -12,7 +12,7 @@ import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.net.Subnet;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

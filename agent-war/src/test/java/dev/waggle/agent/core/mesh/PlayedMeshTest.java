@@ -10,7 +10,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

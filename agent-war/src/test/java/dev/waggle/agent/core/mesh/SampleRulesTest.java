@@ -13,7 +13,7 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.node.KernelTrial;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -35,7 +35,7 @@ class ManagerPickerTest {
   private static List<ManagerAddress> round(ManagerPicker picker, List<ManagerAddress> known) {
     return known.stream()
         .flatMap(any -> picker.next(known, SELF).stream())
-        .map(Door::manager)
+        .map(LeaderRoute::manager)
         .toList();
   }
 
@@ -60,16 +60,16 @@ class ManagerPickerTest {
     assertThat(pickers())
         .allSatisfy(
             picker -> {
-              picker.succeeded(new Door(LEADER, false));
-              picker.broken(new Door(LEADER, false));
+              picker.succeeded(new LeaderRoute(LEADER, false));
+              picker.broken(new LeaderRoute(LEADER, false));
               assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
               assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
             });
     List<ManagerAddress> far = List.of(LEADER, OTHER);
     Stream<List<ManagerAddress>> later =
         pickers()
-            .peek(picker -> picker.broken(new Door(LEADER, false)))
-            .peek(picker -> picker.succeeded(new Door(LEADER, false)))
+            .peek(picker -> picker.broken(new LeaderRoute(LEADER, false)))
+            .peek(picker -> picker.succeeded(new LeaderRoute(LEADER, false)))
             .peek(picker -> round(picker, far))
             .map(picker -> round(picker, far));
     assertThat(later.distinct()).hasSize(2);
@@ -80,7 +80,7 @@ class ManagerPickerTest {
     assertThat(pickers())
         .allSatisfy(
             picker -> {
-              picker.succeeded(new Door(LEADER, false));
+              picker.succeeded(new LeaderRoute(LEADER, false));
               assertThat(round(picker, KNOWN)).containsExactly(LEADER, OWN, OTHER);
             });
   }
@@ -88,9 +88,9 @@ class ManagerPickerTest {
   @Test
   void whoever_a_redirect_names_is_next_then_that_one_by_way_of_who_named_it() {
     ManagerPicker picker = new ManagerPicker(new SplittableRandom(1)::nextLong);
-    Door asked = picker.next(KNOWN, SELF).orElseThrow();
+    LeaderRoute asked = picker.next(KNOWN, SELF).orElseThrow();
     picker.redirected(asked, LEADER);
-    assertThat(picker.next(KNOWN, SELF)).isEqualTo(Optional.of(new Door(LEADER, false)));
-    assertThat(picker.next(KNOWN, SELF)).isEqualTo(Optional.of(new Door(OWN, true)));
+    assertThat(picker.next(KNOWN, SELF)).isEqualTo(Optional.of(new LeaderRoute(LEADER, false)));
+    assertThat(picker.next(KNOWN, SELF)).isEqualTo(Optional.of(new LeaderRoute(OWN, true)));
   }
 }

@@ -84,7 +84,7 @@ class SessionStepperTest {
     connect();
     stepper.redirected(LEADER);
     assertThat(stepper.next(now)).isEqualTo(new Connect());
-    assertThat(stepper.pick(List.of(MANAGER), SELF)).contains(new Door(LEADER, false));
+    assertThat(stepper.pick(List.of(MANAGER), SELF)).contains(new LeaderRoute(LEADER, false));
   }
 
   @Test
@@ -123,10 +123,12 @@ class SessionStepperTest {
   void a_manager_whose_session_broke_is_asked_last_and_one_that_ended_it_first() {
     open();
     stepper.ended(Ending.ENDED, now);
-    assertThat(stepper.pick(List.of(LEADER, MANAGER), SELF)).contains(new Door(MANAGER, false));
+    assertThat(stepper.pick(List.of(LEADER, MANAGER), SELF))
+        .contains(new LeaderRoute(MANAGER, false));
     stepper.opened(PERIOD, now);
     stepper.ended(Ending.BROKEN, now);
-    assertThat(stepper.pick(List.of(MANAGER, LEADER), SELF)).contains(new Door(LEADER, false));
+    assertThat(stepper.pick(List.of(MANAGER, LEADER), SELF))
+        .contains(new LeaderRoute(LEADER, false));
   }
 
   @Test

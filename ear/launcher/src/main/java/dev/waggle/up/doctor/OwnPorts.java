@@ -57,7 +57,7 @@ record OwnPorts(Machine machine, NodeOptions options, KnownSwarm swarm) {
           Endpoint.of(
               options
                   .get("listen")
-                  .or(() -> self.map(one -> one.doors().listen()))
+                  .or(() -> self.map(one -> one.listeners().listen()))
                   .orElse("0.0.0.0"));
       ports.put("--listen", listen);
       if (self.isEmpty() || swarm.isManager()) {
@@ -67,7 +67,7 @@ record OwnPorts(Machine machine, NodeOptions options, KnownSwarm swarm) {
                 options
                     .get("raft-port")
                     .map(Integer::parseInt)
-                    .or(() -> self.map(one -> Endpoint.of(one.doors().raft()).port()))
+                    .or(() -> self.map(one -> Endpoint.of(one.listeners().raft()).port()))
                     .orElse(listen.port() + 1)));
       }
     }

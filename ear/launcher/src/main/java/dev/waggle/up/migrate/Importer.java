@@ -1,6 +1,6 @@
 package dev.waggle.up.migrate;
 
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.up.DockerClient;
 import dev.waggle.up.migrate.Step.Action;
 import dev.waggle.up.migrate.Step.Write;

@@ -4,7 +4,7 @@ import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.Constraint.Operator;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.waggle.up.migrate;
 
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.MountType;
-import dev.waggle.model.spec.PortConfig;
-import dev.waggle.model.spec.PublishMode;
-import dev.waggle.model.spec.RestartCondition;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.validation.SpecDefaults;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;

@@ -1,7 +1,7 @@
 package dev.waggle.up.migrate;
 
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.up.migrate.Step.Action;
 import dev.waggle.up.migrate.Step.Kind;
 import dev.waggle.up.migrate.Step.Write;

@@ -1,7 +1,7 @@
 package dev.waggle.up.migrate;
 
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.waggle.up.migrate;
 
-import dev.waggle.model.object.Endpoint;
-import dev.waggle.model.spec.PortConfig;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

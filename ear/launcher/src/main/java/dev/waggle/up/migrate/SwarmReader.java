@@ -10,7 +10,7 @@ import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.up.DockerClient;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -1,9 +1,9 @@
 package dev.waggle.up.migrate;
 
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
-import dev.waggle.model.spec.RaftSettings;
-import dev.waggle.model.spec.TaskDefaults;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.cluster.RaftSettings;
+import dev.waggle.model.spec.cluster.TaskDefaults;
 import dev.waggle.up.migrate.Step.Action;
 import dev.waggle.up.migrate.Step.Kind;
 import dev.waggle.up.migrate.Step.Write;

@@ -1,13 +1,13 @@
 package dev.waggle.up.migrate;
 
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.Mount;
-import dev.waggle.model.spec.MountType;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

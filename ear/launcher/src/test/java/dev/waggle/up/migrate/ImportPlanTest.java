@@ -11,7 +11,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.testing.DiskWatch;
 import dev.waggle.up.migrate.Step.Action;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.waggle.dispatch.SessionId;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
@@ -38,11 +38,11 @@ public final class AgentEndpoint extends HttpServlet {
   private static final String NOT_A_NODE =
       "only nodes of the swarm may call this endpoint: present a node certificate";
 
-  private final transient AgentDesk desk;
+  private final transient AgentDispatch desk;
   private final transient Writers writers;
 
   @Inject
-  public AgentEndpoint(AgentDesk desk) {
+  public AgentEndpoint(AgentDispatch desk) {
     this.desk = desk;
     this.writers = new Writers(System::nanoTime);
   }

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.gate.access.Managers;
 import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.agents.Assignments;
-import dev.waggle.manager.adapter.gate.agents.Heartbeats;
+import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.EngineAddress;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
@@ -40,7 +40,7 @@ public record GateConfig(
     EngineAddress engine,
     LeaderView leaders,
     Managers managers,
-    Heartbeats heartbeats,
+    HeartbeatReceiver heartbeats,
     Assignments assignments,
     EventSources events,
     Supplier<Optional<SSLContext>> serverTls,

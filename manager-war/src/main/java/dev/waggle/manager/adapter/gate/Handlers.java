@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
 import dev.waggle.manager.adapter.gate.agents.CallOffer;
 import dev.waggle.manager.adapter.gate.agents.ContainerSearch;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatHandler;
-import dev.waggle.manager.adapter.gate.agents.Heartbeats;
+import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.agents.LogRequest;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.engine.BuildPrune;
@@ -66,7 +66,7 @@ final class Handlers {
   static HandlerTable of(
       EventSources events,
       ViewStreams views,
-      Heartbeats heartbeats,
+      HeartbeatReceiver heartbeats,
       AssignmentStreams assignments,
       GateLimits limits,
       NodeCalls calls,

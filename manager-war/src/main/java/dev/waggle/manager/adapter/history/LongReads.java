@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.history;
 
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.node.Turns;
+import dev.waggle.node.WorkLimiter;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -11,7 +11,7 @@ final class LongReads {
   private static final int AT_ONCE = 2;
   private static final int WAITING = 6;
 
-  private final Turns turns = new Turns(AT_ONCE, WAITING, Duration.ofSeconds(10));
+  private final WorkLimiter turns = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
 
   <T> Verdict<T> run(Supplier<Verdict<T>> read) {
     return turns.run(

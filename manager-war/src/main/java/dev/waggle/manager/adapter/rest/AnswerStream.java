@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.node.Turns;
+import dev.waggle.node.WorkLimiter;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.ByteArrayOutputStream;
@@ -19,11 +19,11 @@ final class AnswerStream extends OutputStream {
 
   private final MultivaluedMap<String, Object> headers;
   private final OutputStream out;
-  private final Turns turns;
+  private final WorkLimiter turns;
   private final ByteArrayOutputStream part = new ByteArrayOutputStream(1024);
   private boolean large;
 
-  AnswerStream(MultivaluedMap<String, Object> headers, OutputStream out, Turns turns) {
+  AnswerStream(MultivaluedMap<String, Object> headers, OutputStream out, WorkLimiter turns) {
     this.headers = headers;
     this.out = out;
     this.turns = turns;

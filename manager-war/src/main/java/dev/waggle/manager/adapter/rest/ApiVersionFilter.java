@@ -78,7 +78,7 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
   }
 
   /** What the client asked for; the highest that is served when it named none. */
-  static ApiVersion of(HttpServletRequest request) {
+  public static ApiVersion of(HttpServletRequest request) {
     return request.getAttribute(PROPERTY) instanceof ApiVersion version
         ? version
         : ApiVersion.HIGHEST;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.cluster.ClientCommands;
-import dev.waggle.manager.core.cluster.ClientDesk;
+import dev.waggle.manager.core.cluster.ClientIssuer;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
@@ -21,10 +21,10 @@ import java.util.List;
 @Path(Paths.CLIENTS)
 public class ClientsResource {
   private final Proposals proposals;
-  private final ClientDesk clients;
+  private final ClientIssuer clients;
 
   @Inject
-  public ClientsResource(Proposals proposals, ClientDesk clients) {
+  public ClientsResource(Proposals proposals, ClientIssuer clients) {
     this.proposals = proposals;
     this.clients = clients;
   }

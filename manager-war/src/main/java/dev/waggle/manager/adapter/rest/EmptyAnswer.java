@@ -4,10 +4,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 /** 200 without a body, which Docker answers where 204 would be expected. */
-final class EmptyAnswer {
+public final class EmptyAnswer {
   private EmptyAnswer() {}
 
-  static Response ok() {
+  public static Response ok() {
     return Response.ok().header(HttpHeaders.CONTENT_LENGTH, "0").build();
   }
 }

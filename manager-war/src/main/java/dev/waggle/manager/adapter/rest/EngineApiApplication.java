@@ -15,6 +15,11 @@ import dev.waggle.manager.adapter.rest.console.ViewResource;
 import dev.waggle.manager.adapter.rest.console.WhatIfResource;
 import dev.waggle.manager.adapter.rest.monitor.HealthResource;
 import dev.waggle.manager.adapter.rest.monitor.MetricsResource;
+import dev.waggle.manager.adapter.rest.network.IngressResource;
+import dev.waggle.manager.adapter.rest.network.NetworksResource;
+import dev.waggle.manager.adapter.rest.peer.AdmissionResource;
+import dev.waggle.manager.adapter.rest.peer.ProbeResource;
+import dev.waggle.manager.adapter.rest.peer.ShownResource;
 import dev.waggle.node.Hosting;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.ApplicationPath;
@@ -86,7 +91,7 @@ public class EngineApiApplication extends Application {
         OpenApiResource.class,
         HealthResource.class,
         MetricsResource.class,
-        SwarmDoorResource.class,
+        AdmissionResource.class,
         ProbeResource.class,
         ApiVersionFilter.class,
         BodyTypeFilter.class,

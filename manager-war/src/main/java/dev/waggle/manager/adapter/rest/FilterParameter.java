@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The query parameter {@code filters}. */
-final class FilterParameter {
+public final class FilterParameter {
   private FilterParameter() {}
 
   /**
@@ -15,7 +15,7 @@ final class FilterParameter {
    *
    * @throws RejectedException 400 {@code invalid filter} when {@link FilterJson} cannot read it
    */
-  static Map<String, List<String>> parse(String text) {
+  public static Map<String, List<String>> parse(String text) {
     return FilterJson.parse(text)
         .orElseThrow(() -> new RejectedException(Rejection.badParameter("invalid filter")));
   }

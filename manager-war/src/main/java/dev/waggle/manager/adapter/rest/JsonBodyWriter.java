@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.list.CachedList;
 import dev.waggle.node.Hosting;
-import dev.waggle.node.Turns;
+import dev.waggle.node.WorkLimiter;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyWriter;
@@ -26,7 +26,7 @@ public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
 
   private static final int WAITING = Hosting.shared() ? 4 : 16;
 
-  private final Turns turns = new Turns(AT_ONCE, WAITING, Duration.ofSeconds(10));
+  private final WorkLimiter turns = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
 
   @Override
   public boolean isWriteable(

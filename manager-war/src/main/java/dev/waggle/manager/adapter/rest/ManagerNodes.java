@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.core.cluster.ManagerView;
-import dev.waggle.model.object.ManagerStatus;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.Reachability;
+import dev.waggle.model.object.node.ManagerStatus;
+import dev.waggle.model.object.node.Reachability;
 
 /** What an answer adds to a node that is a manager. */
 final class ManagerNodes {

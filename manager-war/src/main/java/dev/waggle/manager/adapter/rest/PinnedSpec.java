@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.validation.SpecValidator;
 import java.util.List;
 import java.util.Optional;

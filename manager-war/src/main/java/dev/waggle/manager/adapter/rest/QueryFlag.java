@@ -19,7 +19,7 @@ public final class QueryFlag {
    *
    * @throws RejectedException 400 naming the parameter, with the parser's words behind it
    */
-  static boolean strict(String parameter, String value) {
+  public static boolean strict(String parameter, String value) {
     return parse(
         value,
         "invalid value for "

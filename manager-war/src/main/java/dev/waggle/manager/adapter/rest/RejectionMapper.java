@@ -42,7 +42,7 @@ public final class RejectionMapper implements ExceptionMapper<RejectedException>
   /** The one member of every error body; its name is lower case on the wire. */
   record ErrorAnswer(String message) {}
 
-  static int status(Rejection rejection) {
+  public static int status(Rejection rejection) {
     if (rejection instanceof ByStore store) {
       return switch (store.code()) {
         case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;

@@ -76,7 +76,8 @@ public class ServicesResource {
   @Path("{id}/logs")
   public Response logs(
       @Context HttpServletRequest request, @Context UriInfo uri, @PathParam("id") String id) {
-    LogRequest logs = new LogRequest(uri.getQueryParameters(), ApiVersionFilter.of(request));
+    LogRequestCheck logs =
+        new LogRequestCheck(uri.getQueryParameters(), ApiVersionFilter.of(request));
     return logs.answer(logs.ofService(proposals.read(), id));
   }
 

@@ -16,7 +16,7 @@ import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.api.UnlockKey;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.validation.OlderApi;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

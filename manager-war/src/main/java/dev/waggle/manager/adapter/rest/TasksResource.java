@@ -53,7 +53,8 @@ public class TasksResource {
   @Path("{id}/logs")
   public Response logs(
       @Context HttpServletRequest request, @Context UriInfo uri, @PathParam("id") String id) {
-    LogRequest logs = new LogRequest(uri.getQueryParameters(), ApiVersionFilter.of(request));
+    LogRequestCheck logs =
+        new LogRequestCheck(uri.getQueryParameters(), ApiVersionFilter.of(request));
     return logs.answer(logs.ofTask(proposals.read(), id));
   }
 }

@@ -47,7 +47,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
    *     user's exception for one certificate only
    * @throws GeneralSecurityException if the swarm's root has not signed the manager's certificate
    */
-  public static ConsoleTls of(DoorTls named, Optional<String> before)
+  public static ConsoleTls of(ClusterPortTls named, Optional<String> before)
       throws GeneralSecurityException {
     NodeCertificate fresh = named.named();
     X509Certificate first = fresh.chain().get(0);
@@ -56,7 +56,8 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
     return of(shown.chain(), shown.key());
   }
 
-  private static Optional<X509Certificate> twin(String pem, X509Certificate fresh, DoorTls named) {
+  private static Optional<X509Certificate> twin(
+      String pem, X509Certificate fresh, ClusterPortTls named) {
     try {
       X509Certificate kept = Pem.certificates(pem).get(0);
       boolean same =

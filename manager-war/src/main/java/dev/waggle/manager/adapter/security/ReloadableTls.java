@@ -73,7 +73,7 @@ public final class ReloadableTls {
   SSLContext doorContext(Predicate<X509Certificate> clients) {
     SwarmTrust nodes =
         new SwarmTrust(() -> certificate().root(), ours(PeerRule.MEMBER), EndedRule.ANYBODY, clock);
-    return context(new KeyManager[] {key}, new DoorTrust(nodes, clients));
+    return context(new KeyManager[] {key}, new ClusterPortTrust(nodes, clients));
   }
 
   /** Another swarm may have been made from the same root. */

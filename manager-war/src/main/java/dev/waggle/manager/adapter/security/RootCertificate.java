@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.node.CertificateChains;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

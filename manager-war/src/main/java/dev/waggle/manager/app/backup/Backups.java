@@ -3,7 +3,7 @@ package dev.waggle.manager.app.backup;
 import dev.waggle.dispatch.Followed;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.core.backup.BackupCommands;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.backup.RestoredState;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** This node's part in backups. The content of a backup is a snapshot, as the log stores it. */
-public final class Backups implements BackupDesk, AutoCloseable {
+public final class Backups implements BackupService, AutoCloseable {
   private static final Logger LOG = System.getLogger(Backups.class.getName());
 
   /** File, plaintext and state are in the heap together. */

@@ -138,7 +138,8 @@ public final class RestoreCalls implements AutoCloseable {
     Instant restoredAt = restoredAt();
     long age = Duration.between(restoredAt, Instant.now()).toSeconds();
     Followed.Call call =
-        new Followed.Call(node.doors().advertise(), OptionalLong.of(age), Optional.of(restoredAt));
+        new Followed.Call(
+            node.listeners().advertise(), OptionalLong.of(age), Optional.of(restoredAt));
     List<Node> refusing = new ArrayList<>();
     Queries.ofAll(
             nodes,

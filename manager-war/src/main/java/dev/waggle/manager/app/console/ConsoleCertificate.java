@@ -1,8 +1,8 @@
 package dev.waggle.manager.app.console;
 
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.security.ClusterPortTls;
 import dev.waggle.manager.adapter.security.ConsoleTls;
-import dev.waggle.manager.adapter.security.DoorTls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ public final class ConsoleCertificate {
 
   private final ConsoleOptions options;
   private final KeptFile kept;
-  private final Function<List<String>, Optional<DoorTls>> ofSwarm;
+  private final Function<List<String>, Optional<ClusterPortTls>> ofSwarm;
   private Optional<Object> source = Optional.empty();
   private Optional<ConsoleTls> current = Optional.empty();
 
@@ -30,7 +30,9 @@ public final class ConsoleCertificate {
    * @throws IllegalArgumentException if the files cannot be used
    */
   public ConsoleCertificate(
-      ConsoleOptions options, Path directory, Function<List<String>, Optional<DoorTls>> ofSwarm) {
+      ConsoleOptions options,
+      Path directory,
+      Function<List<String>, Optional<ClusterPortTls>> ofSwarm) {
     this.options = options;
     this.kept = new KeptFile(directory.resolve(FILE));
     this.ofSwarm = ofSwarm;
@@ -81,7 +83,7 @@ public final class ConsoleCertificate {
     }
   }
 
-  private void fromSwarm(DoorTls named) {
+  private void fromSwarm(ClusterPortTls named) {
     if (source.equals(Optional.of(named))) {
       kept.retry();
       return;

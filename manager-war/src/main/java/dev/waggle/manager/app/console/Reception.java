@@ -7,7 +7,7 @@ import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.ConsoleLogins;
 import dev.waggle.manager.core.session.LinkTerms;
 import dev.waggle.manager.core.session.SessionChange;
 import dev.waggle.manager.core.session.SessionCommands;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  * The desk of the manager that serves the console. It makes the secrets of links and sessions, and
  * has the leader store their hashes. One for each request.
  */
-public final class Reception implements ConsoleDesk {
+public final class Reception implements ConsoleLogins {
   /** For a committed change to reach this manager's state. */
   private static final Duration TO_APPLY = Duration.ofSeconds(5);
 

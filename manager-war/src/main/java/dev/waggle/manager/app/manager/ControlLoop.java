@@ -11,7 +11,7 @@ import dev.waggle.manager.core.decision.ForwardedRequest;
 import dev.waggle.manager.core.decision.Outcome;
 import dev.waggle.manager.core.decision.ProposalLog;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;

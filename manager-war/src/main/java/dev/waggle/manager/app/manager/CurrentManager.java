@@ -20,7 +20,7 @@ import dev.waggle.manager.core.decision.ForwardedRequest;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.dispatch.WriteBudget;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * Docker's words about why. Shared by all threads.
  */
 public final class CurrentManager
-    implements RequestProposals.Manager, ManagerView, LeaderView, Managers, AgentDesk {
+    implements RequestProposals.Manager, ManagerView, LeaderView, Managers, AgentDispatch {
   private static final long ANSWER_SECONDS = 6;
   private final Supplier<LocalSwarm> local;
   private final BooleanSupplier failed;
@@ -128,8 +128,8 @@ public final class CurrentManager
   }
 
   /** The voters that the state seats may have changed. */
-  public void lookAtRoles() {
-    part.ifPresent(ManagerRuntime::lookAtRoles);
+  public void checkRoles() {
+    part.ifPresent(ManagerRuntime::checkRoles);
   }
 
   /** The leader may have changed. */

@@ -12,8 +12,8 @@ import dev.waggle.manager.core.forecast.WhatIf;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeState;
-import dev.waggle.node.Turns;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.node.WorkLimiter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public final class Forecasts implements Forecaster {
   private static final int MOST_WAITING = 4;
 
   private final CurrentManager manager;
-  private final Turns turns = new Turns(1, MOST_WAITING, Duration.ofMinutes(1));
+  private final WorkLimiter turns = new WorkLimiter(1, MOST_WAITING, Duration.ofMinutes(1));
 
   public Forecasts(CurrentManager manager) {
     this.manager = manager;

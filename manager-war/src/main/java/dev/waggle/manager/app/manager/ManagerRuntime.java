@@ -194,7 +194,7 @@ public final class ManagerRuntime implements AutoCloseable {
   }
 
   /** The voters that the state seats may have changed. */
-  void lookAtRoles() {
+  void checkRoles() {
     roles.look();
   }
 

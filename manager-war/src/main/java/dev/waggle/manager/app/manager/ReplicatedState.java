@@ -8,7 +8,7 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.StateReducer;
-import dev.waggle.model.spec.RaftSettings;
+import dev.waggle.model.spec.cluster.RaftSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.Addressing;
@@ -30,17 +30,17 @@ final class AddressWatch {
   private static final int REST = 6;
 
   private final NodeRuntime runtime;
-  private final Function<NodeIdentity, Doors> now;
-  private final Predicate<Doors> gone;
+  private final Function<NodeIdentity, Listeners> now;
+  private final Predicate<Listeners> gone;
   private final Admission here;
   private final Others others;
-  private Optional<Doors> seen = Optional.empty();
+  private Optional<Listeners> seen = Optional.empty();
   private int rest;
 
   /** The leader, through whichever manager answers. */
   interface Others {
     /** Whether it reaches this node there, and has written that down. */
-    boolean moved(NodeIdentity self, MovedDoors doors);
+    boolean moved(NodeIdentity self, AddressChange doors);
   }
 
   /**
@@ -50,8 +50,8 @@ final class AddressWatch {
    */
   AddressWatch(
       NodeRuntime runtime,
-      Function<NodeIdentity, Doors> now,
-      Predicate<Doors> gone,
+      Function<NodeIdentity, Listeners> now,
+      Predicate<Listeners> gone,
       Admission here,
       Others others) {
     this.runtime = runtime;
@@ -67,18 +67,18 @@ final class AddressWatch {
    */
   NodeIdentity asBefore(NodeIdentity self) {
     warn(self);
-    Doors doors = now.apply(self);
+    Listeners doors = now.apply(self);
     if (self.stage() != Stage.MEMBER
-        || !isSamePlace(doors, self.doors())
-        || doors.equals(self.doors())) {
+        || !isSamePlace(doors, self.listeners())
+        || doors.equals(self.listeners())) {
       return self;
     }
-    NodeIdentity known = self.withDoors(doors);
+    NodeIdentity known = self.withListeners(doors);
     runtime.home().save(known);
     return known;
   }
 
-  private static boolean isSamePlace(Doors a, Doors b) {
+  private static boolean isSamePlace(Listeners a, Listeners b) {
     return a.listen().equals(b.listen())
         && a.advertise().equals(b.advertise())
         && a.raft().equals(b.raft());
@@ -91,10 +91,10 @@ final class AddressWatch {
    *     Nothing does before two looks in a row found the same
    */
   Optional<NodeIdentity> look(NodeIdentity self) {
-    Optional<Doors> found =
+    Optional<Listeners> found =
         Optional.of(now.apply(self))
-            .filter(doors -> self.stage() == Stage.MEMBER && !isSamePlace(doors, self.doors()));
-    Optional<Doors> lasting = found.filter(doors -> found.equals(seen));
+            .filter(doors -> self.stage() == Stage.MEMBER && !isSamePlace(doors, self.listeners()));
+    Optional<Listeners> lasting = found.filter(doors -> found.equals(seen));
     seen = found;
     Optional<NodeIdentity> next =
         lasting.filter(doors -> isFree(self) || tell(doors)).map(doors -> follow(self, doors));
@@ -111,13 +111,13 @@ final class AddressWatch {
     return self.seat().filter(seat -> !only || !seat.isAlone()).isEmpty();
   }
 
-  private NodeIdentity follow(NodeIdentity self, Doors doors) {
+  private NodeIdentity follow(NodeIdentity self, Listeners doors) {
     LOG.log(
         Level.INFO,
         "this node's advertise address changed to "
             + doors.advertise()
             + " from "
-            + self.doors().advertise());
+            + self.listeners().advertise());
     NodeIdentity moved = moved(self, doors);
     runtime.home().save(moved);
     seen = Optional.empty();
@@ -125,11 +125,11 @@ final class AddressWatch {
   }
 
   private void warn(NodeIdentity self) {
-    boolean missed = self.seat().isPresent() && gone.test(self.doors());
-    runtime.status().warn(missed ? List.of(warning(self.doors())) : List.of());
+    boolean missed = self.seat().isPresent() && gone.test(self.listeners());
+    runtime.status().warn(missed ? List.of(warning(self.listeners())) : List.of());
   }
 
-  private static String warning(Doors doors) {
+  private static String warning(Listeners doors) {
     String host = Addressing.host(doors.advertise());
     return "WARNING: This node advertises "
         + host
@@ -139,7 +139,7 @@ final class AddressWatch {
         + " has lost quorum. In all other cases, leave the swarm and join it again.";
   }
 
-  private static NodeIdentity moved(NodeIdentity self, Doors doors) {
+  private static NodeIdentity moved(NodeIdentity self, Listeners doors) {
     List<ManagerAddress> managers =
         self.managers().stream()
             .map(
@@ -148,11 +148,11 @@ final class AddressWatch {
                         ? new ManagerAddress(self.nodeId(), doors.advertise())
                         : manager)
             .toList();
-    NodeIdentity next = self.withDoors(doors).withManagers(managers);
+    NodeIdentity next = self.withListeners(doors).withManagers(managers);
     return self.seat().map(seat -> next.withSeat(moved(seat, doors))).orElse(next);
   }
 
-  private static RaftSeat moved(RaftSeat seat, Doors doors) {
+  private static RaftSeat moved(RaftSeat seat, Listeners doors) {
     return seat.withVoters(
         seat.voters().stream()
             .map(
@@ -166,14 +166,14 @@ final class AddressWatch {
   private void tellWhatIsOpen() {
     Optional<NodeIdentity> self =
         runtime.identity().filter(identity -> identity.stage() == Stage.MEMBER);
-    if (self.filter(open -> isNews(open) && !gone.test(open.doors())).isEmpty()) {
+    if (self.filter(open -> isNews(open) && !gone.test(open.listeners())).isEmpty()) {
       rest = 0;
     } else {
-      tell(self.get().doors());
+      tell(self.get().listeners());
     }
   }
 
-  private boolean tell(Doors doors) {
+  private boolean tell(Listeners doors) {
     if (rest > 0) {
       rest--;
       return false;
@@ -193,18 +193,18 @@ final class AddressWatch {
         .filter(kept -> kept.raftId().equals(self.seat().map(RaftSeat::raftId)))
         .filter(
             kept ->
-                !kept.clusterAddr().equals(Optional.of(self.doors().advertise()))
-                    || !kept.raftAddr().equals(Optional.of(self.doors().raft())))
+                !kept.clusterAddr().equals(Optional.of(self.listeners().advertise()))
+                    || !kept.raftAddr().equals(Optional.of(self.listeners().raft())))
         .isPresent();
   }
 
-  private boolean told(NodeIdentity self, Doors where) {
-    MovedDoors doors = new MovedDoors(where.advertise(), where.raft());
+  private boolean told(NodeIdentity self, Listeners where) {
+    AddressChange doors = new AddressChange(where.advertise(), where.raft());
     try {
       if (!runtime.current().thisNodeLeads()) {
         return others.moved(self, doors);
       }
-      if (!isSamePlace(where, self.doors()) && !gone.test(self.doors())) {
+      if (!isSamePlace(where, self.listeners()) && !gone.test(self.listeners())) {
         return false; // nobody could say whether it is reached there, and here it is
       }
       here.moved(self.nodeId(), doors);

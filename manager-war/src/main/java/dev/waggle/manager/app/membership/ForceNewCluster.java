@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.LogBackup;
@@ -62,7 +62,7 @@ final class ForceNewCluster {
     }
     requireNobodyBetter(self);
     requireWholeLog();
-    Doors doors =
+    Listeners doors =
         request.advertiseAddr().orElse("").isEmpty()
             ? addresses.now(self)
             : addresses.forInit(request);
@@ -70,7 +70,7 @@ final class ForceNewCluster {
     NodeIdentity next =
         self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : above(self))
             .withStage(Stage.FORCING)
-            .withDoors(doors)
+            .withListeners(doors)
             .withManagers(List.of(new ManagerAddress(self.nodeId(), doors.advertise())))
             .withSeat(alone);
     runtime.closePartsToBecome(next);
@@ -181,8 +181,8 @@ final class ForceNewCluster {
         RoleCommands.forced(
             forced.nodeId(),
             forced.epoch().count(),
-            forced.doors().advertise(),
-            new RaftSeat.Voter(forced.seat().orElseThrow().raftId(), forced.doors().raft())));
+            forced.listeners().advertise(),
+            new RaftSeat.Voter(forced.seat().orElseThrow().raftId(), forced.listeners().raft())));
     runtime.done(Step.EPOCH_WRITTEN);
     runtime.letIn();
   }

@@ -1,12 +1,12 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RenewGrant;
@@ -34,7 +34,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.JoinTokens;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeCredentials;
@@ -205,7 +205,7 @@ final class LeaderAdmission implements Admission {
   }
 
   @Override
-  public void moved(NodeId manager, MovedDoors doors) {
+  public void moved(NodeId manager, AddressChange doors) {
     requireAddress(doors.addr());
     requireAddress(doors.raftAddr());
     if (runtime.identity().filter(self -> self.nodeId().equals(manager)).isEmpty()) {

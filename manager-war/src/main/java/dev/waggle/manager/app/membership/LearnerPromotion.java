@@ -90,7 +90,7 @@ final class LearnerPromotion {
   /** The voters with this one: on the disk before the leader is asked. */
   private static RaftSeat withSelf(NodeIdentity identity) {
     RaftSeat seat = identity.seat().orElseThrow();
-    RaftSeat.Voter self = new RaftSeat.Voter(seat.raftId(), identity.doors().raft());
+    RaftSeat.Voter self = new RaftSeat.Voter(seat.raftId(), identity.listeners().raft());
     return seat.withVoters(
         Stream.concat(
                 seat.voters().stream().filter(voter -> !voter.raftId().equals(seat.raftId())),

@@ -150,7 +150,7 @@ final class LocalStatus {
     return new LocalSwarm(
         state,
         Optional.of(self.nodeId()),
-        Addressing.host(self.doors().advertise()),
+        Addressing.host(self.listeners().advertise()),
         manager && settled && current.canBeAsked(self.nodeId()),
         trouble,
         managers(self),

@@ -65,7 +65,9 @@ final class ManagerLock implements AutoCloseable {
     LocalSwarm local =
         home.isLocked()
             ? LocalSwarm.locked(
-                home.identity().map(self -> Addressing.host(self.doors().advertise())).orElse(""))
+                home.identity()
+                    .map(self -> Addressing.host(self.listeners().advertise()))
+                    .orElse(""))
             : open;
     return local.withWarnings(warning.stream().toList());
   }
@@ -82,7 +84,7 @@ final class ManagerLock implements AutoCloseable {
                   LockedGreeting.of(
                       self.nodeId(),
                       Optional.of(self.epoch()).filter(any -> !ForceNewCluster.isUnfinished(self))),
-                  Addressing.socketAddress(self.doors().listen())));
+                  Addressing.socketAddress(self.listeners().listen())));
       warning = Optional.of(NEVER_FETCHED).filter(any -> home.hasOnlyUnfetchedKey());
       LOG.log(
           Level.INFO,
@@ -92,7 +94,7 @@ final class ManagerLock implements AutoCloseable {
     } catch (IOException e) {
       warn(
           "This locked manager cannot listen on "
-              + self.doors().listen()
+              + self.listeners().listen()
               + " to tell the other managers that it is locked, so they will replace its tasks: "
               + e.getMessage());
     }

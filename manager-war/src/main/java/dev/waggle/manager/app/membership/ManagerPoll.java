@@ -103,7 +103,7 @@ final class ManagerPoll implements AutoCloseable {
     Map<ManagerAddress, ManagerLife> lives = lives(others);
     Map<ManagerAddress, LockedGreeting> locked =
         locked(others.stream().filter(other -> !lives.containsKey(other)).toList());
-    ManagerAddress own = new ManagerAddress(self.nodeId(), self.doors().advertise());
+    ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().advertise());
     lives.put(own, life(runtime, self, Optional.empty()));
     List<Voter> found = new ArrayList<>();
     for (ManagerAddress one : Stream.concat(Stream.of(own), others.stream()).toList()) {

@@ -39,7 +39,7 @@ final class ManagerStart {
         identity
             .seat()
             .orElseThrow(() -> new IllegalStateException(identity.nodeId() + " has no seat"));
-    InetSocketAddress bind = Addressing.socketAddress(identity.doors().raft());
+    InetSocketAddress bind = Addressing.socketAddress(identity.listeners().raft());
     List<String> voters = seat.voters().stream().map(RaftSeat.Voter::raftId).toList();
     List<InetSocketAddress> managers =
         Stream.concat(

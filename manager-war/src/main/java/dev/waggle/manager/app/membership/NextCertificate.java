@@ -39,14 +39,14 @@ final class NextCertificate implements Renewal.Issuer {
       throws InterruptedException {
     return runtime.current().thisNodeLeads()
         ? own(self, key)
-        : client.renew(runtime.heldTls(), manager.addr(), key, self.doors().raft());
+        : client.renew(runtime.heldTls(), manager.addr(), key, self.listeners().raft());
   }
 
   private JoinOutcome<RenewGrant> own(NodeIdentity self, NodeKey key) {
     NodeCertificate held = runtime.certificate();
     try {
       RenewGrant grant =
-          admission.renew(self.nodeId(), JoinClient.request(held, key, self.doors().raft()));
+          admission.renew(self.nodeId(), JoinClient.request(held, key, self.listeners().raft()));
       return JoinClient.renewed(held, key, grant);
     } catch (RejectedException e) {
       return new JoinOutcome.Unanswered<>(e.rejection().message());
@@ -59,7 +59,7 @@ final class NextCertificate implements Renewal.Issuer {
   }
 
   @Override
-  public void lookAtOthers() {
+  public void pollOthers() {
     long now = System.nanoTime();
     if (runtime.current().thisNodeLeads() && now - lookedNanos >= LOOK_NANOS) {
       lookedNanos = now;

@@ -2,7 +2,7 @@ package dev.waggle.manager.app.membership;
 
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.adapter.node.Addresses;
 import dev.waggle.manager.adapter.node.Addresses.Resolved;
 import dev.waggle.manager.adapter.node.Addressing;
@@ -37,7 +37,7 @@ public final class NodeAddresses {
   }
 
   /** The doors of a manager that makes a swarm. */
-  Doors forInit(SwarmInitRequest request) {
+  Listeners forInit(SwarmInitRequest request) {
     Resolved resolved =
         onThisMachine()
             .forInit(
@@ -75,11 +75,11 @@ public final class NodeAddresses {
    * @param advertise host and port as others reach it
    * @param asked what the operator wanted to be advertised, with or without port; empty if nothing
    */
-  Doors doors(String listen, String advertise, Optional<String> dataPath, String asked) {
+  Listeners doors(String listen, String advertise, Optional<String> dataPath, String asked) {
     String host = Addressing.host(advertise);
     boolean ours = onThisMachine().has(host);
     String text = HostAndPort.parse(asked).map(HostAndPort::host).orElse(asked);
-    return new Doors(
+    return new Listeners(
         listen,
         advertise,
         raft(listen, advertise),
@@ -103,8 +103,8 @@ public final class NodeAddresses {
    * address that the machine is not known to have had stays: another one may hand on what comes
    * there.
    */
-  Doors now(NodeIdentity self) {
-    Doors kept = self.doors();
+  Listeners now(NodeIdentity self) {
+    Listeners kept = self.listeners();
     String told = Addressing.host(kept.advertise());
     if (kept.elsewhere()) {
       return kept;
@@ -114,7 +114,7 @@ public final class NodeAddresses {
       return onThisMachine().has(told) ? asked(kept, told) : kept;
     }
     String host = relocation().host(told, asked.get(), waysToOthers(self));
-    return new Doors(
+    return new Listeners(
         listen(kept.listen(), told, host),
         Addressing.withHost(kept.advertise(), host),
         Addressing.withHost(kept.raft(), host),
@@ -124,13 +124,13 @@ public final class NodeAddresses {
   }
 
   /** As an older version wrote them down, which did not say what was asked for. */
-  private static Doors asked(Doors kept, String host) {
-    return new Doors(
+  private static Listeners asked(Listeners kept, String host) {
+    return new Listeners(
         kept.listen(), kept.advertise(), kept.raft(), kept.dataPath(), Optional.of(host), false);
   }
 
   /** Whether others are told an address that this machine does not have. */
-  boolean isGone(Doors doors) {
+  boolean isGone(Listeners doors) {
     return !doors.elsewhere() && !onThisMachine().has(Addressing.host(doors.advertise()));
   }
 

@@ -17,7 +17,7 @@ import dev.waggle.manager.app.backup.RestoreCalls;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.LiveViews;
 import dev.waggle.manager.app.manager.PeerHttp;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.view.ViewSource;
@@ -232,7 +232,7 @@ public final class NodeMembership implements AutoCloseable {
   }
 
   /** Backup and restore. */
-  public BackupDesk backups() {
+  public BackupService backups() {
     return backups;
   }
 

@@ -310,7 +310,7 @@ final class NodeRuntime implements AutoCloseable {
   }
 
   private void openDoor(NodeIdentity opened) {
-    InetSocketAddress listen = Addressing.socketAddress(opened.doors().listen());
+    InetSocketAddress listen = Addressing.socketAddress(opened.listeners().listen());
     try {
       gate.get().openCluster(listen).toCompletableFuture().get(DOOR_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
@@ -437,7 +437,7 @@ final class NodeRuntime implements AutoCloseable {
       if (ofNodes.stream().anyMatch(this::removesThisNode)) {
         thread.execute(() -> superseded(EpochRule.REMOVED));
       } else if (!ofNodes.isEmpty()) {
-        current.lookAtRoles();
+        current.checkRoles();
         thread.execute(NodeRuntime.this::followRoster);
         current.leadershipChanged(); // a leader is known with its address only
       }

@@ -3,11 +3,11 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.ClientCertificates;
-import dev.waggle.manager.adapter.security.DoorTls;
+import dev.waggle.manager.adapter.security.ClusterPortTls;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.cluster.ClientCommands;
-import dev.waggle.manager.core.cluster.ClientDesk;
+import dev.waggle.manager.core.cluster.ClientIssuer;
 import dev.waggle.manager.core.cluster.ClientRules;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.decision.Proposals;
@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** What this manager does for clients on other machines. Shared by all threads. */
-public final class RemoteClients implements Clients, ClientDesk {
+public final class RemoteClients implements Clients, ClientIssuer {
   private static final Logger LOG = System.getLogger(RemoteClients.class.getName());
 
   /** One is in use for each address of this machine. */
@@ -49,7 +49,7 @@ public final class RemoteClients implements Clients, ClientDesk {
   private final CurrentManager manager;
   private final Supplier<Optional<NodeCertificate>> own;
   private final InstantSource clock;
-  private final Map<DoorTls, Optional<SSLContext>> contexts = new ConcurrentHashMap<>();
+  private final Map<ClusterPortTls, Optional<SSLContext>> contexts = new ConcurrentHashMap<>();
 
   RemoteClients(
       CurrentManager manager, Supplier<Optional<NodeCertificate>> own, InstantSource clock) {
@@ -66,7 +66,7 @@ public final class RemoteClients implements Clients, ClientDesk {
                 () ->
                     wrong(
                         "invalid PublicKey: must be an ECDSA P-256 key in X.509 format, as base64"));
-    if (!request.hosts().stream().allMatch(DoorTls::isHost)) {
+    if (!request.hosts().stream().allMatch(ClusterPortTls::isHost)) {
       throw wrong("invalid Hosts: each must be a DNS name or an IP address, without a port");
     }
     proposals.submit(ClientCommands.add(request, RemoteClient.digest(key.getEncoded())));
@@ -145,13 +145,14 @@ public final class RemoteClients implements Clients, ClientDesk {
   /**
    * This manager's certificate for the console, with its own names and these; empty on a worker.
    */
-  public Optional<DoorTls> named(List<String> further) {
+  public Optional<ClusterPortTls> named(List<String> further) {
     return manager
         .known()
         .flatMap(state -> own.get().flatMap(shown -> named(state, shown, further)));
   }
 
-  private static Optional<DoorTls> door(ClusterState state, NodeCertificate shown, String address) {
+  private static Optional<ClusterPortTls> door(
+      ClusterState state, NodeCertificate shown, String address) {
     List<RemoteClient> clients =
         state.cluster().map(one -> one.bookkeeping().clients()).orElse(List.of());
     List<String> hosts = new ArrayList<>(List.of(address));
@@ -159,7 +160,7 @@ public final class RemoteClients implements Clients, ClientDesk {
     return clients.isEmpty() ? Optional.empty() : named(state, shown, hosts);
   }
 
-  private static Optional<DoorTls> named(
+  private static Optional<ClusterPortTls> named(
       ClusterState state, NodeCertificate shown, List<String> further) {
     Optional<Cluster> cluster = state.cluster();
     Optional<Node> self = state.nodes().get(shown.identity().nodeId());
@@ -170,10 +171,10 @@ public final class RemoteClients implements Clients, ClientDesk {
     // Loopback is for a client behind a tunnel.
     hosts.addAll(List.of(self.get().hostname(), "localhost", "127.0.0.1"));
     self.get().bookkeeping().clusterAddr().map(Addressing::host).ifPresent(hosts::add);
-    return Optional.of(new DoorTls(shown, ClientRules.roots(cluster.get()), hosts));
+    return Optional.of(new ClusterPortTls(shown, ClientRules.roots(cluster.get()), hosts));
   }
 
-  private Optional<SSLContext> context(DoorTls door) {
+  private Optional<SSLContext> context(ClusterPortTls door) {
     try {
       return Optional.of(door.context(clock));
     } catch (GeneralSecurityException e) {

@@ -56,7 +56,7 @@ final class Renewal implements AutoCloseable {
     }
 
     /** What a leader does about the certificates of all nodes; returns at once but now and then. */
-    default void lookAtOthers() {}
+    default void pollOthers() {}
   }
 
   /** What is done with a certificate; on the lifecycle's thread, and done when it returns. */
@@ -167,7 +167,7 @@ final class Renewal implements AutoCloseable {
     if (timing.isDue(nanoTime.getAsLong())) {
       renew(self.get(), sign);
     }
-    issuer.lookAtOthers();
+    issuer.pollOthers();
   }
 
   /** Each time that the agent is told to fetch other credentials than this node has, it asks. */
@@ -351,7 +351,7 @@ final class Renewal implements AutoCloseable {
     Stream<ManagerAddress> others = Stream.concat(today, self.otherManagers().stream()).distinct();
     Stream<ManagerAddress> own =
         self.seat().stream()
-            .map(seat -> new ManagerAddress(self.nodeId(), self.doors().fromHere()));
+            .map(seat -> new ManagerAddress(self.nodeId(), self.listeners().fromHere()));
     return Stream.concat(others, own).toList();
   }
 

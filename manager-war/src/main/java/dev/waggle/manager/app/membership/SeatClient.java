@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.dispatch.RaftSeat;
@@ -46,7 +46,7 @@ final class SeatClient implements LogRecovery.Leader {
   }
 
   /** Whether the leader took this node's new addresses. */
-  boolean moved(NodeIdentity self, MovedDoors doors) {
+  boolean moved(NodeIdentity self, AddressChange doors) {
     byte[] body = EngineJson.api().toJsonBytes(doors);
     return granted(self, Paths.SEAT_ADDRESS, HttpRequest.BodyPublishers.ofByteArray(body))
         .isPresent();

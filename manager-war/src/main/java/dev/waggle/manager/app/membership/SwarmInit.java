@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
@@ -24,11 +24,11 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.node.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -56,7 +56,7 @@ final class SwarmInit {
 
   /** Makes the swarm; when anything fails the node is in no swarm, as before. */
   NodeId found(SwarmInitRequest request) {
-    Doors doors = addresses.forInit(request);
+    Listeners doors = addresses.forInit(request);
     NewCluster.Addresses networks = networks(request);
     Availability availability = NodeAvailability.parse(request.availability());
     CertificateAuthority authority =
@@ -106,8 +106,8 @@ final class SwarmInit {
         availability,
         credentials.certificate(),
         NodeDescription.EMPTY,
-        identity.doors().advertise(),
-        Optional.of(identity.doors().raft()));
+        identity.listeners().advertise(),
+        Optional.of(identity.listeners().raft()));
   }
 
   /** The one asks for autolock in the spec, the other beside it. */
@@ -160,7 +160,7 @@ final class SwarmInit {
     }
   }
 
-  private NodeIdentity identity(Doors doors) {
+  private NodeIdentity identity(Listeners doors) {
     NodeId id = new NodeId(LeaderContext.randomId());
     String raftId = RaftSeat.raftId(id, 1);
     return new NodeIdentity(

@@ -4,7 +4,7 @@ import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.node.Addresses;
@@ -200,7 +200,7 @@ final class SwarmJoin {
   }
 
   private NodeIdentity identity(PendingJoin pending, JoinGrant grant) {
-    Doors doors =
+    Listeners doors =
         addresses.doors(
             pending.listen(), grant.addr(), pending.dataPath(), pending.advertise().orElse(""));
     return new NodeIdentity(

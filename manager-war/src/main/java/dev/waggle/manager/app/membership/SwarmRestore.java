@@ -3,7 +3,7 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.Addresses;
@@ -34,10 +34,10 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.CaConfig;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.node.NodeCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +65,7 @@ final class SwarmRestore {
   /** When anything fails the node is in no swarm, as before. */
   RestoreReport restore(RestoredState restored, RestoreRequest request) {
     ClusterState backup = restored.backup();
-    Doors doors = doors(request.listenAddr(), request.advertiseAddr(), request);
+    Listeners doors = doors(request.listenAddr(), request.advertiseAddr(), request);
     NodeId id =
         restored.managerAt(doors.advertise()).orElseGet(() -> new NodeId(LeaderContext.randomId()));
     NodeCredentials credentials = credentials(backup.cluster().orElseThrow(), id);
@@ -88,7 +88,7 @@ final class SwarmRestore {
 
   /** It asks nobody, and by default listens on loopback only. */
   RestoreReport rehearse(RestoredState real, RestoreRequest request) {
-    Doors doors = onLoopback(request);
+    Listeners doors = onLoopback(request);
     NodeId id = new NodeId(LeaderContext.randomId());
     DecisionContext context = context(real.backup(), id);
     Rehearsal rehearsal =
@@ -117,9 +117,9 @@ final class SwarmRestore {
   }
 
   /** With the node's own port, so that it can run beside a real node. */
-  private Doors onLoopback(RestoreRequest request) {
+  private Listeners onLoopback(RestoreRequest request) {
     Optional<String> advertise = request.advertiseAddr().or(() -> Optional.of(LOOPBACK));
-    Doors asked = doors(request.listenAddr(), advertise, request);
+    Listeners asked = doors(request.listenAddr(), advertise, request);
     String listen = request.listenAddr().orElse(Addressing.withHost(asked.listen(), LOOPBACK));
     return doors(Optional.of(listen), advertise, request);
   }
@@ -129,7 +129,7 @@ final class SwarmRestore {
   }
 
   private static NewNode node(
-      ClusterState backup, NodeId id, NodeCredentials credentials, Doors doors) {
+      ClusterState backup, NodeId id, NodeCredentials credentials, Listeners doors) {
     // The state lists a node's own certificate, without those that link it to a root.
     String certificate = credentials.certificate();
     String own =
@@ -147,7 +147,7 @@ final class SwarmRestore {
   }
 
   private static RestoreReport report(
-      ClusterState state, Doors doors, List<RestoreReport.Found> nodes) {
+      ClusterState state, Listeners doors, List<RestoreReport.Found> nodes) {
     return new RestoreReport(
         doors.advertise(),
         state.services().size(),
@@ -157,7 +157,8 @@ final class SwarmRestore {
         nodes);
   }
 
-  private Doors doors(Optional<String> listen, Optional<String> advertise, RestoreRequest request) {
+  private Listeners doors(
+      Optional<String> listen, Optional<String> advertise, RestoreRequest request) {
     return addresses.forInit(
         new SwarmInitRequest(
             listen.or(() -> Optional.of(Addresses.DEFAULT_LISTEN)),
@@ -183,7 +184,8 @@ final class SwarmRestore {
         certificate + cluster.bookkeeping().links(), key.pem(), cluster.bookkeeping().caCertPem());
   }
 
-  private static NodeIdentity identity(ClusterState state, NodeId id, Epoch epoch, Doors doors) {
+  private static NodeIdentity identity(
+      ClusterState state, NodeId id, Epoch epoch, Listeners doors) {
     Roster roster = Roster.of(state);
     return new NodeIdentity(
         NodeIdentity.FORMAT,

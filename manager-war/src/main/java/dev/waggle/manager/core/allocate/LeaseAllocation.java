@@ -7,10 +7,10 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Lease;
-import dev.waggle.model.net.LeaseWishes;
-import dev.waggle.model.net.LeaseWishes.Request;
+import dev.waggle.model.net.LeaseClaims;
+import dev.waggle.model.net.LeaseClaims.Request;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
       return List.of();
     }
     NodeNetwork part = found.get();
-    LeaseWishes wishes = part.reported().leases().orElse(LeaseWishes.NONE);
+    LeaseClaims wishes = part.reported().leases().orElse(LeaseClaims.NONE);
     Map<Wanted, Lease> leases = new LinkedHashMap<>();
     Map<Wanted, String> chosen = chosen(wishes);
     Set<String> requests = new HashSet<>(wishes.requests().stream().map(Request::id).toList());
@@ -99,11 +99,11 @@ record LeaseAllocation(Draft draft, Pools pools) {
   }
 
   /** The addresses that the node names, each with the first request for it, if there is one. */
-  private static Map<Wanted, String> chosen(LeaseWishes wishes) {
+  private static Map<Wanted, String> chosen(LeaseClaims wishes) {
     Map<Wanted, String> requests = new HashMap<>();
     Map<Wanted, String> chosen = new LinkedHashMap<>();
     wishes.requests().forEach(request -> requests.putIfAbsent(Wanted.by(request), request.id()));
-    for (LeaseWishes.Kept kept : wishes.kept()) {
+    for (LeaseClaims.Kept kept : wishes.kept()) {
       kept.ips().stream()
           .map(ip -> Wanted.of(kept.network(), ip))
           .forEach(address -> chosen.put(address, requests.getOrDefault(address, "")));

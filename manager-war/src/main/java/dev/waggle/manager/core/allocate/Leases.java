@@ -12,7 +12,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

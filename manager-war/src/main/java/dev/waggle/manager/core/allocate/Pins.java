@@ -6,8 +6,8 @@ import dev.waggle.manager.core.state.NumberRuns;
 import dev.waggle.manager.core.state.Releases;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.object.Lapse;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.Impairment;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -55,8 +55,8 @@ final class Pins {
     for (NodeId id : due) {
       Optional<Node> node = draft.state().nodes().get(id);
       Map<String, String> now =
-          node.flatMap(found -> Lapse.of(found).lastTable())
-              .map(Lapse.LastTable::numbers)
+          node.flatMap(found -> Impairment.of(found).lastTable())
+              .map(Impairment.LastTable::numbers)
               .orElse(Map.of());
       Map<String, String> before =
           Optional.ofNullable(absent.get(id)).map(Absent::stored).orElse(Map.of());

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.net.Subnet;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.allocate;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 
 /**
  * Why a service or task cannot have what it needs.

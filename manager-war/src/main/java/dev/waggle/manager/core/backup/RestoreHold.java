@@ -7,8 +7,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.Lapse;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.NodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -71,7 +71,8 @@ public final class RestoreHold implements Decider {
     return nowMillis >= dueMillis
         || state.nodes().stream()
             .filter(node -> node.status().state() != NodeState.DOWN)
-            .allMatch(node -> takesTasks.test(node.id()) && Lapse.of(node).lastTable().isEmpty());
+            .allMatch(
+                node -> takesTasks.test(node.id()) && Impairment.of(node).lastTable().isEmpty());
   }
 
   @Override

@@ -15,7 +15,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.cluster;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.dispatch.RenewRequest;
@@ -44,7 +44,7 @@ public interface Admission {
   /**
    * A manager is reached elsewhere from now on; refused if nobody answers there as that manager.
    */
-  void moved(NodeId manager, MovedDoors doors);
+  void moved(NodeId manager, AddressChange doors);
 
   /**
    * The epoch that this manager is in; asked of each manager, not of the leader.

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.cluster;
 
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.JoinTokens;
-import dev.waggle.model.object.TlsInfo;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.object.node.TlsInfo;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.cluster;
 
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import java.util.Optional;

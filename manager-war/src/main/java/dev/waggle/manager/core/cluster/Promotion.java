@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Role;
 import java.util.Optional;
 

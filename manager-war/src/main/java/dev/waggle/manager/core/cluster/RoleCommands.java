@@ -9,7 +9,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeStatus;
+import dev.waggle.model.object.node.NodeStatus;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
 import java.util.Optional;

@@ -12,9 +12,9 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.RootRotation;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 

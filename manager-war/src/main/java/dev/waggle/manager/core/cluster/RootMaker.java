@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.cluster;
 
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.TlsInfo;
-import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.object.node.TlsInfo;
+import dev.waggle.model.spec.cluster.CaConfig;
 
 /** Port: the cryptography with which a root rotation begins. Runs on the request's thread. */
 @FunctionalInterface

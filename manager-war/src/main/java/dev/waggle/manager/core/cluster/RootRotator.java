@@ -8,7 +8,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.RootRotation;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

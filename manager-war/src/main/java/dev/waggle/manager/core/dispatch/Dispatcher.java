@@ -14,7 +14,7 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.SoftState;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.nettable.Lapses;
+import dev.waggle.manager.core.nettable.Impairments;
 import dev.waggle.manager.core.nettable.NodeReports;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
@@ -25,7 +25,7 @@ import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.manager.core.state.Releases;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import java.time.Duration;
 import java.util.HashMap;
@@ -122,7 +122,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       heldTables.remove(hello.nodeId());
       hello.table().ifPresent(held -> heldTables.put(hello.nodeId(), held));
       halfAlive.opened(draft.state(), node.get(), context.clusterMillis());
-      if (Lapses.isSealed(node.get())) {
+      if (Impairments.isSealed(node.get())) {
         draft.markDirty(hello.nodeId()); // the deciders unseal it in this very round
       }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
@@ -288,7 +288,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return liveness.unanswering();
   }
 
-  Lapses lapses() {
+  Impairments lapses() {
     return halfAlive.lapses();
   }
 

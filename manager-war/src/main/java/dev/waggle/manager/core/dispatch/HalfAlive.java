@@ -2,13 +2,13 @@ package dev.waggle.manager.core.dispatch;
 
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.nettable.Lapses;
+import dev.waggle.manager.core.nettable.Impairments;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
  *   <li>away → Down: its tasks have missed a change of their networks for ten times {@code grace}
  * </ul>
  */
-final class HalfAlive implements Lapses.Presence {
+final class HalfAlive implements Impairments.Presence {
   /** Stored: by it any leader knows that a session alone does not make the node Ready. */
   private static final String ENGINE_AWAY =
       "the node's engine does not answer: start or restart it";
@@ -38,7 +38,7 @@ final class HalfAlive implements Lapses.Presence {
 
   private final Sessions sessions;
   private final NodeLiveness liveness;
-  private final Lapses lapses = new Lapses(this);
+  private final Impairments lapses = new Impairments(this);
   private final Map<NodeId, NodeFaults> faults = new HashMap<>();
   private final Map<NodeId, Long> changedMillis = new HashMap<>();
   private final Map<NodeId, Long> engineAwaySince = new HashMap<>();
@@ -52,7 +52,7 @@ final class HalfAlive implements Lapses.Presence {
     this.liveness = liveness;
   }
 
-  Lapses lapses() {
+  Impairments lapses() {
     return lapses;
   }
 
@@ -118,7 +118,7 @@ final class HalfAlive implements Lapses.Presence {
     back.removeIf(id -> state.nodes().get(id).filter(HalfAlive::lacksEngine).isEmpty());
   }
 
-  private void bound(NodeId node, Lapses.Missed missed) {
+  private void bound(NodeId node, Impairments.Missed missed) {
     // A node with a session can miss a change, too. That time does not count against it.
     long since = Math.max(missed.sinceMillis(), liveness.silentSince(node).orElse(nowMillis));
     if (!sessions.has(node) && nowMillis - since >= liveness.timeouts().stoppedMillis()) {

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.dispatch;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.time.Duration;
 
 /**

@@ -9,7 +9,7 @@ import dev.waggle.model.object.Config;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.SortedMap;

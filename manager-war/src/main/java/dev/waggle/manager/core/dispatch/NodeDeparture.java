@@ -5,7 +5,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.util.OptionalLong;
 
 /** Writes that a node is away: by its own word, or by the leader's judgement. */

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.dispatch;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
 import dev.waggle.manager.core.state.Applied;

@@ -18,13 +18,13 @@ final class CommandQueue {
     OTHERS
   }
 
-  private final Deque<Waiting<?>> sessions = new ArrayDeque<>();
-  private final Deque<Waiting<?>> reports = new ArrayDeque<>();
-  private final Deque<Waiting<?>> others = new ArrayDeque<>();
-  private final List<Deque<Waiting<?>>> lanes = List.of(others, sessions, reports);
+  private final Deque<WaitingCommand<?>> sessions = new ArrayDeque<>();
+  private final Deque<WaitingCommand<?>> reports = new ArrayDeque<>();
+  private final Deque<WaitingCommand<?>> others = new ArrayDeque<>();
+  private final List<Deque<WaitingCommand<?>>> lanes = List.of(others, sessions, reports);
   private int turn;
 
-  void add(Lane lane, Waiting<?> waiting) {
+  void add(Lane lane, WaitingCommand<?> waiting) {
     of(lane).addLast(waiting);
   }
 
@@ -42,7 +42,7 @@ final class CommandQueue {
   }
 
   /** The next one of a queue that is not empty. */
-  Waiting<?> first() {
+  WaitingCommand<?> first() {
     return lanes.get(next()).getFirst();
   }
 
@@ -53,10 +53,10 @@ final class CommandQueue {
   }
 
   void removeAnswered() {
-    lanes.forEach(lane -> lane.removeIf(Waiting::isAnswered));
+    lanes.forEach(lane -> lane.removeIf(WaitingCommand::isAnswered));
   }
 
-  Stream<Waiting<?>> stream() {
+  Stream<WaitingCommand<?>> stream() {
     return lanes.stream().flatMap(Deque::stream);
   }
 
@@ -70,7 +70,7 @@ final class CommandQueue {
     throw new IllegalStateException("no command waits");
   }
 
-  private Deque<Waiting<?>> of(Lane lane) {
+  private Deque<WaitingCommand<?>> of(Lane lane) {
     return switch (lane) {
       case SESSIONS -> sessions;
       case REPORTS -> reports;

@@ -156,7 +156,7 @@ public final class ControlPlane {
       answer.accept(Verdict.refused(Refusals.queueFull(limits.queuedCommands())));
     } else {
       long deadline = nowMillis + limits.answerWithinMillis();
-      queue.add(lane, new Waiting<>(command, answer, forwarded, deadline));
+      queue.add(lane, new WaitingCommand<>(command, answer, forwarded, deadline));
     }
   }
 
@@ -215,7 +215,7 @@ public final class ControlPlane {
 
   /** When to call {@link #step} at the latest, if nothing happens before; may lie in the past. */
   public long nextDeadlineMillis() {
-    long answers = waiting().mapToLong(Waiting::deadlineMillis).min().orElse(Long.MAX_VALUE);
+    long answers = waiting().mapToLong(WaitingCommand::deadlineMillis).min().orElse(Long.MAX_VALUE);
     if (!isLeading()) {
       return answers;
     }
@@ -316,10 +316,11 @@ public final class ControlPlane {
         .toList()
         .forEach(waiting -> waiting.giveUp(Undecided.DEADLINE));
     queue.removeAnswered();
-    inFlight.removeIf(f -> !isOfThisTerm(f) && f.waiting().stream().allMatch(Waiting::isAnswered));
+    inFlight.removeIf(
+        f -> !isOfThisTerm(f) && f.waiting().stream().allMatch(WaitingCommand::isAnswered));
   }
 
-  private Stream<Waiting<?>> waiting() {
+  private Stream<WaitingCommand<?>> waiting() {
     return Stream.concat(queue.stream(), inFlight.stream().flatMap(f -> f.waiting().stream()))
         .filter(waiting -> !waiting.isAnswered());
   }

@@ -98,7 +98,8 @@ public final class Forecast {
   /** Through a round of the leader's kind, so that its limits refuse what they would refuse. */
   private <R> Draft decided(Command<R> command, DecisionContext context) {
     List<Verdict<R>> answer = new ArrayList<>();
-    Waiting<R> waiting = new Waiting<>(command, answer::add, Optional.empty(), Long.MAX_VALUE);
+    WaitingCommand<R> waiting =
+        new WaitingCommand<>(command, answer::add, Optional.empty(), Long.MAX_VALUE);
     Round round =
         new Round(new Draft(state), context, around.limits(), new EntrySizes(around.size()));
     CommandQueue queue = new CommandQueue();

@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 final class InFlightRound {
   private final long term;
   private final Deque<Transaction> parts;
-  private final List<Waiting<?>> waiting;
+  private final List<WaitingCommand<?>> waiting;
   private final boolean isSplit;
   private long number;
   private long sinceMillis;
@@ -29,7 +29,7 @@ final class InFlightRound {
   private boolean underWay;
   private boolean lost;
 
-  InFlightRound(long term, List<Transaction> parts, List<Waiting<?>> waiting) {
+  InFlightRound(long term, List<Transaction> parts, List<WaitingCommand<?>> waiting) {
     this.term = term;
     this.parts = new ArrayDeque<>(parts);
     this.waiting = waiting;
@@ -49,7 +49,7 @@ final class InFlightRound {
     return number;
   }
 
-  List<Waiting<?>> waiting() {
+  List<WaitingCommand<?>> waiting() {
     return waiting;
   }
 
@@ -82,7 +82,7 @@ final class InFlightRound {
       return false;
     }
     underWay = false;
-    waiting.forEach(Waiting::settle);
+    waiting.forEach(WaitingCommand::settle);
     return parts.isEmpty();
   }
 

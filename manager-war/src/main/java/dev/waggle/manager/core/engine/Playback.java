@@ -3,8 +3,8 @@ package dev.waggle.manager.core.engine;
 import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.forecast.Course;
-import dev.waggle.manager.core.forecast.Course.Ending;
+import dev.waggle.manager.core.forecast.ForecastTrace;
+import dev.waggle.manager.core.forecast.ForecastTrace.Ending;
 import dev.waggle.manager.core.forecast.IdealAgents;
 import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.state.Applied;
@@ -15,10 +15,10 @@ import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +27,8 @@ import java.util.Set;
 
 /**
  * One future, played on a copy of the state in virtual time: the leader's rounds with deciders of
- * its own, and {@link IdealAgents}. Only services in play ({@link Course}) move. The others stand
- * still, but for tasks that were told to stop, whose room is about to be free.
+ * its own, and {@link IdealAgents}. Only services in play ({@link ForecastTrace}) move. The others
+ * stand still, but for tasks that were told to stop, whose room is about to be free.
  */
 final class Playback {
   private static final int MOST_ROUNDS = 2_000;
@@ -39,7 +39,7 @@ final class Playback {
   private final Forecast.Surroundings around;
   private final ClusterState first;
   private final VirtualContext context;
-  private final Course course;
+  private final ForecastTrace course;
   private final IdealAgents agents;
   private final List<ClusterEvent> events = new ArrayList<>();
   private final Deadlines deadlines = new Deadlines();
@@ -56,7 +56,7 @@ final class Playback {
         new VirtualContext(
             around.now(), Math.max(around.now().clusterMillis(), first.clusterMillis()));
     lastRoundMillis = context.clusterMillis();
-    course = new Course(first, lastRoundMillis);
+    course = new ForecastTrace(first, lastRoundMillis);
     agents = new IdealAgents(this::answers);
     deciders = newDeciders();
   }
@@ -79,7 +79,7 @@ final class Playback {
     return context;
   }
 
-  Course course() {
+  ForecastTrace course() {
     return course;
   }
 

@@ -21,7 +21,7 @@ final class Round {
   private final ControlLimits limits;
   private final EntrySizes sizes;
   private final DecisionContext context;
-  private final List<Waiting<?>> decided = new ArrayList<>();
+  private final List<WaitingCommand<?>> decided = new ArrayList<>();
   private Draft draft;
 
   Round(Draft draft, DecisionContext context, ControlLimits limits, EntrySizes sizes) {
@@ -40,7 +40,7 @@ final class Round {
     Capacity capacity = new Capacity(limits.mostObjects(), fullDisks, sizes);
     long bytes = 0;
     while (!queue.isEmpty() && decided.size() < limits.commandsPerRound()) {
-      Waiting<?> next = queue.first();
+      WaitingCommand<?> next = queue.first();
       Draft attempt = next.decide(draft, context, capacity);
       long grown = sizes.of(attempt.toTransaction(0, 0).changes());
       boolean tooLarge = grown > limits.entryLimitBytes();
@@ -76,7 +76,7 @@ final class Round {
   }
 
   /** Commands of this round, to be answered when its last transaction is applied. */
-  List<Waiting<?>> decided() {
+  List<WaitingCommand<?>> decided() {
     return List.copyOf(decided);
   }
 

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 public final class Effects {
   private static final int NAMED_TASKS = 5;
 
-  private final Course asked;
-  private final Course anyway;
+  private final ForecastTrace asked;
+  private final ForecastTrace anyway;
   private final List<ServiceEffect> services;
 
   /**
@@ -38,7 +38,7 @@ public final class Effects {
    *
    * @param anyway the same services without the request
    */
-  public Effects(Course asked, Course anyway) {
+  public Effects(ForecastTrace asked, ForecastTrace anyway) {
     this.asked = asked;
     this.anyway = anyway;
     Map<ServiceId, List<Task>> waiting = asked.waiting();
@@ -102,7 +102,7 @@ public final class Effects {
         isExact() && asked.races().leaveNodesAlone(),
         fewest(),
         takes(),
-        ending() == Course.Ending.SETTLED,
+        ending() == ForecastTrace.Ending.SETTLED,
         Warnings.of(this, answers),
         managers,
         changes.versions());
@@ -153,7 +153,7 @@ public final class Effects {
 
   private int runningAtFirst(NodeId node) {
     ClusterState first = asked.first();
-    return (int) first.tasksOn(node).stream().filter(t -> ServiceCourse.runs(first, t)).count();
+    return (int) first.tasksOn(node).stream().filter(t -> ServiceTrace.runs(first, t)).count();
   }
 
   private String fateOf(NodeId node) {
@@ -201,7 +201,7 @@ public final class Effects {
                             group.getKey())));
   }
 
-  Course asked() {
+  ForecastTrace asked() {
     return asked;
   }
 
@@ -233,11 +233,11 @@ public final class Effects {
             .mapToLong(Move::doneMillis)
             .max()
             .orElse(asked.beginMillis());
-    return Duration.ofMillis(Math.min(last - asked.beginMillis(), Course.HORIZON_MILLIS));
+    return Duration.ofMillis(Math.min(last - asked.beginMillis(), ForecastTrace.HORIZON_MILLIS));
   }
 
   /** The worse of both futures': a future without the request that is cut short hides less. */
-  Course.Ending ending() {
+  ForecastTrace.Ending ending() {
     return Collections.max(List.of(asked.ending(), anyway.ending()));
   }
 
@@ -246,6 +246,8 @@ public final class Effects {
   }
 
   private boolean isExact() {
-    return ending() == Course.Ending.SETTLED && !isBusy() && asked.races().leaveCountsAlone();
+    return ending() == ForecastTrace.Ending.SETTLED
+        && !isBusy()
+        && asked.races().leaveCountsAlone();
   }
 }

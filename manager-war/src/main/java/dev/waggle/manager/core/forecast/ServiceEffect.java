@@ -24,11 +24,7 @@ import java.util.stream.Stream;
  * @param isBusy whether tasks of it start or stop also without the request
  */
 record ServiceEffect(
-    ServiceCourse course,
-    List<Moves> moves,
-    List<Task> waiting,
-    int waitingAnyway,
-    boolean isBusy) {
+    ServiceTrace course, List<Moves> moves, List<Task> waiting, int waitingAnyway, boolean isBusy) {
 
   /**
    * The difference of two futures.
@@ -38,13 +34,13 @@ record ServiceEffect(
    * @param waitingAnyway those that do without the request
    */
   static ServiceEffect of(
-      ServiceCourse course,
-      Course asked,
-      Course anyway,
+      ServiceTrace course,
+      ForecastTrace asked,
+      ForecastTrace anyway,
       List<Task> waiting,
       List<Task> waitingAnyway) {
-    Optional<ServiceCourse> other = anyway.of(course.service().id());
-    Map<Place, Moves> otherMoves = other.map(ServiceCourse::moves).orElse(Map.of());
+    Optional<ServiceTrace> other = anyway.of(course.service().id());
+    Map<Place, Moves> otherMoves = other.map(ServiceTrace::moves).orElse(Map.of());
     List<Moves> moves = new ArrayList<>();
     course
         .moves()

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.forecast;
 
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.service.ServiceMode;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -67,7 +67,7 @@ final class Summary {
       sentences.add(
           Words.count(stop - replaced, more) + (stop - replaced == 1 ? " stops." : " stop."));
     }
-    if (start == 0 && stop == 0 && effects.ending() == Course.Ending.OUT_OF_BUDGET) {
+    if (start == 0 && stop == 0 && effects.ending() == ForecastTrace.Ending.OUT_OF_BUDGET) {
       sentences.add("There was no time to find out which tasks start or stop.");
     } else if (start == 0 && stop == 0) {
       boolean isNothing = managers.isEmpty() && changes.rows().isEmpty() && effects.waiting() == 0;
@@ -84,10 +84,10 @@ final class Summary {
 
   /** Whoever adds nodes asks for the sake of all tasks that wait. */
   private long stillWaiting() {
-    Course asked = effects.asked();
+    ForecastTrace asked = effects.asked();
     boolean addsNodes = asked.last().nodes().size() > asked.first().nodes().size();
     return addsNodes
-        ? asked.last().unassignedTasks().stream().filter(ServiceCourse::waits).count()
+        ? asked.last().unassignedTasks().stream().filter(ServiceTrace::waits).count()
             - effects.waiting()
         : effects.services().stream().mapToLong(ServiceEffect::waitingAnyway).sum();
   }
@@ -129,7 +129,7 @@ final class Summary {
     if (changes.has(Changes.REMOVE)
         || changes.has(Changes.CREATE)
         || effects.waiting() > 0
-        || effects.ending() == Course.Ending.OUT_OF_BUDGET) {
+        || effects.ending() == ForecastTrace.Ending.OUT_OF_BUDGET) {
       return asked;
     }
     if (replaced > 0) {

@@ -5,8 +5,8 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.MountType;
-import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +97,7 @@ final class Warnings {
         all.add("No task of " + name + " runs for a while.");
       }
     }
-    if (effects.ending() == Course.Ending.SETTLED
+    if (effects.ending() == ForecastTrace.Ending.SETTLED
         && effects.asked().names(service.id())
         && last.updatingServices().contains(service.id())) {
       all.add("The update of " + name + " would not finish while its new tasks wait for a node.");

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.history;
 
-import dev.waggle.model.spec.ClusterSpec;
-import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.NodeSpec;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

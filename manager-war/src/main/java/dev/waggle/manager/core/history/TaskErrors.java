@@ -2,11 +2,11 @@ package dev.waggle.manager.core.history;
 
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.RetainedSpec;
-import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.Healthcheck;
-import dev.waggle.model.spec.TaskSpec;
-import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.Healthcheck;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.PayloadErrors;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package dev.waggle.manager.core.logs;
 
 import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +94,7 @@ public final class LogMerge {
     if (state.appliedIndex() < order.index() && millis < CATCH_UP_MILLIS) {
       return false;
     }
-    boolean changed = order.wish().follow() && state.appliedIndex() != lookedAt;
+    boolean changed = order.selection().follow() && state.appliedIndex() != lookedAt;
     if (lookedAt < 0 || (changed && millis >= nextLookMillis && out.hasRoom())) {
       look(state);
     }
@@ -109,7 +109,7 @@ public final class LogMerge {
       nodes.forEach(NodeLogs::excuse);
       return false;
     }
-    return hasNoMoreLines() && !(order.wish().follow() && order.existsIn(state));
+    return hasNoMoreLines() && !(order.selection().follow() && order.existsIn(state));
   }
 
   private boolean hasNoMoreLines() {
@@ -153,7 +153,7 @@ public final class LogMerge {
     asked.removeIf(task -> !state.tasks().contains(task));
     missed.removeIf(node -> !state.nodes().contains(node));
     // Of a task that starts later all lines are new, however late it is seen.
-    LogWish wish = first ? order.wish() : order.wish().allSince(0);
+    LogSelection wish = first ? order.selection() : order.selection().allSince(0);
     for (Task task : tasks) {
       if (mayHaveOutput(task) && asked.add(task.id())) {
         logsOf(task.nodeId().orElseThrow())
@@ -189,7 +189,7 @@ public final class LogMerge {
         return node;
       }
     }
-    nodes.addLast(new NodeLogs(id, !order.wish().follow(), news));
+    nodes.addLast(new NodeLogs(id, !order.selection().follow(), news));
     return nodes.getLast();
   }
 
@@ -210,7 +210,7 @@ public final class LogMerge {
             .ifPresent(why -> miss(node, state, why));
         break;
       }
-      if (!order.wish().follow() && piece.get().beginsLine()) {
+      if (!order.selection().follow() && piece.get().beginsLine()) {
         return piece;
       }
       pass(node, piece.get());
@@ -251,13 +251,13 @@ public final class LogMerge {
           node.tasks().iterator().next(),
           "incomplete logs: node " + name + " " + why);
     }
-    if (!order.wish().follow() || known.isEmpty() || !order.existsIn(state)) {
+    if (!order.selection().follow() || known.isEmpty() || !order.existsIn(state)) {
       node.tasks().clear();
     }
   }
 
   private void warn(String node, TaskId task, String words) {
-    if (order.wish().stderr()) {
+    if (order.selection().stderr()) {
       warnings.add(form.warning(node, task, beganNanos + nowMillis * 1_000_000, words));
     }
   }
@@ -275,7 +275,7 @@ public final class LogMerge {
         padding -= now;
         out.write(
             StandardCharsets.US_ASCII.encode(" ".repeat(now - 1) + (padding == 0 ? "\n" : " ")));
-      } else if (warnings.isEmpty() || !(order.wish().follow() || hasNoMoreLines())) {
+      } else if (warnings.isEmpty() || !(order.selection().follow() || hasNoMoreLines())) {
         return true;
       } else {
         out.write(warnings.removeFirst());

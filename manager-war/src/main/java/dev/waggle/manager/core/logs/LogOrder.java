@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.logs;
 
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
@@ -18,7 +18,7 @@ import java.util.Optional;
 public record LogOrder(
     ServiceId service,
     Optional<TaskId> task,
-    LogWish wish,
+    LogSelection selection,
     boolean timestamps,
     boolean details,
     boolean terminal,

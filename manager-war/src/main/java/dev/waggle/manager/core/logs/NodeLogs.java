@@ -2,7 +2,7 @@ package dev.waggle.manager.core.logs;
 
 import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.dispatch.logs.LogQuestion;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import java.nio.ByteBuffer;
@@ -28,7 +28,7 @@ final class NodeLogs implements Calls.Hearer {
   /**
    * What is to be asked of each task that has not ended, also when the call has to be made anew.
    */
-  private final Map<TaskId, LogWish> wanted = new LinkedHashMap<>();
+  private final Map<TaskId, LogSelection> wanted = new LinkedHashMap<>();
 
   private final FailedReads failed = new FailedReads();
 
@@ -57,7 +57,7 @@ final class NodeLogs implements Calls.Hearer {
     return wanted.keySet();
   }
 
-  void want(TaskId task, LogWish wish) {
+  void want(TaskId task, LogSelection wish) {
     wanted.put(task, wish);
     call.ifPresent(open -> open.send(new LogQuestion(task, wish).encoded()));
   }
@@ -152,7 +152,7 @@ final class NodeLogs implements Calls.Hearer {
 
   /** The end as the reader hears of it: without a fault of which it was warned already. */
   private LogPiece end(LogPiece end, long nowMillis) {
-    LogWish wish = wanted.get(end.task());
+    LogSelection wish = wanted.get(end.task());
     if (end.text().hasRemaining() && wish != null && wish.follow()) {
       return failed.add(end.task(), nowMillis) ? end : LogPiece.end(end.task(), "");
     }

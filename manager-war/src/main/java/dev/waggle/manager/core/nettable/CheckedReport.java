@@ -7,9 +7,9 @@ import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
-import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -76,23 +76,23 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
         .toList();
   }
 
-  private static LeaseWishes wishes(LeaseWishes said) {
-    List<LeaseWishes.Kept> kept = new ArrayList<>();
-    int room = LeaseWishes.MOST;
-    for (LeaseWishes.Kept one : said.kept()) {
+  private static LeaseClaims wishes(LeaseClaims said) {
+    List<LeaseClaims.Kept> kept = new ArrayList<>();
+    int room = LeaseClaims.MOST;
+    for (LeaseClaims.Kept one : said.kept()) {
       List<String> ips = one.ips().stream().filter(CheckedReport::isIp).limit(room).toList();
       room -= ips.size();
       if (!ips.isEmpty()) {
-        kept.add(new LeaseWishes.Kept(one.network(), ips));
+        kept.add(new LeaseClaims.Kept(one.network(), ips));
       }
     }
     Set<String> ids = new HashSet<>();
-    return new LeaseWishes(
+    return new LeaseClaims(
         kept,
         said.requests().stream()
             .filter(one -> PlainWords.REQUEST.test(one.id()) && ids.add(one.id()))
             .filter(one -> one.ip().map(CheckedReport::isIp).orElse(true))
-            .limit(LeaseWishes.MOST_REQUESTS)
+            .limit(LeaseClaims.MOST_REQUESTS)
             .toList(),
         said.returned().stream().distinct().limit(MOST_NETWORKS).toList());
   }

@@ -7,12 +7,12 @@ import dev.waggle.manager.core.state.Releases;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.object.Lapse;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.task.TaskState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,7 +51,7 @@ final class LastTables {
    *
    * @param knownIndex up to which it is known to have applied all changes
    */
-  Lapse.LastTable seal(Node node, long knownIndex, long sinceMillis) {
+  Impairment.LastTable seal(Node node, long knownIndex, long sinceMillis) {
     Map<String, NumberRuns> numbers = new TreeMap<>();
     BiConsumer<String, NumberRuns> add =
         (space, runs) -> numbers.merge(space, runs, NumberRuns::union);
@@ -67,16 +67,16 @@ final class LastTables {
         .forEach(
             (space, all) ->
                 add.accept(space, NumberRuns.of(all.stream().mapToLong(Holding::number))));
-    Optional<Lapse.LastTable> before = Lapse.of(node).lastTable();
+    Optional<Impairment.LastTable> before = Impairment.of(node).lastTable();
     before
-        .map(Lapse.LastTable::numbers)
+        .map(Impairment.LastTable::numbers)
         .orElse(Map.of())
         .forEach((space, runs) -> add.accept(space, NumberRuns.parse(runs)));
     Map<String, String> texts = new TreeMap<>();
     numbers.forEach((space, runs) -> texts.put(space, runs.text()));
-    return new Lapse.LastTable(
-        before.map(Lapse.LastTable::index).orElse(state.appliedIndex()),
-        before.map(Lapse.LastTable::sinceMillis).orElse(sinceMillis),
+    return new Impairment.LastTable(
+        before.map(Impairment.LastTable::index).orElse(state.appliedIndex()),
+        before.map(Impairment.LastTable::sinceMillis).orElse(sinceMillis),
         true,
         texts);
   }
@@ -96,7 +96,7 @@ final class LastTables {
   }
 
   /** What the node's running tasks cannot reach; empty while their networks are unchanged. */
-  Optional<String> missed(Node node, Lapse.LastTable last) {
+  Optional<String> missed(Node node, Impairment.LastTable last) {
     return state.tasksOn(node.id()).stream()
         .filter(LastTables::runs)
         .flatMap(task -> task.attachmentsOrEmpty().stream())
@@ -107,7 +107,7 @@ final class LastTables {
         .findFirst();
   }
 
-  private Optional<String> missed(Network network, Lapse.LastTable last) {
+  private Optional<String> missed(Network network, Impairment.LastTable last) {
     String space = Holding.addresses(network.id());
     NumberRuns known = NumberRuns.parse(last.numbers().getOrDefault(space, ""));
     Stream<ServiceId> started =

@@ -9,10 +9,10 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class LeaseRows {
       return Optional.empty();
     }
     List<NodeId> recalled = new ArrayList<>();
-    List<LeaseWishes.Request> refused = new ArrayList<>();
+    List<LeaseClaims.Request> refused = new ArrayList<>();
     for (Node node : state.nodes()) {
       Optional<NodeNetwork> part = node.bookkeeping().network();
       if (part.filter(one -> one.recalled().contains(network)).isPresent()) {
@@ -51,13 +51,13 @@ final class LeaseRows {
     return Optional.of(
         new NetworkRow.Leasing(
             recalled,
-            refused.stream().map(LeaseWishes.Request::id).toList(),
+            refused.stream().map(LeaseClaims.Request::id).toList(),
             wanted(state, network, refused)));
   }
 
   /** A request that names no address is served by that of any container that does not run. */
   private static List<String> wanted(
-      ClusterState state, NetworkId network, List<LeaseWishes.Request> refused) {
+      ClusterState state, NetworkId network, List<LeaseClaims.Request> refused) {
     boolean isFull = refused.stream().anyMatch(request -> request.ip().isEmpty());
     return Stream.concat(
             refused.stream().flatMap(request -> request.ip().stream()),
@@ -76,8 +76,8 @@ final class LeaseRows {
   }
 
   /** The allocator runs in the round that stores a request, so one without a lease is refused. */
-  private static List<LeaseWishes.Request> refused(NodeNetwork part, NetworkId network) {
-    return part.reported().leases().orElse(LeaseWishes.NONE).requests().stream()
+  private static List<LeaseClaims.Request> refused(NodeNetwork part, NetworkId network) {
+    return part.reported().leases().orElse(LeaseClaims.NONE).requests().stream()
         .filter(request -> request.network().equals(network))
         .filter(one -> part.leases().stream().noneMatch(lease -> lease.request().equals(one.id())))
         .toList();

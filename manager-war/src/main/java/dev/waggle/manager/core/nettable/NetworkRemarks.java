@@ -4,7 +4,7 @@ import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,9 +8,9 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class NodeReports {
   }
 
   private static long serial(NetworkReport report) {
-    return report.leases().map(LeaseWishes::serial).orElse(0L);
+    return report.leases().map(LeaseClaims::serial).orElse(0L);
   }
 
   /** A heartbeat came without a report. */
@@ -147,7 +147,7 @@ public final class NodeReports {
         now.leases()
             .filter(
                 one ->
-                    one.equals(LeaseWishes.NONE)
+                    one.equals(LeaseClaims.NONE)
                         || Features.tryEnable(draft, context, Feature.LEASES))
             .or(() -> node.bookkeeping().network().flatMap(part -> part.reported().leases())));
   }

@@ -10,22 +10,22 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.object.Lapse;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
-import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.IpamConfig;
-import dev.waggle.model.spec.IpamOptions;
-import dev.waggle.model.spec.NetworkSpec;
-import dev.waggle.model.spec.PortConfig;
-import dev.waggle.model.spec.PublishMode;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,8 +66,8 @@ final class ObjectRows {
                         .filter(PlainWords.HOST_AND_PORT),
                     answers && node.status().state() != NodeState.DOWN,
                     part.reported().otherAddresses(),
-                    Lapses.isDoubted(node),
-                    Lapse.of(node).broken()));
+                    Impairments.isDoubted(node),
+                    Impairment.of(node).broken()));
   }
 
   /** The smallest MTU of the links between nodes. */

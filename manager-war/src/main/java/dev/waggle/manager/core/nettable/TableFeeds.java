@@ -43,7 +43,7 @@ public final class TableFeeds {
 
   private final Pace pace = new Pace();
   private final NodeReports reports;
-  private final Lapses lapses;
+  private final Impairments lapses;
   private final Audience audience;
   private final SortedMap<NodeId, TableFeed> feeds = new TreeMap<>();
 
@@ -77,7 +77,7 @@ public final class TableFeeds {
     }
   }
 
-  public TableFeeds(NodeReports reports, Lapses lapses, Audience audience) {
+  public TableFeeds(NodeReports reports, Impairments lapses, Audience audience) {
     this.reports = reports;
     this.lapses = lapses;
     this.audience = audience;

@@ -11,7 +11,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
-import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

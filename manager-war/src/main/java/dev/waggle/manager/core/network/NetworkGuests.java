@@ -3,8 +3,8 @@ package dev.waggle.manager.core.network;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.NodeState;
 import java.util.List;
 
 /** Containers that users have attached to networks, as their nodes have last reported. */

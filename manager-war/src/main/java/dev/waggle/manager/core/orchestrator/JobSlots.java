@@ -4,7 +4,7 @@ import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.service.ServiceMode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

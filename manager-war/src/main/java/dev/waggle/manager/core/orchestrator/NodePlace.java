@@ -5,7 +5,7 @@ import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.Trial;
+import dev.waggle.model.object.service.Trial;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;

@@ -8,13 +8,13 @@ import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.Placement;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Optional;
 
 /** Tasks as clients see them. */

@@ -8,10 +8,10 @@ import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.ConfigReference;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.SecretReference;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 

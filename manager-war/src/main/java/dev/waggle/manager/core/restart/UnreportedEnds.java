@@ -4,7 +4,7 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Collection;

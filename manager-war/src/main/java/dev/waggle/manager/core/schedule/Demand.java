@@ -7,10 +7,10 @@ import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.RetainedSpec;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.MountType;
-import dev.waggle.model.spec.Placement;
 import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.volume.MountType;
 import java.util.List;
 import java.util.Set;
 

@@ -3,8 +3,8 @@ package dev.waggle.manager.core.schedule;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.meta.Feature;
-import dev.waggle.model.object.Lapse;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.Impairment;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -33,7 +33,7 @@ final class NetworkFilter implements PlacementFilter {
     boolean isIngress = overlay.network().spec().isIngress();
     List<Overlay> all = isIngress ? view.holdings().ingressOverlays() : List.of(overlay);
     String subject = "network " + overlay.network().name();
-    if (all.stream().map(Overlay::id).anyMatch(Lapse.of(node).broken()::contains)) {
+    if (all.stream().map(Overlay::id).anyMatch(Impairment.of(node).broken()::contains)) {
       return Optional.of(subject + " does not work on this node, whose status says why");
     }
     if (all.size() > 1 && !node.supports(Feature.INGRESS_EXTENSIONS)) {

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.schedule;
 
 import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.Placement;
 import dev.waggle.model.spec.Platform;
+import dev.waggle.model.spec.service.Placement;
 import java.util.List;
 import java.util.stream.Collectors;
 

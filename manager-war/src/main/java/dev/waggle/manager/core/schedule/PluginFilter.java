@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.schedule;
 
-import dev.waggle.model.object.NodeNetwork;
-import dev.waggle.model.object.PluginDescription;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.PluginDescription;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.schedule;
 
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 
 /** The node answers, the operator lets it take tasks, and it has a session with this leader. */

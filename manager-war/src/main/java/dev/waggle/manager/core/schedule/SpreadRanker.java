@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.schedule;
 
 import dev.waggle.model.object.Node;
-import dev.waggle.model.spec.PlacementPreference;
+import dev.waggle.model.spec.service.PlacementPreference;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.schedule;
 
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.PortProtocol;
-import dev.waggle.model.spec.PublishMode;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.model.spec.network.PublishMode;
 import java.util.Set;
 import java.util.stream.Collectors;
 

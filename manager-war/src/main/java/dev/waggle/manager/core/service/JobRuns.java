@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.service;
 
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.model.object.JobIteration;
-import dev.waggle.model.object.JobStatus;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.JobIteration;
+import dev.waggle.model.object.service.JobStatus;
 import java.util.Optional;
 
 /** The runs of jobs: the first when a job is created, another with each change of it. */

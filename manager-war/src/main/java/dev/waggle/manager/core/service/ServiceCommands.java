@@ -13,9 +13,9 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Version;
-import dev.waggle.model.object.Endpoint;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
 
 /**

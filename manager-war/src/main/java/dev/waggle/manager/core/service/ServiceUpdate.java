@@ -2,7 +2,7 @@ package dev.waggle.manager.core.service;
 
 import dev.waggle.manager.core.update.RegistryLogin;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.service;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.SpecFaults;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.validation.Violation;

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.slot;
 
-import dev.waggle.model.object.JobStatus;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.task.TaskState;
 
 /** What a task is for: to run, or, as one of a job, to complete. */

@@ -5,7 +5,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.spec.service.ServiceMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -6,8 +6,8 @@ import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.IpamConfig;
-import dev.waggle.model.spec.IpamOptions;
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
 import java.util.Map;
 import java.util.Optional;
 

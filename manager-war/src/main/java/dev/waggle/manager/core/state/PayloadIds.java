@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.state;
 
-import dev.waggle.model.spec.ConfigReference;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.SecretReference;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

@@ -2,11 +2,11 @@ package dev.waggle.manager.core.state;
 
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ConfigReference;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.SecretReference;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.state;
 
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 record Event(HistoryRow head, List<Move> moves) {
   private static final Comparator<Move> LISTED =
       Comparator.comparing(Move::outcome)
-          .thenComparing(move -> NodeNames.service(move.newest()))
+          .thenComparing(move -> NodeNameIndex.service(move.newest()))
           .thenComparingLong(Move::slot);
 
-  Story told(NodeNames names) {
+  Story told(NodeNameIndex names) {
     boolean ofTasks = head.type().equals("task");
     boolean folds = moves.size() > (ofTasks ? 1 : 0);
     return new Story(
@@ -36,7 +36,7 @@ record Event(HistoryRow head, List<Move> moves) {
         folds ? Optional.of(folded(names)) : Optional.empty());
   }
 
-  String text(NodeNames names) {
+  String text(NodeNameIndex names) {
     if (!head.type().equals("task") || moves.isEmpty()) {
       return new Sentences(names).of(head);
     }
@@ -45,21 +45,21 @@ record Event(HistoryRow head, List<Move> moves) {
     if (failed.size() > 1) {
       return failed.size()
           + " tasks of "
-          + NodeNames.service(head)
+          + NodeNameIndex.service(head)
           + " failed, last "
           + failed.get(0).line(names).replaceFirst(" failed", "");
     }
     if (failed.size() == 1 || moves.size() == 1) {
       return (failed.isEmpty() ? moves : failed).get(0).line(names);
     }
-    return moves.size() + " tasks of " + NodeNames.service(head) + " changed";
+    return moves.size() + " tasks of " + NodeNameIndex.service(head) + " changed";
   }
 
   private static boolean isTrouble(Move move) {
     return move.outcome() == Move.Outcome.FAILED || move.outcome() == Move.Outcome.WAITED;
   }
 
-  private Story.FoldedTasks folded(NodeNames names) {
+  private Story.FoldedTasks folded(NodeNameIndex names) {
     Map<Move.Outcome, Integer> counts = new TreeMap<>();
     moves.forEach(move -> counts.merge(move.outcome(), 1, Integer::sum));
     List<String> words = new ArrayList<>();

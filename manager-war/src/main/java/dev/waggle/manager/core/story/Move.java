@@ -106,10 +106,10 @@ final class Move {
         .orElse(Outcome.STARTED);
   }
 
-  String line(NodeNames names) {
+  String line(NodeNameIndex names) {
     String node = node(last).map(names::of).orElse("");
     String on = node.isEmpty() ? "" : " on " + node;
-    return NodeNames.task(last.row())
+    return NodeNameIndex.task(last.row())
         + " "
         + switch (outcome()) {
           case FAILED, WAITED -> outcome().words + on + Sentences.because(last.error());

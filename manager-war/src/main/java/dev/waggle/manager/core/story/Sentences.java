@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** One row as one sentence. It holds no time: the reader has that beside it. */
-record Sentences(NodeNames names) {
+record Sentences(NodeNameIndex names) {
   private static final int SHORT_DIGEST = "@sha256:".length() + 12;
 
   String of(HistoryRow row) {

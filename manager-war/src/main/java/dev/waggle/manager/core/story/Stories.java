@@ -42,7 +42,7 @@ public record Stories(
 
   /** The rows that match, as they are. */
   public HistoryPage rows(Iterator<HistoryRow> newestFirst) {
-    NodeNames names = new NodeNames(state);
+    NodeNameIndex names = new NodeNameIndex(state);
     List<HistoryRow> found = new ArrayList<>();
     for (int read = 1; newestFirst.hasNext(); read++) {
       HistoryRow row = newestFirst.next();
@@ -59,7 +59,7 @@ public record Stories(
 
   /** The events that match, each with its tasks. A page ends between entries. */
   public Story.StoryPage folded(Iterator<HistoryRow> newestFirst) {
-    NodeNames names = new NodeNames(state);
+    NodeNameIndex names = new NodeNameIndex(state);
     List<Story> found = new ArrayList<>();
     Folding folding =
         new Folding(
@@ -95,7 +95,7 @@ public record Stories(
     return one.index() == other.index() && one.epoch().equals(other.epoch());
   }
 
-  private boolean matches(Event event, NodeNames names) {
+  private boolean matches(Event event, NodeNameIndex names) {
     HistoryRow row = event.head();
     return type.map(row.type()::equals).orElse(true)
         && by.map(part -> has(part, Stream.concat(names.who(row).stream(), row.by().stream())))
@@ -103,7 +103,7 @@ public record Stories(
         && text.map(part -> has(part, texts(event, names))).orElse(true);
   }
 
-  private static Stream<String> texts(Event event, NodeNames names) {
+  private static Stream<String> texts(Event event, NodeNameIndex names) {
     HistoryFacts facts = event.head().facts();
     return Stream.concat(
         Stream.of(

@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateRun;
+import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;

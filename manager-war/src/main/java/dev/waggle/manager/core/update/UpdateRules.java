@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.update;
 
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.FailureAction;
-import dev.waggle.model.spec.UpdateConfig;
-import dev.waggle.model.spec.UpdateOrder;
+import dev.waggle.model.spec.service.FailureAction;
+import dev.waggle.model.spec.service.UpdateConfig;
+import dev.waggle.model.spec.service.UpdateOrder;
 
 /**
  * How the tasks of a service are replaced just now: by its update config, or, while it goes back,

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.update;
 
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import java.util.Optional;
 
 /**

@@ -5,8 +5,8 @@ import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Some;
 import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.manager.core.view.survey.Units;
-import dev.waggle.model.spec.PortConfig;
-import dev.waggle.model.spec.PublishMode;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
 
 /**
  * A published port, and where it is open now.

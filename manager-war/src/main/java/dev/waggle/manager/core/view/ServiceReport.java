@@ -3,7 +3,7 @@ package dev.waggle.manager.core.view;
 import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.Health;
-import dev.waggle.manager.core.view.survey.Refusals;
+import dev.waggle.manager.core.view.survey.NodeRefusals;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.SlotChain;
 import dev.waggle.manager.core.view.survey.Survey;
@@ -37,7 +37,7 @@ public record ServiceReport(
   public record NodeAnswer(Ref node, boolean accepts, String text) {}
 
   static ServiceReport of(Survey survey, ServiceHealth service) {
-    Refusals refusals = new Refusals(survey, TaskFactory.retainedSpec(service.service()));
+    NodeRefusals refusals = new NodeRefusals(survey, TaskFactory.retainedSpec(service.service()));
     List<NodeAnswer> nodes =
         survey.nodes().stream().limit(NODES).map(one -> answer(one.node(), refusals)).toList();
     List<Attempt> notable =
@@ -65,7 +65,7 @@ public record ServiceReport(
         Math.max(0, notable.size() - SLOTS));
   }
 
-  private static NodeAnswer answer(Node node, Refusals refusals) {
+  private static NodeAnswer answer(Node node, NodeRefusals refusals) {
     Optional<String> refusal = refusals.by(node).map(one -> one.text().get());
     return new NodeAnswer(Ref.of(node), refusal.isEmpty(), refusal.orElse("has room for a task"));
   }

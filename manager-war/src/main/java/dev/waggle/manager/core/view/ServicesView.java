@@ -11,7 +11,7 @@ import dev.waggle.manager.core.view.survey.Units;
 import dev.waggle.manager.core.view.survey.UpdateProgress;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -13,11 +13,11 @@ import dev.waggle.dispatch.ManagerMessage.SessionStarted;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -172,7 +172,7 @@ class AgentEndpointTest {
   }
 
   /** A desk that answers what it is told to; at first nobody leads. */
-  private static final class Desk implements AgentDesk {
+  private static final class Desk implements AgentDispatch {
     private static final Rejection NO_LEADER =
         new Rejection.ByStore(StoreCode.UNKNOWN, "no leader");
 

@@ -70,7 +70,7 @@ public final class TestHandlers {
     return ApiRequest.of(
         new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(method), target),
         caller,
-        Routes.of(caller, method, target, Routes.Wish.NOTHING),
+        Routes.of(caller, method, target, Routes.Preference.NOTHING),
         EngineDialect.UNKNOWN,
         upstreams);
   }

@@ -7,7 +7,7 @@ import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.agents.Assignments;
-import dev.waggle.manager.adapter.gate.agents.Heartbeats;
+import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
@@ -79,7 +79,7 @@ public final class TestNode implements AutoCloseable {
   public final FakeClients clients = new FakeClients();
   public final Gate gate;
   public volatile Optional<String> swarm = Optional.empty();
-  public volatile Heartbeats heartbeats =
+  public volatile HeartbeatReceiver heartbeats =
       (node, session, beat, answer) -> answer.accept(NO_SESSION);
   public volatile Assignments assignments = (node, session, stream, answer) -> answer.accept(false);
   public volatile Optional<Path> engineSocket;

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.node;
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
@@ -45,7 +45,7 @@ final class Homes {
         new Epoch(1, "abc"),
         List.of(new ManagerAddress(NODE, "10.56.0.1:2377")),
         Optional.of(new RaftSeat(RaftSeat.raftId(NODE, admission), List.of())),
-        new Doors("0.0.0.0:2377", "10.56.0.1:2377", "10.56.0.1:2378", Optional.empty()),
+        new Listeners("0.0.0.0:2377", "10.56.0.1:2377", "10.56.0.1:2378", Optional.empty()),
         Place.NONE);
   }
 }

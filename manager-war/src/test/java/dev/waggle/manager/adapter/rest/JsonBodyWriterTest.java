@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.node.Turns;
+import dev.waggle.node.WorkLimiter;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -93,7 +93,7 @@ class JsonBodyWriterTest {
 
   @Test
   void who_comes_when_all_turns_are_taken_is_refused_and_the_next_one_is_not() throws IOException {
-    Turns turns = new Turns(1, 1, Duration.ofMillis(1));
+    WorkLimiter turns = new WorkLimiter(1, 1, Duration.ofMillis(1));
     byte[] large = new byte[AnswerStream.PART_BYTES + 1];
     AnswerStream first = new AnswerStream(headers, OutputStream.nullOutputStream(), turns);
     AnswerStream second = new AnswerStream(headers, OutputStream.nullOutputStream(), turns);

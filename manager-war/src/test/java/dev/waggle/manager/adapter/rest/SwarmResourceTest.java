@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.JoinTokens;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import jakarta.ws.rs.QueryParam;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -25,7 +25,7 @@ class SwarmResourceTest {
     private static final long serialVersionUID = 1L;
   }
 
-  private final Desk desk = new Desk(cluster());
+  private final CommandRunner desk = new CommandRunner(cluster());
 
   private final Proposals proposals =
       new Proposals() {

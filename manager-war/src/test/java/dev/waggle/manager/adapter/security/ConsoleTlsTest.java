@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 class ConsoleTlsTest {
   private final RotatingSwarm swarm = new RotatingSwarm();
 
-  private DoorTls named(NodeCredentials own, String... hosts) {
-    return new DoorTls(NodeCertificate.of(own), ClientRules.roots(swarm.cluster()), List.of(hosts));
+  private ClusterPortTls named(NodeCredentials own, String... hosts) {
+    return new ClusterPortTls(
+        NodeCertificate.of(own), ClientRules.roots(swarm.cluster()), List.of(hosts));
   }
 
   @Test

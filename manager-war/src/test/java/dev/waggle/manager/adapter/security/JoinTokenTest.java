@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.object.JoinTokens;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Role;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,7 +8,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.RootCommands;
 import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.SessionFeeds;
 import dev.waggle.model.id.NodeId;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.security;
 
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.cluster.NewNode;
@@ -14,11 +14,11 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.node.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -30,7 +30,7 @@ final class RotatingSwarm {
   static final Roots ROOTS = new Roots(Swarm.CLOCK);
   static final NodeId FOUNDER = Clusters.nodeId("founder");
 
-  final Desk desk = new Desk();
+  final CommandRunner desk = new CommandRunner();
 
   RotatingSwarm() {
     CertificateAuthority first = ROOTS.first(CaConfig.DEFAULT);

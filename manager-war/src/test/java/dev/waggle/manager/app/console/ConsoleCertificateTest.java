@@ -13,7 +13,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.session.SignIn;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.object.ConsoleRole;
-import dev.waggle.model.spec.CaConfig;
+import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.testing.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.ConsoleLogins;
 import dev.waggle.manager.core.session.SessionChange;
 import dev.waggle.manager.core.session.SessionCommands;
 import dev.waggle.manager.core.session.SignIn;
@@ -67,7 +67,7 @@ final class ConsoleManager implements AutoCloseable {
             new ConsoleCertificate(options, directory, names -> Optional.empty()));
   }
 
-  ConsoleDesk desk(Asker asker) {
+  ConsoleLogins desk(Asker asker) {
     LocalSwarm self =
         new LocalSwarm(
             LocalSwarm.State.ACTIVE,
@@ -112,7 +112,7 @@ final class ConsoleManager implements AutoCloseable {
   }
 
   Browser signIn(ConsoleRole role, boolean loopback) {
-    ConsoleDesk.Opened opened = desk(ROOT).open(new SignIn(link(role).code(), false, loopback));
+    ConsoleLogins.Opened opened = desk(ROOT).open(new SignIn(link(role).code(), false, loopback));
     return new Browser(
         opened.session().id().value(),
         "Cookie: other=1; " + opened.setCookie().substring(0, opened.setCookie().indexOf(';')),

@@ -12,7 +12,7 @@ import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.ConsoleLogins;
 import dev.waggle.manager.core.session.SessionChange;
 import dev.waggle.manager.core.session.SessionCommands;
 import dev.waggle.manager.core.session.SessionSummary;
@@ -148,7 +148,7 @@ class ReceptionTest {
   @Test
   void a_link_opens_once_and_no_secret_leaves_this_manager() {
     LinkGrant link = manager.link(ConsoleRole.OPERATOR);
-    ConsoleDesk.Opened opened = manager.desk(ROOT).open(new SignIn(link.code(), true, false));
+    ConsoleLogins.Opened opened = manager.desk(ROOT).open(new SignIn(link.code(), true, false));
 
     assertThat(opened.setCookie())
         .matches(
@@ -215,7 +215,7 @@ class ReceptionTest {
   void a_session_gets_no_link_that_the_leader_has_not_checked() {
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.ADMINISTRATOR);
     manager.hasLeader = false;
-    ConsoleDesk desk =
+    ConsoleLogins desk =
         manager.desk(new Asker("anna @ host1", Optional.of(new ConsoleSessionId(anna.id()))));
 
     assertThat(desk.own().role()).isEqualTo(ConsoleRole.ADMINISTRATOR);

@@ -9,7 +9,7 @@ import static dev.waggle.model.object.ConsoleRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Headers;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.Eventually;
@@ -230,7 +230,7 @@ class SessionSharesTest {
     ClusterState state =
         Clusters.clusterWith(service("web"), node("w"), task("web", 1).named("t").on("w"));
     manager.node.gate.callNodesOf(() -> Optional.of(state));
-    LogWish wish = new LogWish(true, true, true, 0, LogWish.ALL);
+    LogSelection wish = new LogSelection(true, true, true, 0, LogSelection.ALL);
     LogOrder order =
         new LogOrder(Clusters.serviceId("web"), Optional.empty(), wish, false, false, true, 1);
     manager.node.server.on(

@@ -7,7 +7,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -14,7 +14,7 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Outcome;
 import dev.waggle.manager.core.decision.ProposalLog;
 import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
@@ -23,8 +23,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.NodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -157,7 +157,7 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
   }
 
   /** What an agent was sent. */
-  static final class Told implements AgentDesk.Stream {
+  static final class Told implements AgentDispatch.Stream {
     final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final BlockingQueue<ManagerMessage> messages = new LinkedBlockingQueue<>();
     private volatile boolean full;

@@ -3,10 +3,10 @@ package dev.waggle.manager.app.membership;
 import static dev.waggle.manager.app.Identities.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RaftSeat.Voter;
 import dev.waggle.manager.app.Identities;
@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AddressWatchTest {
   private static final NodeId OTHER = new NodeId("bbbbbbbbbbbbbbbbbbbbbbbbb");
-  private static final Doors BEFORE = doors("10.0.0.5");
-  private static final Doors AFTER = doors("10.0.0.99");
+  private static final Listeners BEFORE = doors("10.0.0.5");
+  private static final Listeners AFTER = doors("10.0.0.99");
 
   @TempDir private Path directory;
   private LoneNode node;
   private AddressWatch whereabouts;
-  private final List<MovedDoors> told = new ArrayList<>();
-  private Doors machine = AFTER;
+  private final List<AddressChange> told = new ArrayList<>();
+  private Listeners machine = AFTER;
   private boolean leaderReaches;
 
   @BeforeEach
@@ -52,8 +52,8 @@ class AddressWatchTest {
     node.close();
   }
 
-  private static Doors doors(String host) {
-    return new Doors(
+  private static Listeners doors(String host) {
+    return new Listeners(
         "0.0.0.0:2377",
         host + ":2377",
         host + ":2378",
@@ -69,11 +69,11 @@ class AddressWatchTest {
             new RaftSeat(
                 SELF.value(),
                 Stream.of(all).map(id -> new Voter(id.value(), "10.0.0.5:2378")).toList()))
-        .withDoors(BEFORE);
+        .withListeners(BEFORE);
   }
 
-  private Doors kept() {
-    return node.home().identity().orElseThrow().doors();
+  private Listeners kept() {
+    return node.home().identity().orElseThrow().listeners();
   }
 
   private long moves(int looks) {
@@ -100,12 +100,13 @@ class AddressWatchTest {
     machine = BEFORE;
     NodeIdentity older =
         manager(SELF)
-            .withDoors(
-                new Doors(BEFORE.listen(), BEFORE.advertise(), BEFORE.raft(), BEFORE.dataPath()));
+            .withListeners(
+                new Listeners(
+                    BEFORE.listen(), BEFORE.advertise(), BEFORE.raft(), BEFORE.dataPath()));
     node.home().save(older);
 
     assertThat(moves(3)).as("nothing is opened again for that").isZero();
-    assertThat(whereabouts.asBefore(older).doors()).isEqualTo(BEFORE);
+    assertThat(whereabouts.asBefore(older).listeners()).isEqualTo(BEFORE);
     assertThat(kept()).isEqualTo(BEFORE);
   }
 
@@ -128,7 +129,7 @@ class AddressWatchTest {
     node.runtime().replaced(manager(SELF, OTHER));
 
     assertThat(moves(20)).isZero();
-    assertThat(told).containsOnly(new MovedDoors(AFTER.advertise(), AFTER.raft()));
+    assertThat(told).containsOnly(new AddressChange(AFTER.advertise(), AFTER.raft()));
     assertThat(kept()).isEqualTo(BEFORE);
 
     leaderReaches = true;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RaftSeat.Voter;
@@ -118,8 +118,9 @@ class LogRecoveryTest {
         Identities.MANAGER
             .withManagers(List.of(new ManagerAddress(Identities.SELF, "127.0.0.1:2377")))
             .withSeat(new RaftSeat("a.1", List.of(voters)))
-            .withDoors(
-                new Doors("127.0.0.1:2377", "127.0.0.1:2377", "127.0.0.1:2378", Optional.empty()));
+            .withListeners(
+                new Listeners(
+                    "127.0.0.1:2377", "127.0.0.1:2377", "127.0.0.1:2378", Optional.empty()));
     home.install(identity, new NodeCredentials("cert", "key", "root"));
     return home.identity().orElseThrow();
   }

@@ -3,7 +3,7 @@ package dev.waggle.manager.app.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.app.Identities;
 import dev.waggle.model.id.NodeId;
 import java.util.List;
@@ -19,23 +19,23 @@ class NodeAddressesTest {
   private final NodeAddresses addresses =
       new NodeAddresses(Optional.of(NOT_HERE + ":2377"), Optional.empty(), Optional.of(HERE));
 
-  private Doors now(Doors kept) {
+  private Listeners now(Listeners kept) {
     return addresses.now(
         Identities.WORKER
             .withManagers(
                 List.of(
                     new ManagerAddress(new NodeId("bbbbbbbbbbbbbbbbbbbbbbbbb"), HERE + ":2377")))
-            .withDoors(kept));
+            .withListeners(kept));
   }
 
-  private static Doors doors(String listen, String told, Optional<String> asked) {
-    return new Doors(
+  private static Listeners doors(String listen, String told, Optional<String> asked) {
+    return new Listeners(
         listen + ":2377", told + ":2377", told + ":2378", Optional.empty(), asked, false);
   }
 
   @Test
   void an_address_of_an_older_version_that_may_never_have_been_the_machines_stays() {
-    Doors kept = doors("0.0.0.0", NOT_HERE, Optional.empty());
+    Listeners kept = doors("0.0.0.0", NOT_HERE, Optional.empty());
     assertThat(now(kept)).isEqualTo(kept);
   }
 
@@ -47,7 +47,7 @@ class NodeAddressesTest {
 
   @Test
   void a_door_on_one_address_waits_for_that_while_it_is_away() {
-    Doors kept = doors(NOT_HERE, HERE, Optional.of(HERE));
+    Listeners kept = doors(NOT_HERE, HERE, Optional.of(HERE));
     assertThat(now(kept)).isEqualTo(kept);
   }
 

@@ -87,7 +87,7 @@ class NodeLifecycleTest {
               if (!machineAnswers) {
                 throw new IllegalStateException("No such device");
               }
-              return self.doors();
+              return self.listeners();
             },
             doors -> false,
             new LeaderAdmission(runtime),

@@ -23,9 +23,9 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.NetworkInvariants;
 import java.util.ArrayList;
@@ -158,8 +158,8 @@ class AllocatorPropertyTest {
   }
 
   /** Keeps most of its leases, asks for more, and may return any slice. */
-  private static Optional<LeaseWishes> wishes(ClusterState state, String node, Random random) {
-    List<LeaseWishes.Kept> kept =
+  private static Optional<LeaseClaims> wishes(ClusterState state, String node, Random random) {
+    List<LeaseClaims.Kept> kept =
         state
             .nodes()
             .get(Clusters.nodeId(node))
@@ -167,22 +167,22 @@ class AllocatorPropertyTest {
             .stream()
             .flatMap(part -> part.leases().stream())
             .filter(lease -> random.nextInt(4) > 0)
-            .map(lease -> new LeaseWishes.Kept(lease.network(), List.of(lease.ip())))
+            .map(lease -> new LeaseClaims.Kept(lease.network(), List.of(lease.ip())))
             .toList();
-    List<LeaseWishes.Request> requests = new ArrayList<>();
+    List<LeaseClaims.Request> requests = new ArrayList<>();
     List<NetworkId> returned = new ArrayList<>();
     for (Overlay overlay : state.holdings().everywhere()) {
       for (int i = random.nextInt(8); i > 0; i--) {
         Optional<String> ip =
             Optional.of(Ipv4.text(overlay.subnet().first() + random.nextInt(34)))
                 .filter(any -> random.nextBoolean());
-        requests.add(new LeaseWishes.Request("r" + random.nextInt(999), overlay.id(), ip));
+        requests.add(new LeaseClaims.Request("r" + random.nextInt(999), overlay.id(), ip));
       }
       if (random.nextBoolean()) {
         returned.add(overlay.id());
       }
     }
-    return Optional.of(new LeaseWishes(kept, requests, returned))
+    return Optional.of(new LeaseClaims(kept, requests, returned))
         .filter(any -> random.nextInt(6) > 0);
   }
 

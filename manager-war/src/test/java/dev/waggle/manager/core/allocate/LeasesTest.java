@@ -15,8 +15,8 @@ import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Feature;
-import dev.waggle.model.net.LeaseWishes;
-import dev.waggle.model.net.LeaseWishes.Request;
+import dev.waggle.model.net.LeaseClaims;
+import dev.waggle.model.net.LeaseClaims.Request;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import java.util.List;
@@ -33,14 +33,14 @@ class LeasesTest {
     for (int i = 1; i <= nodes; i++) {
       String name = "n" + i;
       swarm.join(
-          name, Role.WORKER, Optional.of(report(name).withLeases(Optional.of(LeaseWishes.NONE))));
+          name, Role.WORKER, Optional.of(report(name).withLeases(Optional.of(LeaseClaims.NONE))));
     }
     ov = swarm.create(attachable(subnet.isEmpty() ? overlay("ov") : overlay("ov", subnet)));
   }
 
   private void wishes(String node, List<String> kept, List<Request> asked, NetworkId... returned) {
-    LeaseWishes wishes =
-        new LeaseWishes(List.of(new LeaseWishes.Kept(ov, kept)), asked, List.of(returned));
+    LeaseClaims wishes =
+        new LeaseClaims(List.of(new LeaseClaims.Kept(ov, kept)), asked, List.of(returned));
     swarm.reports(node, report -> report.withLeases(Optional.of(wishes)));
     swarm.beat();
   }
@@ -105,7 +105,7 @@ class LeasesTest {
     for (int i = 2; i <= 9; i++) {
       String name = "n" + i;
       swarm.join(
-          name, Role.WORKER, Optional.of(report(name).withLeases(Optional.of(LeaseWishes.NONE))));
+          name, Role.WORKER, Optional.of(report(name).withLeases(Optional.of(LeaseClaims.NONE))));
     }
     assertThat(row().subnet()).endsWith("/22");
     assertThat(row().slices()).hasSize(9);

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.model.api.ClientRequest;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientCommandsTest {
-  private final Desk desk = ClusterCommandsTest.founded();
+  private final CommandRunner desk = ClusterCommandsTest.founded();
 
   private static Command<String> add(String name, String key, String... hosts) {
     return ClientCommands.add(new ClientRequest(name, "", Optional.empty(), List.of(hosts)), key);

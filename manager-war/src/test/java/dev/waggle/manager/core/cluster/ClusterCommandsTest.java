@@ -5,7 +5,7 @@ import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.cluster.NewCluster.Addresses;
 import dev.waggle.manager.core.cluster.NewCluster.Authority;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -16,16 +16,16 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.JoinTokens;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeDescription;
-import dev.waggle.model.object.NodeState;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
-import dev.waggle.model.spec.DispatcherConfig;
-import dev.waggle.model.spec.OrchestrationConfig;
-import dev.waggle.model.spec.RaftSettings;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.cluster.DispatcherConfig;
+import dev.waggle.model.spec.cluster.OrchestrationConfig;
+import dev.waggle.model.spec.cluster.RaftSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,21 +65,21 @@ class ClusterCommandsTest {
         joining("m1", Role.MANAGER));
   }
 
-  static Desk founded() {
-    Desk desk = new Desk();
+  static CommandRunner founded() {
+    CommandRunner desk = new CommandRunner();
     desk.done(ClusterCommands.found(founding(Optional.empty())));
     return desk;
   }
 
-  private static Cluster cluster(Desk desk) {
+  private static Cluster cluster(CommandRunner desk) {
     return desk.state().cluster().orElseThrow();
   }
 
-  private static Node node(Desk desk, String name) {
+  private static Node node(CommandRunner desk, String name) {
     return desk.state().nodes().get(nodeId(name)).orElseThrow();
   }
 
-  private static void update(Desk desk, ClusterSpec spec, TokenRotation rotation) {
+  private static void update(CommandRunner desk, ClusterSpec spec, TokenRotation rotation) {
     desk.done(ClusterCommands.update(cluster(desk).version().index(), spec, rotation));
   }
 
@@ -109,7 +109,7 @@ class ClusterCommandsTest {
 
   @Test
   void a_swarm_begins_with_the_networks_that_every_host_has() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     assertThat(desk.state().networks())
         .extracting(Network::name)
         .containsExactlyInAnyOrder("bridge", "host", "ingress");
@@ -125,7 +125,7 @@ class ClusterCommandsTest {
 
   @Test
   void a_swarm_begins_with_docker_s_defaults_and_its_founder_as_member_of_the_log() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
 
     assertThat(cluster(desk).spec()).isEqualTo(ClusterSpec.DEFAULT);
     assertThat(cluster(desk).defaultAddrPool()).contains(List.of("10.0.0.0/8"));
@@ -139,7 +139,7 @@ class ClusterCommandsTest {
 
   @Test
   void at_init_what_is_left_out_or_zero_gets_the_default() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ClusterSpec sent =
         new ClusterSpec(
             Optional.empty(),
@@ -171,7 +171,7 @@ class ClusterCommandsTest {
 
   @Test
   void founding_again_changes_nothing_and_another_swarm_is_refused() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     Cluster before = cluster(desk);
     desk.done(ClusterCommands.found(founding(Optional.empty())));
     assertThat(cluster(desk)).isEqualTo(before);
@@ -188,7 +188,7 @@ class ClusterCommandsTest {
 
   @Test
   void managers_get_ids_in_the_log_that_are_never_used_twice_workers_none() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     Admitted second = desk.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
     Admitted worker = desk.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
     Admitted third = desk.done(ClusterCommands.admit(joining("m3", Role.MANAGER)));
@@ -204,7 +204,7 @@ class ClusterCommandsTest {
 
   @Test
   void admitting_a_node_that_is_there_answers_the_same() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     Admitted first = desk.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
     long index = node(desk, "m2").version().index();
 
@@ -214,13 +214,13 @@ class ClusterCommandsTest {
 
   @Test
   void nobody_is_admitted_before_there_is_a_cluster() {
-    assertThat(new Desk().refused(() -> ClusterCommands.admit(joining("w1", Role.WORKER))))
+    assertThat(new CommandRunner().refused(() -> ClusterCommands.admit(joining("w1", Role.WORKER))))
         .contains("Manager is being prepared");
   }
 
   @Test
   void only_a_manager_that_is_known_gets_another_id() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     desk.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
 
     assertThat(desk.refused(() -> RoleCommands.readmit(nodeId("w1")))).contains("is not a manager");
@@ -229,7 +229,7 @@ class ClusterCommandsTest {
 
   @Test
   void a_renewed_certificate_is_kept_and_of_a_manager_where_its_log_is_reached() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     desk.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
     desk.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
     desk.done(ClusterCommands.renewed(nodeId("m2"), "newer", Optional.of("a:2")));
@@ -243,7 +243,7 @@ class ClusterCommandsTest {
 
   @Test
   void at_update_what_is_left_out_goes_back_to_zero() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     update(desk, EMPTY, TokenRotation.NONE);
 
     ClusterSpec spec = cluster(desk).spec();
@@ -254,7 +254,7 @@ class ClusterCommandsTest {
 
   @Test
   void a_rotated_token_has_another_secret_part_and_the_other_stays() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     update(desk, ClusterSpec.DEFAULT, new TokenRotation(true, false, false));
     JoinTokens tokens = cluster(desk).joinTokens().orElseThrow();
 
@@ -265,7 +265,7 @@ class ClusterCommandsTest {
 
   @Test
   void an_old_version_is_out_of_sequence() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
 
     assertThat(
             desk.refused(() -> ClusterCommands.update(99, ClusterSpec.DEFAULT, TokenRotation.NONE)))
@@ -274,7 +274,7 @@ class ClusterCommandsTest {
 
   @Test
   void faults_are_refused_by_name() {
-    Desk desk = founded();
+    CommandRunner desk = founded();
     ClusterSpec named = ClusterSpec.DEFAULT.withName("other");
 
     assertThat(desk.refused(() -> ClusterCommands.update(1, named, TokenRotation.NONE)))

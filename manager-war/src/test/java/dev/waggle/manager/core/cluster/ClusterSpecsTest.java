@@ -3,7 +3,7 @@ package dev.waggle.manager.core.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import static dev.waggle.manager.core.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
@@ -16,7 +16,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import java.util.List;
@@ -35,11 +35,11 @@ class FeaturesTest {
             .orElse(Verdict.accepted(true));
   }
 
-  private static long format(Desk desk) {
+  private static long format(CommandRunner desk) {
     return desk.state().cluster().orElseThrow().bookkeeping().format();
   }
 
-  private static Node node(Desk desk, String name) {
+  private static Node node(CommandRunner desk, String name) {
     return desk.state().nodes().get(Clusters.nodeId(name)).orElseThrow();
   }
 
@@ -82,9 +82,11 @@ class FeaturesTest {
     for (Feature feature : Feature.values()) {
       long needed = feature.format();
       if (needed > Features.BASE_FORMAT) {
-        Desk mixed = new Desk(ofFormat(2), member("m2", Role.MANAGER, OptionalLong.of(needed - 1)));
+        CommandRunner mixed =
+            new CommandRunner(ofFormat(2), member("m2", Role.MANAGER, OptionalLong.of(needed - 1)));
         assertThat(mixed.refused(() -> storing(feature))).contains(feature.subject(), ": m2;");
-        Desk ready = new Desk(ofFormat(2), member("m2", Role.MANAGER, OptionalLong.of(needed)));
+        CommandRunner ready =
+            new CommandRunner(ofFormat(2), member("m2", Role.MANAGER, OptionalLong.of(needed)));
         ready.done(storing(feature));
         assertThat(format(ready)).isEqualTo(needed);
       }
@@ -93,8 +95,8 @@ class FeaturesTest {
 
   @Test
   void format_2_is_raised_once_every_manager_reads_the_next_whatever_the_workers_run() {
-    Desk desk =
-        new Desk(
+    CommandRunner desk =
+        new CommandRunner(
             ofFormat(2),
             member("leader", Role.MANAGER, OLDER),
             member("m2", Role.MANAGER, UPGRADED),
@@ -105,8 +107,9 @@ class FeaturesTest {
 
   @Test
   void an_older_manager_is_named_and_so_is_an_older_worker_that_is_to_become_one() {
-    Desk desk =
-        new Desk(ofFormat(2), member("m2", Role.MANAGER, OLDER), member("w", Role.WORKER, OLDER));
+    CommandRunner desk =
+        new CommandRunner(
+            ofFormat(2), member("m2", Role.MANAGER, OLDER), member("w", Role.WORKER, OLDER));
     Node worker = node(desk, "w");
     assertThat(OlderNodes.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
     desk.done(
@@ -122,13 +125,13 @@ class FeaturesTest {
     OptionalLong third = OptionalLong.of(3);
     Command<Boolean> reach =
         (draft, context) -> Verdict.accepted(Features.tryEnable(draft, context, Feature.LEASES));
-    Desk mixed = new Desk(ofFormat(2), member("m2", Role.MANAGER, third));
+    CommandRunner mixed = new CommandRunner(ofFormat(2), member("m2", Role.MANAGER, third));
     assertThat(mixed.done(reach)).isFalse();
     mixed.done(STORE);
     assertThat(format(mixed)).isEqualTo(3);
     mixed.done(join("m3", Role.MANAGER, third));
 
-    Desk upgraded = new Desk(ofFormat(2), member("m2", Role.MANAGER, UPGRADED));
+    CommandRunner upgraded = new CommandRunner(ofFormat(2), member("m2", Role.MANAGER, UPGRADED));
     assertThat(upgraded.done(reach)).isTrue();
     upgraded.done(STORE);
     assertThat(format(upgraded)).isEqualTo(4);
@@ -137,7 +140,7 @@ class FeaturesTest {
 
   @Test
   void format_1_gets_its_ingress_network_first() {
-    Desk desk = new Desk(ofFormat(1), member("m2", Role.MANAGER, UPGRADED));
+    CommandRunner desk = new CommandRunner(ofFormat(1), member("m2", Role.MANAGER, UPGRADED));
     for (int round = 0; round < 2; round++) {
       assertThat(desk.refused(() -> STORE)).contains("upgrade to be complete");
       desk.done(
@@ -154,7 +157,7 @@ class FeaturesTest {
 
   @Test
   void a_manager_that_has_just_joined_counts_by_its_request() {
-    Desk desk = new Desk(ofFormat(2));
+    CommandRunner desk = new CommandRunner(ofFormat(2));
     desk.done(join("m2", Role.MANAGER, UPGRADED));
     assertThat(Features.refusal(desk.state(), Feature.CONSOLE_SESSIONS)).isEmpty();
     desk.done(join("m3", Role.MANAGER, OLDER));
@@ -164,7 +167,7 @@ class FeaturesTest {
   @Test
   void a_promotion_waits_for_a_node_that_came_back_with_an_older_version() {
     for (OptionalLong reads : List.of(OLDER, UPGRADED)) {
-      Node worker = node(new Desk(member("w", Role.WORKER, reads)), "w");
+      Node worker = node(new CommandRunner(member("w", Role.WORKER, reads)), "w");
       Node wanted = worker.withSpec(worker.spec().withRole(Role.MANAGER));
       ClusterState state = Clusters.clusterWith(ofFormat(3), () -> Stream.of(wanted));
       assertThat(Clusters.decided(new Promotion(), state, Clusters.at(1)).isUnchanged())
@@ -174,8 +177,8 @@ class FeaturesTest {
 
   @Test
   void afterwards_an_older_node_can_only_be_a_worker() {
-    Desk desk =
-        new Desk(
+    CommandRunner desk =
+        new CommandRunner(
             ofFormat(3), member("old", Role.WORKER, OLDER), member("new", Role.WORKER, UPGRADED));
     assertThat(desk.refused(() -> join("m2", Role.MANAGER, OLDER))).contains("join as a worker");
     desk.done(join("w2", Role.WORKER, OLDER));

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
@@ -42,7 +42,7 @@ class RoleChangeTest {
         epoch,
         List.of(),
         seat,
-        new Doors("0.0.0.0:2377", "10.0.0.9:2377", "10.0.0.9:2378", Optional.empty()),
+        new Listeners("0.0.0.0:2377", "10.0.0.9:2377", "10.0.0.9:2378", Optional.empty()),
         Place.NONE);
   }
 

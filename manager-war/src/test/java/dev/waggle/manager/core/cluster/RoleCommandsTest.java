@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.session.LinkTerms;
 import dev.waggle.model.id.ConsoleSessionId;
@@ -46,7 +46,7 @@ class RoleCommandsTest {
     return RoleCommands.forced(nodeId("m1"), 2, "m1:2377", new RaftSeat.Voter(SEAT, "m1:2378"));
   }
 
-  private static Node stored(Desk desk, String name) {
+  private static Node stored(CommandRunner desk, String name) {
     return desk.state().nodes().get(nodeId(name)).orElseThrow();
   }
 
@@ -54,8 +54,8 @@ class RoleCommandsTest {
   @Test
   void whoever_forces_is_a_manager_afterwards() {
     for (Role observed : Role.values()) {
-      Desk desk =
-          new Desk(
+      CommandRunner desk =
+          new CommandRunner(
               cluster(),
               manager("m1", Role.WORKER, observed, Optional.empty()),
               manager("m2", Role.MANAGER, Role.MANAGER, Optional.of(id("m2") + ".2")));
@@ -79,7 +79,7 @@ class RoleCommandsTest {
     ConsoleSession session =
         new LinkTerms("anna", ConsoleRole.VIEWER, Duration.ofDays(1))
             .link(new ConsoleSessionId(id("anna")), "hash", "uid 0", Clusters.WALL_CLOCK, 0);
-    Desk desk = new Desk(cluster(), node("m1"), () -> Stream.of(session));
+    CommandRunner desk = new CommandRunner(cluster(), node("m1"), () -> Stream.of(session));
 
     desk.done(forced());
 
@@ -88,7 +88,7 @@ class RoleCommandsTest {
 
   @Test
   void a_node_that_was_removed_makes_no_swarm() {
-    Desk desk = new Desk(cluster(), node("m2"));
+    CommandRunner desk = new CommandRunner(cluster(), node("m2"));
 
     assertThat(desk.refused(RoleCommandsTest::forced)).contains(id("m1"), "not found");
     assertThat(desk.state().cluster().orElseThrow().bookkeeping().epoch()).isNotEqualTo(2);
@@ -96,8 +96,8 @@ class RoleCommandsTest {
 
   @Test
   void a_moved_manager_keeps_its_seat_and_a_worker_has_none() {
-    Desk desk =
-        new Desk(
+    CommandRunner desk =
+        new CommandRunner(
             cluster(),
             manager("m1", Role.MANAGER, Role.MANAGER, Optional.of(SEAT)),
             manager("w1", Role.WORKER, Role.WORKER, Optional.empty()));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.model.object.Cluster;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsChangeTest {
-  private final Desk desk = ClusterCommandsTest.founded();
+  private final CommandRunner desk = ClusterCommandsTest.founded();
 
   private static SettingsChange of(String json) {
     return EngineJson.api().fromJson(json, SettingsChange.class);

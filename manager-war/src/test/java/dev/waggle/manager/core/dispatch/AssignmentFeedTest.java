@@ -23,7 +23,7 @@ import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.util.List;

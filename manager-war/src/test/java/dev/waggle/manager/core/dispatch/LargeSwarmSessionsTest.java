@@ -7,7 +7,7 @@ import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

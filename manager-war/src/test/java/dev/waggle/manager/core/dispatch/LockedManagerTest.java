@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.Role;
 import java.time.Instant;
 import java.util.List;

@@ -15,7 +15,7 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

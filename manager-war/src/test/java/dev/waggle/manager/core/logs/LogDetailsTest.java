@@ -3,7 +3,7 @@ package dev.waggle.manager.core.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.Clusters;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class LogDetailsTest {
   private static String line(boolean idsOnly) {
-    LogWish wish = new LogWish(true, true, false, 0, LogWish.ALL);
+    LogSelection wish = new LogSelection(true, true, false, 0, LogSelection.ALL);
     LogOrder order =
         new LogOrder(Clusters.serviceId("web"), Optional.empty(), wish, false, true, true, 1);
     LogPiece piece =

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.dispatch.logs.LogPiece.Kind;
 import dev.waggle.dispatch.logs.LogQuestion;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogMergeTest implements Calls, LogMerge.Output {
-  private static final LogWish ONCE = new LogWish(true, true, false, 0, 5);
-  private static final LogWish FOLLOW = new LogWish(true, true, true, 0, 5);
+  private static final LogSelection ONCE = new LogSelection(true, true, false, 0, 5);
+  private static final LogSelection FOLLOW = new LogSelection(true, true, true, 0, 5);
   private static final String FULL = "x".repeat(LogPiece.TEXT_BYTES);
 
   private final Map<NodeId, Played> called = new HashMap<>();
@@ -242,7 +242,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
 
   @Test
   void who_wants_only_new_lines_loses_none_while_others_are_called_first() {
-    LogWish onlyNew = new LogWish(true, true, true, 0, 0);
+    LogSelection onlyNew = new LogSelection(true, true, true, 0, 0);
     merge = merge(onlyNew, false, false);
     absent.add(nodeId("n1"));
     turn(0);
@@ -276,7 +276,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
         new Snapshot(index, 1, 0, List.of(), clusterWith(parts).objects().toList()));
   }
 
-  private LogMerge merge(LogWish wish, boolean prefixed, boolean terminal) {
+  private LogMerge merge(LogSelection wish, boolean prefixed, boolean terminal) {
     LogOrder order =
         new LogOrder(serviceId("web"), Optional.empty(), wish, prefixed, prefixed, terminal, 1);
     return new LogMerge(order, false, this, this, () -> {}, Clusters.WALL_CLOCK);

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.raft.RaftStatus;
 import dev.waggle.manager.core.raft.RaftStatus.Role;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.List;

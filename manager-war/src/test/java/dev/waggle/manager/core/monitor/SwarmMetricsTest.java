@@ -15,7 +15,7 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -64,6 +64,6 @@ class CrowdBehindTest {
   }
 
   private long sealed() {
-    return swarm.state().nodes().stream().filter(Lapses::isSealed).count();
+    return swarm.state().nodes().stream().filter(Impairments::isSealed).count();
   }
 }

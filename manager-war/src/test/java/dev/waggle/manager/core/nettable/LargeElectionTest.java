@@ -26,6 +26,6 @@ class LargeElectionTest {
   }
 
   private long doubted() {
-    return swarm.state().nodes().stream().filter(Lapses::isDoubted).count();
+    return swarm.state().nodes().stream().filter(Impairments::isDoubted).count();
   }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.Clusters.Part;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
@@ -18,17 +18,17 @@ import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.Endpoint;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.VirtualIp;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.NetworkAttachmentConfig;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.object.service.VirtualIp;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class HostNetworksTest {
   private static final Part NETWORKS = () -> PredefinedNetworks.make(at(1)).map(network -> network);
 
-  private final Desk desk = new Desk(NETWORKS, node("n1"));
+  private final CommandRunner desk = new CommandRunner(NETWORKS, node("n1"));
 
   private static ServiceSpec on(String... networks) {
     List<NetworkAttachmentConfig> targets =

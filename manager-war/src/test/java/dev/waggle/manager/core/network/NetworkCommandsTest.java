@@ -7,7 +7,7 @@ import static dev.waggle.testing.NetworkFixtures.publishing;
 import static dev.waggle.testing.NetworkFixtures.withOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.service.ServiceCommands;
@@ -17,9 +17,9 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.IpamConfig;
-import dev.waggle.model.spec.IpamOptions;
-import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
+import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +135,7 @@ class NetworkCommandsTest {
 
   @Test
   void a_network_that_is_not_allocated_yet_holds_what_it_asks_for() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     desk.done(NetworkCommands.create(overlay("a", "10.9.0.0/24")));
     desk.done(NetworkCommands.create(withOptions("b", Map.of(Overlay.VNI, "7"))));
 
@@ -148,7 +148,7 @@ class NetworkCommandsTest {
 
   @Test
   void the_number_of_networks_has_a_limit() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     for (int i = 0; i < NetworkCommands.MOST; i++) {
       desk.done(NetworkCommands.create(overlay("n" + i)));
     }

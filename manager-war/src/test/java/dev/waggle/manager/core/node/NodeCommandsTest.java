@@ -12,7 +12,7 @@ import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.NodeFixture;
 import dev.waggle.manager.core.cluster.LogMembers;
 import dev.waggle.manager.core.cluster.Promotion;
@@ -25,7 +25,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
@@ -61,12 +61,12 @@ class NodeCommandsTest {
   }
 
   private static Command<NodeId> role(
-      Desk desk, String name, String role, Supplier<LogMembers> log) {
+      CommandRunner desk, String name, String role, Supplier<LogMembers> log) {
     return NodeCommands.update(
         name, stored(desk, name).version().index(), spec(role, "active"), log);
   }
 
-  private static Node stored(Desk desk, String name) {
+  private static Node stored(CommandRunner desk, String name) {
     return desk.state().nodes().get(nodeId(name)).orElseThrow();
   }
 
@@ -85,7 +85,7 @@ class NodeCommandsTest {
 
   @Test
   void availability_and_labels_change_whatever_the_case_of_the_words() {
-    Desk desk = new Desk(node("n1"));
+    CommandRunner desk = new CommandRunner(node("n1"));
     desk.done(
         NodeCommands.update(
             "n1", stored(desk, "n1").version().index(), spec("Worker", "DRAIN"), THREE));
@@ -96,7 +96,7 @@ class NodeCommandsTest {
 
   @Test
   void both_words_are_needed_before_the_node_is_looked_up() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
 
     assertThat(desk.refused(() -> NodeCommands.update("n9", 0, spec("", "drain"), THREE)))
         .isEqualTo("invalid Role: \"\"");
@@ -108,7 +108,7 @@ class NodeCommandsTest {
 
   @Test
   void an_old_version_is_out_of_sequence() {
-    Desk desk = new Desk(node("n1"));
+    CommandRunner desk = new CommandRunner(node("n1"));
 
     assertThat(desk.refused(() -> NodeCommands.update("n1", 77, spec("worker", "drain"), THREE)))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
@@ -118,7 +118,8 @@ class NodeCommandsTest {
 
   @Test
   void a_demoted_manager_loses_its_claim_on_a_seat_with_the_same_entry() {
-    Desk desk = new Desk(manager(node("m1")), manager(node("m2")), manager(node("m3")));
+    CommandRunner desk =
+        new CommandRunner(manager(node("m1")), manager(node("m2")), manager(node("m3")));
     desk.done(role(desk, "m2", "worker", THREE));
 
     Node demoted = stored(desk, "m2");
@@ -130,7 +131,8 @@ class NodeCommandsTest {
 
   @Test
   void a_manager_that_is_still_being_demoted_is_promoted_as_soon_as_it_is_a_worker() {
-    Desk desk = new Desk(cluster(), manager(node("m1")), manager(node("m2")), manager(node("m3")));
+    CommandRunner desk =
+        new CommandRunner(cluster(), manager(node("m1")), manager(node("m2")), manager(node("m3")));
     desk.done(role(desk, "m2", "worker", THREE));
     desk.done(role(desk, "m2", "manager", THREE));
 
@@ -147,7 +149,8 @@ class NodeCommandsTest {
 
   @Test
   void a_manager_that_was_promoted_too_soon_may_be_demoted_again() {
-    Desk desk = new Desk(cluster(), manager(node("m1")), manager(node("m2")), manager(node("m3")));
+    CommandRunner desk =
+        new CommandRunner(cluster(), manager(node("m1")), manager(node("m2")), manager(node("m3")));
     desk.done(role(desk, "m2", "worker", THREE));
     desk.done(role(desk, "m2", "manager", THREE));
     desk.done(role(desk, "m2", "worker", THREE));
@@ -158,7 +161,7 @@ class NodeCommandsTest {
 
   @Test
   void the_last_manager_stays_one() {
-    Desk desk = new Desk(manager(node("m1")), node("w1"));
+    CommandRunner desk = new CommandRunner(manager(node("m1")), node("w1"));
 
     assertThat(desk.refused(() -> role(desk, "m1", "worker", voters("m1"))))
         .isEqualTo(
@@ -168,7 +171,8 @@ class NodeCommandsTest {
 
   @Test
   void a_demotion_that_would_lose_the_majority_is_refused() {
-    Desk desk = new Desk(manager(node("m1")), manager(node("m2")), manager(node("m3")));
+    CommandRunner desk =
+        new CommandRunner(manager(node("m1")), manager(node("m2")), manager(node("m3")));
     Supplier<LogMembers> thirdIsDown =
         () -> new LogMembers(THREE.get().voters(), Set.copyOf(raftIds("m1", "m2")));
 
@@ -181,7 +185,8 @@ class NodeCommandsTest {
 
   @Test
   void demotions_that_come_together_are_counted_together() {
-    Desk desk = new Desk(manager(node("m1")), manager(node("m2")), manager(node("m3")));
+    CommandRunner desk =
+        new CommandRunner(manager(node("m1")), manager(node("m2")), manager(node("m3")));
     desk.done(role(desk, "m2", "worker", THREE));
     desk.done(role(desk, "m3", "worker", THREE));
 
@@ -191,7 +196,7 @@ class NodeCommandsTest {
 
   @Test
   void a_manager_that_votes_no_more_is_demoted_whoever_answers() {
-    Desk desk = new Desk(manager(node("m1")), manager(node("m2").down()));
+    CommandRunner desk = new CommandRunner(manager(node("m1")), manager(node("m2").down()));
     desk.done(role(desk, "m2", "worker", voters("m1")));
 
     assertThat(stored(desk, "m2").spec().wantedRole()).isEqualTo(Role.WORKER);
@@ -200,7 +205,7 @@ class NodeCommandsTest {
 
   @Test
   void a_node_that_is_ready_goes_only_by_force() {
-    Desk desk = new Desk(cluster(), node("n1"));
+    CommandRunner desk = new CommandRunner(cluster(), node("n1"));
     assertThat(desk.refused(() -> NodeCommands.remove("n1", false)))
         .isEqualTo(
             "rpc error: code = FailedPrecondition desc = node "
@@ -213,14 +218,15 @@ class NodeCommandsTest {
 
   @Test
   void a_node_that_is_starting_goes_only_by_force() {
-    Desk desk =
-        new Desk(cluster(), node("n1").in(NodeState.DISCONNECTED).message(NodeStanding.STARTING));
+    CommandRunner desk =
+        new CommandRunner(
+            cluster(), node("n1").in(NodeState.DISCONNECTED).message(NodeStanding.STARTING));
     assertThat(desk.refused(() -> NodeCommands.remove("n1", false))).contains("is not down");
   }
 
   @Test
   void not_even_force_removes_a_manager() {
-    Desk desk = new Desk(cluster(), manager(node("n1").down()));
+    CommandRunner desk = new CommandRunner(cluster(), manager(node("n1").down()));
 
     assertThat(desk.refused(() -> NodeCommands.remove("n1", true)))
         .contains("is a cluster manager and is a member of the raft cluster")
@@ -229,8 +235,8 @@ class NodeCommandsTest {
 
   @Test
   void what_ran_on_a_removed_node_is_orphaned_what_had_ended_is_left() {
-    Desk desk =
-        new Desk(
+    CommandRunner desk =
+        new CommandRunner(
             cluster(),
             node("n1").down(),
             service("web").replicas(2),
@@ -254,8 +260,8 @@ class NodeCommandsTest {
   }
 
   private static TaskState startAfterRemovalOf(NodeFixture node) {
-    Desk desk =
-        new Desk(
+    CommandRunner desk =
+        new CommandRunner(
             cluster(),
             node,
             node("n2"),
@@ -269,7 +275,7 @@ class NodeCommandsTest {
 
   @Test
   void the_certificate_of_a_removed_node_stays_refused_beyond_its_life() {
-    Desk desk = new Desk(cluster(), node("n1").down());
+    CommandRunner desk = new CommandRunner(cluster(), node("n1").down());
     desk.done(NodeCommands.remove("n1", false));
     long life = desk.state().cluster().orElseThrow().spec().nodeCertExpiry().toMillis();
 

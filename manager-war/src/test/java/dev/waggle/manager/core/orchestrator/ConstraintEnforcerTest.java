@@ -15,7 +15,7 @@ import dev.waggle.manager.core.Clusters.Part;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.GenericResource.NamedResourceSpec;

@@ -21,9 +21,9 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.Trial;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.spec.ServiceMode;
+import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.List;
@@ -149,7 +149,7 @@ class ReplicatedOrchestratorTest {
     ClusterState state =
         clusterWith(
             service("web").replicas(2),
-            node("n1").in(dev.waggle.model.object.NodeState.UNKNOWN),
+            node("n1").in(dev.waggle.model.object.node.NodeState.UNKNOWN),
             node("n2").availability(dev.waggle.model.spec.Availability.PAUSE),
             task("web", 1).on("n1"),
             task("web", 2).on("n2"));

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.service.ServiceUpdate;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
@@ -22,7 +22,7 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class PayloadCommandsTest {
   private static final String INVALID = "rpc error: code = InvalidArgument desc = ";
 
-  private final Desk desk = new Desk();
+  private final CommandRunner desk = new CommandRunner();
 
   private SecretId created(SecretSpec spec) {
     return desk.done(SecretCommands.create(spec));

@@ -1,16 +1,16 @@
 package dev.waggle.manager.core.payload;
 
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.ConfigReference;
 import dev.waggle.model.spec.ConfigSpec;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.FileTarget;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.spec.SecretReference;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.FileTarget;
+import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.AllOrNone;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Decider;
@@ -34,12 +34,12 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.time.Instant;
@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacingTest {
   private static final Map<String, String> LABEL = Map.of(Replacing.LABEL, "replace");
 
-  private final Desk desk = new Desk(Clusters.cluster());
+  private final CommandRunner desk = new CommandRunner(Clusters.cluster());
 
   @BeforeEach
   void a_swarm_of_the_format_before() {

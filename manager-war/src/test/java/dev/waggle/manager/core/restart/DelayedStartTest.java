@@ -18,7 +18,7 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -130,7 +130,7 @@ class RestartRuleTest {
   void a_node_that_merely_has_no_report_is_not_lost() {
     ClusterState state =
         clusterWith(
-            node("n1").in(dev.waggle.model.object.NodeState.UNKNOWN),
+            node("n1").in(dev.waggle.model.object.node.NodeState.UNKNOWN),
             node("n2").down(),
             node("n3").drained());
     assertThat(losing(state)).containsExactly("n2", "n3", "n4");

@@ -2,18 +2,18 @@ package dev.waggle.manager.core.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.AllOrNone;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.Placement;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ class OperatorChangesTest {
   private static final String DIGEST = "@sha256:" + "a".repeat(64);
   private static final Optional<Long> ANY = Optional.empty();
 
-  private final Desk desk = new Desk();
+  private final CommandRunner desk = new CommandRunner();
 
   private static ServiceSpec spec(String image, String... env) {
     ContainerSpec container = ContainerSpec.of(image).withEnv(Optional.of(List.of(env)));

@@ -3,13 +3,13 @@ package dev.waggle.manager.core.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Base64;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class RegistryCredentialsTest {
     FROM_PREVIOUS_SPEC
   }
 
-  private final Desk desk = new Desk();
+  private final CommandRunner desk = new CommandRunner();
 
   private static Optional<String> login(String user, String password) {
     String json = "{\"username\":\"%s\",\"password\":\"%s\"}".formatted(user, password);

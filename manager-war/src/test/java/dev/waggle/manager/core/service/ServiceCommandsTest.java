@@ -5,7 +5,7 @@ import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.network.PredefinedNetworks;
 import dev.waggle.manager.core.payload.Payloads;
 import dev.waggle.manager.core.payload.SecretCommands;
@@ -13,16 +13,16 @@ import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.Endpoint;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.UpdateRun;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.EndpointSpec;
-import dev.waggle.model.spec.PortConfig;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,31 +48,31 @@ class ServiceCommandsTest {
     return spec(name).withEndpointSpec(EndpointSpec.EMPTY.withPorts(List.of(config)));
   }
 
-  private static Service stored(Desk desk, ServiceId id) {
+  private static Service stored(CommandRunner desk, ServiceId id) {
     return desk.state().services().get(id).orElseThrow();
   }
 
-  private static ServiceId create(Desk desk, ServiceSpec spec) {
+  private static ServiceId create(CommandRunner desk, ServiceSpec spec) {
     return desk.done(ServiceCommands.create(spec, Optional.empty()));
   }
 
-  private static void update(Desk desk, ServiceId id, ServiceSpec spec) {
+  private static void update(CommandRunner desk, ServiceId id, ServiceSpec spec) {
     desk.done(ServiceCommands.update(id.value(), updateOf(desk, id, spec)));
   }
 
-  private static ServiceUpdate updateOf(Desk desk, ServiceId id, ServiceSpec spec) {
+  private static ServiceUpdate updateOf(CommandRunner desk, ServiceId id, ServiceSpec spec) {
     return new ServiceUpdate(
         stored(desk, id).version().index(), spec, Optional.empty(), AuthFrom.SPEC);
   }
 
-  private static String refusedUpdate(Desk desk, ServiceId id, ServiceSpec spec) {
+  private static String refusedUpdate(CommandRunner desk, ServiceId id, ServiceSpec spec) {
     ServiceUpdate update = updateOf(desk, id, spec);
     return desk.refused(() -> ServiceCommands.update(id.value(), update));
   }
 
   @Test
   void a_service_is_stored_as_docker_would_with_its_credentials() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = desk.done(ServiceCommands.create(spec("web"), Optional.of("auth")));
 
     Service service = stored(desk, id);
@@ -84,7 +84,7 @@ class ServiceCommandsTest {
 
   @Test
   void names_are_unique_without_regard_to_case() {
-    Desk desk = new Desk(service("web"));
+    CommandRunner desk = new CommandRunner(service("web"));
 
     assertThat(desk.refused(() -> ServiceCommands.create(spec("WEB"), Optional.empty())))
         .isEqualTo(
@@ -94,7 +94,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_service_without_name_gets_one_that_is_free() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     for (int i = 0; i < 50; i++) {
       create(desk, spec(""));
     }
@@ -105,7 +105,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_generated_name_that_is_taken_gets_a_number() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     String first = GeneratedNames.unusedIn(desk.state(), "x");
     create(desk, spec(first));
 
@@ -114,13 +114,14 @@ class ServiceCommandsTest {
 
   @Test
   void a_faulty_spec_is_refused_before_it_waits_for_the_leader() {
-    assertThat(new Desk().refused(() -> ServiceCommands.create(spec("-"), Optional.empty())))
+    assertThat(
+            new CommandRunner().refused(() -> ServiceCommands.create(spec("-"), Optional.empty())))
         .contains("name must be valid as a DNS name component");
   }
 
   @Test
   void a_job_is_in_its_first_run_when_created_and_in_another_after_each_change() {
-    Desk desk = new Desk(node("n1"));
+    CommandRunner desk = new CommandRunner(node("n1"));
     ServiceMode five = new ServiceMode.ReplicatedJob(Optional.of(2L), Optional.of(5L));
     ServiceSpec job = spec("job").withMode(five);
     ServiceId id = create(desk, job);
@@ -136,7 +137,7 @@ class ServiceCommandsTest {
 
   @Test
   void an_endpoint_is_only_of_what_can_be_reached() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     EndpointSpec vip = EndpointSpec.EMPTY.withMode("vip");
     ServiceId none = create(desk, spec("none").withEndpointSpec(vip));
     assertThat(stored(desk, none).endpoint()).isEqualTo(Endpoint.EMPTY);
@@ -147,7 +148,7 @@ class ServiceCommandsTest {
 
   @Test
   void what_is_no_job_has_no_runs() {
-    Desk desk = new Desk(node("n1"));
+    CommandRunner desk = new CommandRunner(node("n1"));
     ServiceId id = create(desk, spec("g").withMode(new ServiceMode.Global()));
     update(desk, id, spec("g").withMode(new ServiceMode.Global()).withLabels(Map.of("a", "b")));
     assertThat(stored(desk, id).jobStatus()).isEmpty();
@@ -155,7 +156,7 @@ class ServiceCommandsTest {
 
   @Test
   void the_mode_of_a_service_stays() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     create(desk, spec("g").withMode(new ServiceMode.Global()));
     ServiceUpdate change =
         new ServiceUpdate(2, spec("g").withReplicas(3), Optional.empty(), AuthFrom.SPEC);
@@ -165,7 +166,8 @@ class ServiceCommandsTest {
 
   @Test
   void an_ingress_port_belongs_to_one_service_a_host_port_to_many() {
-    Desk desk = new Desk(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
+    CommandRunner desk =
+        new CommandRunner(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
     ServiceId first = create(desk, published("a", "ingress", 8080));
     create(desk, published("b", "host", 9090));
     create(desk, published("c", "host", 9090));
@@ -187,7 +189,7 @@ class ServiceCommandsTest {
 
   @Test
   void scaling_keeps_the_version_of_the_spec_and_remembers_the_old_one() {
-    Desk desk = new Desk(node("n1"));
+    CommandRunner desk = new CommandRunner(node("n1"));
     ServiceId id = create(desk, spec("web"));
     update(desk, id, spec("web").withReplicas(5));
 
@@ -198,7 +200,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_change_that_tasks_can_see_has_the_version_it_was_written_over() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     long version = stored(desk, id).version().index();
     update(desk, id, spec("web").withLabels(Map.of("a", "b")));
@@ -210,7 +212,7 @@ class ServiceCommandsTest {
   @ParameterizedTest
   @ValueSource(longs = {-1, 1})
   void another_version_than_the_stored_one_is_out_of_sequence(long off) {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     long version = stored(desk, id).version().index() + off;
 
@@ -225,7 +227,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_second_update_in_one_round_is_out_of_sequence() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     ServiceUpdate update = updateOf(desk, id, spec("web").withReplicas(2));
     Draft draft = new Draft(desk.state());
@@ -237,7 +239,7 @@ class ServiceCommandsTest {
 
   @Test
   void an_equal_update_is_done_and_the_version_grows() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     long before = stored(desk, id).version().index();
     update(desk, id, spec("web"));
@@ -247,7 +249,7 @@ class ServiceCommandsTest {
 
   @Test
   void name_and_mode_cannot_be_changed() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
 
     assertThat(refusedUpdate(desk, id, spec("other")))
@@ -261,7 +263,7 @@ class ServiceCommandsTest {
 
   @Test
   void each_change_asks_for_a_run_of_the_updater_of_its_own() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     assertThat(stored(desk, id).bookkeeping().updateRun()).isEmpty();
     long version = stored(desk, id).version().index();
@@ -275,7 +277,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_change_takes_the_status_of_the_update_before_away() {
-    Desk desk = new Desk(service("web").updateState(UpdateState.PAUSED));
+    CommandRunner desk = new CommandRunner(service("web").updateState(UpdateState.PAUSED));
     ServiceId id = Clusters.serviceId("web");
     update(desk, id, stored(desk, id).spec());
     assertThat(stored(desk, id).updateStatus()).isEmpty();
@@ -283,7 +285,7 @@ class ServiceCommandsTest {
 
   @Test
   void credentials_stay_unless_others_are_sent() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = desk.done(ServiceCommands.create(spec("web"), Optional.of("first")));
     update(desk, id, spec("web"));
     assertThat(stored(desk, id).bookkeeping().registryAuth()).contains("first");
@@ -301,7 +303,7 @@ class ServiceCommandsTest {
 
   @Test
   void credentials_of_a_previous_spec_need_one() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     long version = stored(desk, id).version().index();
 
@@ -317,7 +319,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_removed_service_is_gone_at_once_and_its_name_is_free() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     create(desk, spec("web"));
     desk.done(ServiceCommands.remove("web"));
 
@@ -327,7 +329,7 @@ class ServiceCommandsTest {
 
   @Test
   void rollback_needs_a_previous_spec() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     assertThat(refusedRollback(desk, id, spec("web")))
         .isEqualTo(
@@ -338,7 +340,7 @@ class ServiceCommandsTest {
 
   @Test
   void rollback_lets_spec_and_previous_spec_change_places_whatever_is_sent() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = desk.done(ServiceCommands.create(spec("web"), Optional.of("first")));
     long first = stored(desk, id).version().index();
     desk.done(
@@ -368,7 +370,8 @@ class ServiceCommandsTest {
 
   @Test
   void a_job_that_goes_back_runs_anew_and_replaces_nothing() {
-    Desk desk = new Desk(service("web").job(1, 1).previously(service("web").job(2, 2)));
+    CommandRunner desk =
+        new CommandRunner(service("web").job(1, 1).previously(service("web").job(2, 2)));
     ServiceId id = Clusters.serviceId("web");
     rollback(desk, id, stored(desk, id).spec());
 
@@ -380,7 +383,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_rollback_is_checked_as_an_update_is() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     ServiceId id = create(desk, spec("web"));
     update(desk, id, image("redis"));
     assertThat(refusedRollback(desk, id, spec("other"))).contains("renaming services");
@@ -399,7 +402,8 @@ class ServiceCommandsTest {
 
   @Test
   void a_port_that_was_taken_meanwhile_keeps_a_service_from_going_back() {
-    Desk desk = new Desk(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
+    CommandRunner desk =
+        new CommandRunner(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
     ServiceId id = create(desk, published("a", "ingress", 8080));
     update(desk, id, spec("a"));
     create(desk, published("b", "ingress", 8080));
@@ -408,7 +412,7 @@ class ServiceCommandsTest {
 
   @Test
   void a_secret_that_was_removed_keeps_a_service_from_going_back() {
-    Desk desk = new Desk();
+    CommandRunner desk = new CommandRunner();
     String secret = desk.done(SecretCommands.create(Payloads.secret("password", "a"))).value();
     ServiceId id =
         create(
@@ -428,11 +432,11 @@ class ServiceCommandsTest {
     return spec("web").withTaskTemplate(TaskSpec.of(ContainerSpec.of(image)));
   }
 
-  private static void rollback(Desk desk, ServiceId id, ServiceSpec sent) {
+  private static void rollback(CommandRunner desk, ServiceId id, ServiceSpec sent) {
     desk.done(ServiceCommands.rollback(id.value(), updateOf(desk, id, sent)));
   }
 
-  private static String refusedRollback(Desk desk, ServiceId id, ServiceSpec sent) {
+  private static String refusedRollback(CommandRunner desk, ServiceId id, ServiceSpec sent) {
     ServiceUpdate update = updateOf(desk, id, sent);
     return desk.refused(() -> ServiceCommands.rollback(id.value(), update));
   }

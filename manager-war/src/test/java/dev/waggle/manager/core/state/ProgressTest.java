@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
-import dev.waggle.model.spec.UpdateConfig;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import dev.waggle.manager.core.history.HistoryCursor;
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.history.Recording;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.service.UpdateState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -15,7 +15,7 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.TaskState;
 import java.util.List;

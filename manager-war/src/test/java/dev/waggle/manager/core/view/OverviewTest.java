@@ -19,7 +19,7 @@ import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.manager.core.view.survey.Frame;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.manager.core.view.survey.Problem;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;

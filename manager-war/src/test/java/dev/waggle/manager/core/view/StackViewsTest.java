@@ -16,7 +16,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.NetworkFixtures;
 import java.nio.charset.StandardCharsets;

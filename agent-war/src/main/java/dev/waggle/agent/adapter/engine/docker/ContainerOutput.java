@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ final class ContainerOutput implements TaskOutput {
     this.terminal = terminal;
   }
 
-  static ContainerOutput open(URI engine, String container, boolean terminal, LogWish wish)
+  static ContainerOutput open(URI engine, String container, boolean terminal, LogSelection wish)
       throws IOException {
     Instant since = Instant.EPOCH.plusNanos(wish.sinceNanos());
     // HTTP/1.0: the answer has no chunks.

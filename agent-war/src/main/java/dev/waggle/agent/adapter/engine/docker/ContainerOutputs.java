@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.core.task.ContainerView.Phase;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class ContainerOutputs {
   }
 
   /** As {@link TaskOutput.Source#output}. */
-  Optional<TaskOutput> open(String container, LogWish wish) throws IOException {
+  Optional<TaskOutput> open(String container, LogSelection wish) throws IOException {
     Boolean terminal = terminals.get(container);
     if (terminal == null) {
       Optional<JsonNode> shown = questions.container(container);

@@ -25,7 +25,7 @@ import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.exec.ExecFrame;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -357,7 +357,7 @@ public final class DockerEngine
   }
 
   @Override
-  public Optional<TaskOutput> output(TaskRef task, LogWish wish) throws IOException {
+  public Optional<TaskOutput> output(TaskRef task, LogSelection wish) throws IOException {
     Optional<String> container = containerOf(task);
     return container.isEmpty()
         ? Optional.of(TaskOutput.none())

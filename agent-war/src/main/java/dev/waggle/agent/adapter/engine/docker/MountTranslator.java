@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.github.dockerjava.api.model.DockerObjectAccessor;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.Mount;
-import dev.waggle.model.spec.MountType;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -99,7 +99,7 @@ final class MountTranslator {
     value.ifPresent(v -> DockerObjectAccessor.overrideRawValue(object, name, v));
   }
 
-  private static Map<String, Object> bind(dev.waggle.model.spec.BindOptions options) {
+  private static Map<String, Object> bind(dev.waggle.model.spec.volume.BindOptions options) {
     Map<String, Object> fields = new LinkedHashMap<>();
     put(fields, "Propagation", options.propagation());
     put(fields, "NonRecursive", options.nonRecursive());
@@ -109,7 +109,7 @@ final class MountTranslator {
     return fields;
   }
 
-  private static Map<String, Object> volume(dev.waggle.model.spec.VolumeOptions options) {
+  private static Map<String, Object> volume(dev.waggle.model.spec.volume.VolumeOptions options) {
     Map<String, Object> fields = new LinkedHashMap<>();
     put(fields, "NoCopy", options.noCopy());
     put(fields, "Labels", options.labels());
@@ -123,7 +123,7 @@ final class MountTranslator {
     return fields;
   }
 
-  private static Map<String, Object> tmpfs(dev.waggle.model.spec.TmpfsOptions options) {
+  private static Map<String, Object> tmpfs(dev.waggle.model.spec.volume.TmpfsOptions options) {
     Map<String, Object> fields = new LinkedHashMap<>();
     put(fields, "SizeBytes", options.sizeBytes());
     put(fields, "Mode", options.mode());

@@ -2,10 +2,10 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.github.dockerjava.api.model.HostConfig;
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.Privileges;
-import dev.waggle.model.spec.SeccompOptions;
-import dev.waggle.model.spec.SelinuxContext;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.Privileges;
+import dev.waggle.model.spec.container.SeccompOptions;
+import dev.waggle.model.spec.container.SelinuxContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -14,10 +14,10 @@ import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.EngineDescription;
+import dev.waggle.model.object.node.EngineDescription;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.WholeFile;
 import java.io.IOException;
@@ -264,7 +264,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   @Override
-  public Optional<TaskOutput> output(TaskRef task, LogWish wish) {
+  public Optional<TaskOutput> output(TaskRef task, LogSelection wish) {
     TaskDirectory directory = directory(task);
     if (!directory.node().equals(Optional.of(task.node()))) {
       return Optional.of(TaskOutput.none());

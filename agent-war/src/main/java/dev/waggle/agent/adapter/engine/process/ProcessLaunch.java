@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.engine.process;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

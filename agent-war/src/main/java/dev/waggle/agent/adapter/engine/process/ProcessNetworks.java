@@ -7,7 +7,7 @@ import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.object.NetworkAttachment;
-import dev.waggle.model.spec.IpamOptions;
+import dev.waggle.model.spec.network.IpamOptions;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.engine.process;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class ProcessOutput implements TaskOutput {
   private static final int MOST_RECOUNTS = 3;
 
   private final TaskDirectory directory;
-  private final LogWish wish;
+  private final LogSelection wish;
   private final BooleanSupplier hasEnded;
   private final List<OutputFile> files = new ArrayList<>();
 
@@ -47,7 +47,7 @@ final class ProcessOutput implements TaskOutput {
   private boolean ended;
   private long lookedNanos = System.nanoTime();
 
-  ProcessOutput(TaskDirectory directory, LogWish wish, BooleanSupplier hasEnded) {
+  ProcessOutput(TaskDirectory directory, LogSelection wish, BooleanSupplier hasEnded) {
     this.directory = directory;
     this.wish = wish;
     this.hasEnded = hasEnded;

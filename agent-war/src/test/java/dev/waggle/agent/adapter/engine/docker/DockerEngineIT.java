@@ -18,8 +18,8 @@ import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
 import java.net.URI;
@@ -241,7 +241,7 @@ class DockerEngineIT extends MountScenes {
                                 + ",\"Resources\":{\"Limits\":{\"NanoCPUs\":500000000,"
                                 + "\"MemoryBytes\":67108864}},"
                                 + "\"LogDriver\":{\"Name\":\"local\"}}",
-                            dev.waggle.model.spec.TaskSpec.class)));
+                            dev.waggle.model.spec.service.TaskSpec.class)));
     started(task);
     var host = inspected(task).getHostConfig();
     assertThat(host.getNanoCPUs()).isEqualTo(500_000_000L);

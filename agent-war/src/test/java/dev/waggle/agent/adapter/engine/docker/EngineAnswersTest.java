@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.core.exception.InvalidRepositoryNameException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import java.io.IOException;
 import java.net.SocketException;
 import org.junit.jupiter.api.Test;

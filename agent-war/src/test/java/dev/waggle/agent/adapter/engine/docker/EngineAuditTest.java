@@ -23,7 +23,7 @@ import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.model.spec.PortProtocol;
+import dev.waggle.model.spec.network.PortProtocol;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -31,7 +31,7 @@ import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.object.Network;
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

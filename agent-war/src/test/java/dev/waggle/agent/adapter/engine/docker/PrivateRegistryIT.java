@@ -18,7 +18,7 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.PrivateRegistry;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.ReadLines;
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.TaskId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ class ProcessOutputTest {
     TaskDirectory task = TaskDirectory.of(tasks, new TaskId("t".repeat(25)));
     Files.createDirectory(task.path());
     Path out = task.outputFile(false);
-    LogWish follow = new LogWish(true, true, true, 0, LogWish.ALL);
+    LogSelection follow = new LogSelection(true, true, true, 0, LogSelection.ALL);
     ReadLines read = new ReadLines();
     try (TaskOutput output = new ProcessOutput(task, follow, () -> false)) {
       write(out, "one\n", 10);
@@ -39,7 +39,7 @@ class ProcessOutputTest {
       read.until(output, TaskOutput.Flow.IDLE);
     }
     assertThat(read.lines).containsExactly("one", "!\0\377", "two", "three");
-    LogWish later = follow.withoutFollow().allSince(TimeUnit.SECONDS.toNanos(25));
+    LogSelection later = follow.withoutFollow().allSince(TimeUnit.SECONDS.toNanos(25));
     assertThat(ReadLines.of(new ProcessOutput(task, later, () -> false)).times)
         .isEqualTo(read.times.subList(2, 4));
   }
@@ -52,7 +52,8 @@ class ProcessOutputTest {
     Path out = task.outputFile(false);
     write(OutputFile.older(out), "a\nb\n", 10);
     write(out, "c\n", 20);
-    TaskOutput output = new ProcessOutput(task, new LogWish(true, true, false, 0, 1), () -> false);
+    TaskOutput output =
+        new ProcessOutput(task, new LogSelection(true, true, false, 0, 1), () -> false);
     output.read((error, nanos, details, text) -> {});
     Files.move(out, OutputFile.older(out), StandardCopyOption.ATOMIC_MOVE);
     write(out, "d\n", 30);
@@ -73,7 +74,7 @@ class ProcessOutputTest {
       }
     }
 
-    LogWish all = new LogWish(true, true, false, 0, LogWish.ALL);
+    LogSelection all = new LogSelection(true, true, false, 0, LogSelection.ALL);
     assertThat(ReadLines.of(new ProcessOutput(task, all, () -> false)).times)
         .map(nanos -> Math.round(nanos / 1e9)) // a byte counts as a nanosecond
         .isEqualTo(LongStream.rangeClosed(1, lines).boxed().toList());

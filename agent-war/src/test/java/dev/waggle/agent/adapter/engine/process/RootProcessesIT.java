@@ -12,7 +12,7 @@ import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;

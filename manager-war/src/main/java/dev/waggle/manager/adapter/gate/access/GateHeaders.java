@@ -106,12 +106,12 @@ public final class GateHeaders {
         && head.status().equals(HttpResponseStatus.REQUEST_TIMEOUT);
   }
 
-  public static Routes.Wish wish(HttpRequest request) {
+  public static Routes.Preference preference(HttpRequest request) {
     if ("stale".equalsIgnoreCase(request.headers().get(Headers.READ))) {
-      return Routes.Wish.STALE_READ;
+      return Routes.Preference.STALE_READ;
     }
     return "leader".equalsIgnoreCase(request.headers().get(Headers.RELAY))
-        ? Routes.Wish.RELAY
-        : Routes.Wish.NOTHING;
+        ? Routes.Preference.RELAY
+        : Routes.Preference.NOTHING;
   }
 }

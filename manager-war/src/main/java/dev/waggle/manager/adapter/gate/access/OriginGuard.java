@@ -49,7 +49,7 @@ public final class OriginGuard {
   }
 
   static Optional<Route.Refused> refusal(Caller caller, HttpRequest request) {
-    return Routes.of(caller, request.method().name(), request.uri(), Routes.Wish.NOTHING)
+    return Routes.of(caller, request.method().name(), request.uri(), Routes.Preference.NOTHING)
             instanceof Route.Refused refused
         ? Optional.of(refused)
         : Optional.empty();

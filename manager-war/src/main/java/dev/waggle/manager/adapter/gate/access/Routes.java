@@ -242,7 +242,7 @@ public final class Routes {
           new Row("*", "**", Open.OPERATORS, Served.AT_ENGINE));
 
   /** What the request asks for beside its path. */
-  public enum Wish {
+  public enum Preference {
     NOTHING,
     /** {@link Headers#READ} */
     STALE_READ,
@@ -252,7 +252,7 @@ public final class Routes {
 
   private Routes() {}
 
-  public static Route of(Caller caller, String method, String target, Wish wish) {
+  public static Route of(Caller caller, String method, String target, Preference wish) {
     if (caller instanceof Caller.Barred barred) {
       return new Route.Refused(barred.status(), barred.message());
     }
@@ -305,16 +305,17 @@ public final class Routes {
                     "this route is not served through the console: use the API socket on a manager")));
   }
 
-  private static Route served(Row row, String method, Wish wish) {
+  private static Route served(Row row, String method, Preference wish) {
     return switch (row.served()) {
       case HERE -> new Route.Here();
       case AT_ONCE -> new Route.Here(true);
       case AT_LEADER, WITH_ENGINE ->
-          wish == Wish.STALE_READ && method.equals("GET")
+          wish == Preference.STALE_READ && method.equals("GET")
               ? new Route.Here()
               : new Route.AtLeader(true);
       case AT_LEADER_ONCE -> new Route.AtLeader(false);
-      case HERE_OR_RELAYED -> wish == Wish.RELAY ? new Route.AtLeader(false) : new Route.Here();
+      case HERE_OR_RELAYED ->
+          wish == Preference.RELAY ? new Route.AtLeader(false) : new Route.Here();
       case AT_ENGINE -> new Route.AtEngine();
     };
   }

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.gate.access;
 
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.node.Hosting;
-import dev.waggle.node.Turns;
+import dev.waggle.node.WorkLimiter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,12 +29,12 @@ public final class SessionThreads {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  private final Places threads = Places.ofPeople(IN_ALL, BELOW_ADMINISTRATOR, PER_SESSION);
-  private final Map<ConsoleSessionId, Turns> sessions = new HashMap<>();
+  private final SharedPool threads = SharedPool.ofPeople(IN_ALL, BELOW_ADMINISTRATOR, PER_SESSION);
+  private final Map<ConsoleSessionId, WorkLimiter> sessions = new HashMap<>();
 
   /** Waits for the session's turn, and returns what ends it; empty if there is none. */
   public Optional<Runnable> take(Caller.Person person) {
-    Optional<Turns> entered = enter(person);
+    Optional<WorkLimiter> entered = enter(person);
     if (entered.isPresent() && !entered.get().take()) {
       leave(person);
       return Optional.empty();
@@ -47,11 +47,12 @@ public final class SessionThreads {
             });
   }
 
-  private synchronized Optional<Turns> enter(Caller.Person person) {
+  private synchronized Optional<WorkLimiter> enter(Caller.Person person) {
     return threads.enter(person)
         ? Optional.of(
             sessions.computeIfAbsent(
-                person.session(), first -> new Turns(RUNNING, PER_SESSION - RUNNING, PATIENCE)))
+                person.session(),
+                first -> new WorkLimiter(RUNNING, PER_SESSION - RUNNING, PATIENCE)))
         : Optional.empty();
   }
 

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.gate.agents;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * closes, and never waits; all else happens on the client's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
-final class AssignmentStream implements AgentDesk.Stream, Responder {
+final class AssignmentStream implements AgentDispatch.Stream, Responder {
   static final int MOST_WAITING = 1_024;
 
   private static final Logger LOG = System.getLogger(AssignmentStream.class.getName());

@@ -1,13 +1,14 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.manager.core.dispatch.AgentDesk;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.model.id.NodeId;
 import java.util.function.Consumer;
 
 /** The source of the agents' assignment streams. Thread-safe; the call does not block. */
 @FunctionalInterface
 public interface Assignments {
-  /** See {@link AgentDesk#stream}. */
-  void stream(NodeId node, SessionId session, AgentDesk.Stream stream, Consumer<Boolean> answer);
+  /** See {@link AgentDispatch#stream}. */
+  void stream(
+      NodeId node, SessionId session, AgentDispatch.Stream stream, Consumer<Boolean> answer);
 }

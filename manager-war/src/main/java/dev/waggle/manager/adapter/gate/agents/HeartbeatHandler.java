@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * through the server would be most of what that costs the leader. A caller that is no node, or
  * names no session, gets the server's answer.
  */
-public record HeartbeatHandler(Heartbeats heartbeats) implements Handler {
+public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler {
   /** Far more than any heartbeat: it is parsed on a thread that other connections need. */
   private static final int MOST_BYTES = 256 << 10;
 

@@ -1,13 +1,13 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
-import dev.waggle.manager.adapter.gate.access.Places;
+import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.core.logs.Calls;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,10 +24,10 @@ public final class NodeCalls {
   private static final Duration REDIAL = Duration.ofSeconds(4);
 
   private final Map<NodeId, NodeCall> waiting = new HashMap<>();
-  private final Map<NodeId, Places> inUse = new HashMap<>();
+  private final Map<NodeId, SharedPool> inUse = new HashMap<>();
   private final Map<NodeId, Long> takenNanos = new HashMap<>();
-  private final Places allInUse;
-  private final Places readers;
+  private final SharedPool allInUse;
+  private final SharedPool readers;
   private volatile Supplier<Optional<ClusterState>> state = Optional::empty;
 
   /**
@@ -35,8 +35,8 @@ public final class NodeCalls {
    */
   public NodeCalls(int most) {
     // One page of logs needs a call to each node of its service.
-    this.allInUse = new Places(most, Math.max(1, most / 2));
-    this.readers = new Places(most);
+    this.allInUse = new SharedPool(most, Math.max(1, most / 2));
+    this.readers = new SharedPool(most);
   }
 
   public void follow(Supplier<Optional<ClusterState>> known) {
@@ -74,7 +74,7 @@ public final class NodeCalls {
   }
 
   /** One for each client that reads logs. */
-  Places readers() {
+  SharedPool readers() {
     return readers;
   }
 
@@ -115,7 +115,7 @@ public final class NodeCalls {
     NodeCall call = hasNoRoom(node, by) ? null : waiting.remove(node);
     if (call != null) {
       allInUse.enter(by);
-      inUse.computeIfAbsent(node, first -> new Places(MOST_PER_NODE)).enter(by);
+      inUse.computeIfAbsent(node, first -> new SharedPool(MOST_PER_NODE)).enter(by);
       takenNanos.put(node, System.nanoTime());
       call.whenClosed(() -> release(node, by));
     }
@@ -139,7 +139,7 @@ public final class NodeCalls {
   }
 
   synchronized boolean hasNoRoom(NodeId node, Caller by) {
-    Places ofNode = inUse.get(node);
+    SharedPool ofNode = inUse.get(node);
     return !allInUse.hasRoom(by) || ofNode != null && !ofNode.hasRoom(by);
   }
 }

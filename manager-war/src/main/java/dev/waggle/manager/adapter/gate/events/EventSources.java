@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.events;
 
-import dev.waggle.manager.adapter.gate.access.Places;
+import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.core.history.HistoryTail;
 
 /**
@@ -8,10 +8,10 @@ import dev.waggle.manager.core.history.HistoryTail;
  *
  * @param places one for each client that follows the history
  */
-public record EventSources(EventJournal journal, HistoryTail history, Places places) {
+public record EventSources(EventJournal journal, HistoryTail history, SharedPool places) {
   static final int PLACES = 100;
 
   public EventSources(EventJournal journal, HistoryTail history) {
-    this(journal, history, new Places(PLACES));
+    this(journal, history, new SharedPool(PLACES));
   }
 }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.events;
 
-import dev.waggle.manager.adapter.gate.access.Places;
+import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
@@ -43,7 +43,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
   private static final Logger LOG = System.getLogger(ViewStreams.class.getName());
 
   private final Set<ViewStream> streams = ConcurrentHashMap.newKeySet();
-  private final Places places = new Places(PLACES);
+  private final SharedPool places = new SharedPool(PLACES);
   private final EventExecutor thread =
       new DefaultEventExecutor(new DefaultThreadFactory("gate-views", true));
   private final AtomicBoolean greeting = new AtomicBoolean();

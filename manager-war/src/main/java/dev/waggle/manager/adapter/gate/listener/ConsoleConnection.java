@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
 import dev.waggle.manager.adapter.gate.access.PersonGuard;
-import dev.waggle.manager.adapter.gate.access.Places;
+import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
@@ -43,7 +43,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private final String peer;
   private final GateContext gate;
   private final Strangers strangers;
-  private final Places places;
+  private final SharedPool places;
 
   /** Who last showed a session here. */
   private Caller.@Nullable Person person;
@@ -56,7 +56,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private String lastRequest = "";
 
   ConsoleConnection(
-      Channel channel, String peer, GateContext gate, Strangers strangers, Places places) {
+      Channel channel, String peer, GateContext gate, Strangers strangers, SharedPool places) {
     this.channel = channel;
     this.peer = peer;
     this.gate = gate;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.listener;
 
-import dev.waggle.manager.adapter.gate.access.Places;
+import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import io.netty.channel.Channel;
@@ -81,7 +81,7 @@ public final class ConsoleListener {
     private final GateContext context;
     private final Optional<Supplier<SSLContext>> tls;
     private final Strangers strangers;
-    private final Places places;
+    private final SharedPool places;
 
     Front(GateContext context, Optional<Supplier<SSLContext>> tls) {
       this.context = context;
@@ -89,7 +89,7 @@ public final class ConsoleListener {
       GateLimits limits = context.limits();
       this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
       int most = limits.connections() / 4;
-      this.places = Places.ofPeople(most, most - most / 4, limits.connectionsPerNode());
+      this.places = SharedPool.ofPeople(most, most - most / 4, limits.connectionsPerNode());
     }
 
     @Override

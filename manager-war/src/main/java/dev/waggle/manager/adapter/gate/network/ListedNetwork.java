@@ -8,7 +8,7 @@ import dev.waggle.model.api.NetworkIpamConfig;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.StandInNames;
-import dev.waggle.model.spec.ConfigFrom;
+import dev.waggle.model.spec.network.ConfigFrom;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;

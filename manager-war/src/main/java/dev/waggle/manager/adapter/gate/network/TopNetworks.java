@@ -7,7 +7,7 @@ import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.OlderApi;
 import java.util.List;
 import java.util.Optional;

@@ -71,7 +71,7 @@ final class Routing implements HandlerChain.Client {
     }
     delivery.repeatIfRead();
     Route route =
-        Routes.of(caller, request.method().name(), request.uri(), GateHeaders.wish(request));
+        Routes.of(caller, request.method().name(), request.uri(), GateHeaders.preference(request));
     Optional<String> tooNew = asked.dialect().tooNew(request.uri());
     if (route instanceof Route.Refused refused) {
       exchange.refuse(refused.status(), refused.message());

@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
@@ -27,10 +27,10 @@ import java.io.UncheckedIOException;
 @Path("/")
 public class BackupResource {
   private final Proposals proposals;
-  private final BackupDesk desk;
+  private final BackupService desk;
 
   @Inject
-  public BackupResource(Proposals proposals, BackupDesk desk) {
+  public BackupResource(Proposals proposals, BackupService desk) {
     this.proposals = proposals;
     this.desk = desk;
   }
@@ -38,12 +38,12 @@ public class BackupResource {
   @POST
   @Path(Paths.BACKUP)
   public Response take(byte[] body) {
-    BackupDesk.Taken taken = desk.take(RequestBody.decode(body, BackupRequest.class), proposals);
+    BackupService.Taken taken = desk.take(RequestBody.decode(body, BackupRequest.class), proposals);
     StreamingOutput file = out -> send(taken, out);
     return Response.ok(file, MediaType.APPLICATION_OCTET_STREAM_TYPE).build();
   }
 
-  private static void send(BackupDesk.Taken taken, OutputStream out) throws IOException {
+  private static void send(BackupService.Taken taken, OutputStream out) throws IOException {
     try {
       taken.writeTo(
           bytes -> {

@@ -14,7 +14,7 @@ import dev.waggle.manager.core.view.ViewQuery;
 import dev.waggle.manager.core.view.Views;
 import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.node.Turns;
+import dev.waggle.node.WorkLimiter;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ final class PastViews {
 
   private final HistoryReader history;
   private final InstantSource clock;
-  private final Turns turns = new Turns(1, WAITING, Duration.ofSeconds(20));
+  private final WorkLimiter turns = new WorkLimiter(1, WAITING, Duration.ofSeconds(20));
 
   /** It holds a whole state, which must not outlast a shortage of memory. */
   private SoftReference<Kept> kept = new SoftReference<>(null);

@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.ConsoleLogins;
 import dev.waggle.manager.core.session.SessionSummary;
 import dev.waggle.manager.core.session.SignIn;
 import dev.waggle.model.api.LinkRequest;
@@ -25,10 +25,10 @@ import java.util.List;
 public class SessionsResource {
   private static final String KEEP_MADE = "keep-made";
 
-  private final ConsoleDesk desk;
+  private final ConsoleLogins desk;
 
   @Inject
-  public SessionsResource(ConsoleDesk desk) {
+  public SessionsResource(ConsoleLogins desk) {
     this.desk = desk;
   }
 
@@ -43,7 +43,7 @@ public class SessionsResource {
   @POST
   @Path("session")
   public Response open(byte[] body) {
-    ConsoleDesk.Opened opened = desk.open(RequestBody.decode(body, SignIn.class));
+    ConsoleLogins.Opened opened = desk.open(RequestBody.decode(body, SignIn.class));
     return Response.status(201)
         .header("Set-Cookie", opened.setCookie())
         .entity(opened.session())

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.query.ServiceStatusCounts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.ServiceStatus;
+import dev.waggle.model.object.service.ServiceStatus;
 import dev.waggle.model.validation.OlderApi;
 import java.util.List;
 import java.util.Optional;

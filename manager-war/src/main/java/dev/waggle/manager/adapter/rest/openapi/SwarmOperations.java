@@ -18,11 +18,11 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Locale;
 import java.util.Map;
 

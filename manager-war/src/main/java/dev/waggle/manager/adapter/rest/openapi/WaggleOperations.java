@@ -6,11 +6,11 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.TEXT;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.dispatch.ProbeAnswer;
 import dev.waggle.dispatch.RaftSeat;
@@ -192,7 +192,7 @@ final class WaggleOperations {
     api.post(Paths.SEAT_AGAIN, "seatAgain", "Readmits a manager that has lost its log.")
         .answers(RaftSeat.class);
     api.post(Paths.SEAT_ADDRESS, "moveSeat", "Records a manager's new address.")
-        .takes(MovedDoors.class)
+        .takes(AddressChange.class)
         .answersNothing(200);
     api.get(
             Paths.EPOCH,

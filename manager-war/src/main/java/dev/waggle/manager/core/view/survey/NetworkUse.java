@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.VirtualIp;
+import dev.waggle.model.object.service.VirtualIp;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.update.UpdateFailure;
-import dev.waggle.model.object.UpdateState;
+import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.CheckOutput;
 import java.util.List;
 import java.util.Map;

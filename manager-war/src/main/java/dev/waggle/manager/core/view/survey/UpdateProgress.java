@@ -4,8 +4,8 @@ import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -32,14 +32,14 @@ public final class Waiting {
   private final String service;
   private final Task task;
   private final boolean startsFirst;
-  private final Map<NodeId, Refusals.Refusal> byNode = new LinkedHashMap<>();
+  private final Map<NodeId, NodeRefusals.Refusal> byNode = new LinkedHashMap<>();
   private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
 
   /**
    * Empty where the task's own error tells more: the allocator holds it back, or a node would take
    * it by now.
    */
-  private final Optional<Refusals> refusals;
+  private final Optional<NodeRefusals> refusals;
 
   Waiting(Survey survey, ServiceHealth service, Task task) {
     this.survey = survey;
@@ -48,13 +48,13 @@ public final class Waiting {
     this.startsFirst =
         UpdateRules.of(service.service()).isStartFirst() && service.runsInSlotOf(task);
     List<Node> asked = asked(survey, service);
-    Optional<Refusals> known =
+    Optional<NodeRefusals> known =
         survey
             .state()
             .specOf(task)
             .filter(any -> task.state() == TaskState.PENDING)
-            .map(spec -> new Refusals(survey, spec));
-    List<Refusals.Refusal> all = known.map(of -> of.by(asked)).orElse(List.of());
+            .map(spec -> new NodeRefusals(survey, spec));
+    List<NodeRefusals.Refusal> all = known.map(of -> of.by(asked)).orElse(List.of());
     this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
     if (refusals.isPresent()) {
       all.forEach(one -> byNode.put(one.node().id(), one));
@@ -71,7 +71,7 @@ public final class Waiting {
   }
 
   /** The nodes' answers, the nearest to taking a task first. */
-  public Collection<Refusals.Refusal> refusals() {
+  public Collection<NodeRefusals.Refusal> refusals() {
     return byNode.values();
   }
 
@@ -83,7 +83,7 @@ public final class Waiting {
     return waiting
         .nodeId()
         .map(byNode::get)
-        .map(Refusals.Refusal::named)
+        .map(NodeRefusals.Refusal::named)
         .orElseGet(firstAnswers::get);
   }
 
@@ -92,7 +92,7 @@ public final class Waiting {
     return Texts.cut(
             refusals().stream()
                 .limit(NAMED_NODES)
-                .map(Refusals.Refusal::named)
+                .map(NodeRefusals.Refusal::named)
                 .collect(Collectors.joining(" · ")))
         + (more > 0 ? " · " + Units.count(more, "more node") : "");
   }
@@ -102,8 +102,8 @@ public final class Waiting {
     if (refusals.isEmpty() || task.nodeId().isPresent()) {
       return of(task);
     }
-    Refusals of = refusals.get();
-    Refusals.Refusal nearest = nearest();
+    NodeRefusals of = refusals.get();
+    NodeRefusals.Refusal nearest = nearest();
     boolean allCount = refusals().stream().allMatch(one -> one.eligible() && !one.isUnavailable());
     String node = allCount ? "node" : "eligible node";
     if (!nearest.eligible()) {
@@ -111,7 +111,7 @@ public final class Waiting {
     }
     return switch (nearest.cause()) {
       case UNAVAILABLE ->
-          refusals().stream().filter(Refusals.Refusal::eligible).count() == 1
+          refusals().stream().filter(NodeRefusals.Refusal::eligible).count() == 1
               ? "only %s is eligible, and it is %s".formatted(nearest.name(), nearest.text().get())
               : "no eligible node is Ready and active";
       case RESOURCES -> shortage(of, node);
@@ -126,11 +126,11 @@ public final class Waiting {
   }
 
   /** One resource is named only if it is short on every node that counts. */
-  private String shortage(Refusals of, String node) {
-    List<Refusals.Refusal> candidates =
+  private String shortage(NodeRefusals of, String node) {
+    List<NodeRefusals.Refusal> candidates =
         refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
     for (Scarce scarce : Scarce.values()) {
-      Refusals.Refusal most =
+      NodeRefusals.Refusal most =
           Collections.min(
               candidates,
               Comparator.comparingDouble(
@@ -165,7 +165,7 @@ public final class Waiting {
         : Stream.empty();
   }
 
-  private Stream<String> comebacks(Refusals of) {
+  private Stream<String> comebacks(NodeRefusals of) {
     return refusals().stream()
         .filter(one -> one.isUnavailable() && one.eligible() && isLargeEnough(of, one))
         .limit(NAMED_NODES)
@@ -176,8 +176,8 @@ public final class Waiting {
                     : "Set " + one.name() + " to active.");
   }
 
-  private Stream<String> changes(Refusals of) {
-    Refusals.Refusal nearest = nearest();
+  private Stream<String> changes(NodeRefusals of) {
+    NodeRefusals.Refusal nearest = nearest();
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {
       case RESOURCES -> Stream.concat(reserveLess(of, nearest).stream(), Stream.of(moreRoom(of)));
       case CONSTRAINTS ->
@@ -191,7 +191,7 @@ public final class Waiting {
     };
   }
 
-  private Optional<String> reserveLess(Refusals of, Refusals.Refusal nearest) {
+  private Optional<String> reserveLess(NodeRefusals of, NodeRefusals.Refusal nearest) {
     String less =
         of.scarce(nearest.node()).stream()
             .map(scarce -> scarce.less(of.free(nearest.node()), of.needed()))
@@ -203,8 +203,8 @@ public final class Waiting {
                 .formatted(less, service, nearest.name()));
   }
 
-  private String moreRoom(Refusals of) {
-    Optional<Refusals.Refusal> large =
+  private String moreRoom(NodeRefusals of) {
+    Optional<NodeRefusals.Refusal> large =
         refusals().stream()
             .filter(one -> one.cause() == NodeChecks.Cause.RESOURCES && isLargeEnough(of, one))
             .findFirst();
@@ -216,15 +216,15 @@ public final class Waiting {
     return large.map(one -> "Add a node like " + one.name() + ".").orElse("Add a larger node.");
   }
 
-  private static boolean isLargeEnough(Refusals of, Refusals.Refusal refusal) {
+  private static boolean isLargeEnough(NodeRefusals of, NodeRefusals.Refusal refusal) {
     return FreeResources.of(refusal.node().description().resources()).has(of.needed());
   }
 
-  private String unmet(Refusals of) {
-    return of.unmetBy(refusals().stream().map(Refusals.Refusal::node).toList());
+  private String unmet(NodeRefusals of) {
+    return of.unmetBy(refusals().stream().map(NodeRefusals.Refusal::node).toList());
   }
 
-  private Refusals.Refusal nearest() {
+  private NodeRefusals.Refusal nearest() {
     return refusals().iterator().next();
   }
 }

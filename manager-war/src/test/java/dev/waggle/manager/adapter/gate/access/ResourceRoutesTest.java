@@ -57,14 +57,14 @@ class ResourceRoutesTest {
 
   private static boolean isEngines(String request) {
     String[] words = request.split(" ");
-    return Routes.of(new Caller.Local(0, 1), words[0], words[1], Routes.Wish.NOTHING)
+    return Routes.of(new Caller.Local(0, 1), words[0], words[1], Routes.Preference.NOTHING)
             instanceof Route.AtEngine
         // An operator's requests for networks are the engine's; the gate asks as a manager.
         && Routes.of(
                 new Caller.Node("m", Caller.Role.MANAGER, "c"),
                 words[0],
                 words[1],
-                Routes.Wish.NOTHING)
+                Routes.Preference.NOTHING)
             instanceof Route.Refused;
   }
 

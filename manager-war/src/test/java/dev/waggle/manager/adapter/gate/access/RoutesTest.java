@@ -108,7 +108,7 @@ class RoutesTest {
 
   /** H here, L at the leader, E at the engine, - refused with 403. */
   private static String letter(Caller caller, String method, String target) {
-    Route route = Routes.of(caller, method, target, Routes.Wish.NOTHING);
+    Route route = Routes.of(caller, method, target, Routes.Preference.NOTHING);
     if (route instanceof Route.Refused refused) {
       assertThat(refused.status()).isEqualTo(403);
       return "-";
@@ -216,7 +216,7 @@ class RoutesTest {
       })
   void targets_that_two_servers_could_read_in_two_ways_are_refused(String target) {
     for (Caller caller : new Caller[] {LOCAL, MANAGER, WORKER, STRANGER}) {
-      assertThat(Routes.of(caller, "GET", target, Routes.Wish.NOTHING))
+      assertThat(Routes.of(caller, "GET", target, Routes.Preference.NOTHING))
           .isInstanceOfSatisfying(
               Route.Refused.class, refused -> assertThat(refused.status()).isEqualTo(400));
     }
@@ -226,7 +226,7 @@ class RoutesTest {
   void each_role_gets_its_rows_and_no_other() {
     for (List<String> line : AT_CONSOLE) {
       boolean open = line.get(2).equals("any");
-      assertThat(Routes.of(VISITOR, line.get(0), line.get(1), Routes.Wish.NOTHING))
+      assertThat(Routes.of(VISITOR, line.get(0), line.get(1), Routes.Preference.NOTHING))
           .as("%s", line)
           .isEqualTo(open ? new Route.Here() : new Route.Refused(401, "no session"));
       for (ConsoleRole role : ConsoleRole.values()) {
@@ -269,9 +269,9 @@ class RoutesTest {
   @Test
   void a_person_reads_stale_but_cannot_hide_a_slash() {
     Caller viewer = person(ConsoleRole.VIEWER);
-    assertThat(Routes.of(viewer, "GET", "/waggle/v1/settings", Routes.Wish.STALE_READ))
+    assertThat(Routes.of(viewer, "GET", "/waggle/v1/settings", Routes.Preference.STALE_READ))
         .isEqualTo(new Route.Here());
-    assertThat(Routes.of(viewer, "GET", "/services/a%2Fb/logs", Routes.Wish.NOTHING))
+    assertThat(Routes.of(viewer, "GET", "/services/a%2Fb/logs", Routes.Preference.NOTHING))
         .isEqualTo(new Route.Refused(400, "the path must not contain an encoded /"));
   }
 
@@ -283,23 +283,24 @@ class RoutesTest {
 
   @Test
   void a_stale_read_stays_here() {
-    assertThat(Routes.of(LOCAL, "GET", "/services", Routes.Wish.STALE_READ))
+    assertThat(Routes.of(LOCAL, "GET", "/services", Routes.Preference.STALE_READ))
         .isEqualTo(new Route.Here());
-    assertThat(Routes.of(LOCAL, "POST", "/services/create", Routes.Wish.STALE_READ))
+    assertThat(Routes.of(LOCAL, "POST", "/services/create", Routes.Preference.STALE_READ))
         .as("nothing is written without the leader")
         .isEqualTo(new Route.AtLeader(true));
-    assertThat(Routes.of(LOCAL, "GET", "/containers/json", Routes.Wish.STALE_READ))
+    assertThat(Routes.of(LOCAL, "GET", "/containers/json", Routes.Preference.STALE_READ))
         .isEqualTo(new Route.AtEngine());
-    assertThat(Routes.of(WORKER, "GET", "/services", Routes.Wish.STALE_READ))
+    assertThat(Routes.of(WORKER, "GET", "/services", Routes.Preference.STALE_READ))
         .isInstanceOf(Route.Refused.class);
   }
 
   @Test
   void only_an_agents_requests_are_relayed() {
-    assertThat(Routes.of(WORKER, "GET", "/waggle/v1/agent/x", Routes.Wish.RELAY))
+    assertThat(Routes.of(WORKER, "GET", "/waggle/v1/agent/x", Routes.Preference.RELAY))
         .isEqualTo(new Route.AtLeader(false));
-    assertThat(Routes.of(LOCAL, "GET", "/info", Routes.Wish.RELAY)).isEqualTo(new Route.Here());
-    assertThat(Routes.of(WORKER, "GET", "/services", Routes.Wish.RELAY))
+    assertThat(Routes.of(LOCAL, "GET", "/info", Routes.Preference.RELAY))
+        .isEqualTo(new Route.Here());
+    assertThat(Routes.of(WORKER, "GET", "/services", Routes.Preference.RELAY))
         .isInstanceOf(Route.Refused.class);
   }
 }

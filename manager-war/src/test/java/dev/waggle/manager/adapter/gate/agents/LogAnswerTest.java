@@ -13,7 +13,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.dispatch.logs.LogQuestion;
-import dev.waggle.dispatch.logs.LogWish;
+import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.FakeServer;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class LogAnswerTest {
   private static final String LOGS = "/services/web/logs";
-  private static final LogWish WISH = new LogWish(true, true, true, 0, LogWish.ALL);
+  private static final LogSelection WISH = new LogSelection(true, true, true, 0, LogSelection.ALL);
   private static final ClusterState STATE =
       clusterWith(service("web"), node("w"), task("web", 1).named("t").on("w"));
 

@@ -11,7 +11,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.cluster.LogMembers;
 import dev.waggle.manager.core.decision.AllOrNone;
@@ -18,7 +18,7 @@ import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.NetworkSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +36,7 @@ class RequestsTest {
   private static final String WEB = "/waggle/v1/services/web/update";
   private static final String NODE = "/waggle/v1/nodes/n1/update";
 
-  private final Desk desk = new Desk(Clusters.cluster(), Clusters.node("n1"));
+  private final CommandRunner desk = new CommandRunner(Clusters.cluster(), Clusters.node("n1"));
 
   private static Requests parse(String body, boolean administrator) {
     byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);

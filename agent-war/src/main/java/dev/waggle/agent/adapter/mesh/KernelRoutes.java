@@ -1,0 +1,142 @@
+package dev.waggle.agent.adapter.mesh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.mesh.IpListings.Query;
+import dev.waggle.agent.core.mesh.HostRoutes;
+import dev.waggle.agent.core.mesh.HostRoutes.Route;
+import dev.waggle.agent.core.mesh.MeshPlan;
+import dev.waggle.agent.core.mesh.MeshRules;
+import dev.waggle.agent.core.mesh.RoutingRules;
+import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.HostAddresses;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
+import dev.waggle.dispatch.network.NetworkRow;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The {@link HostRoutes} in the kernel, with the rules that lead to their tables. */
+final class KernelRoutes {
+  /** The protocol "kernel", as {@code ip -N} prints it. */
+  private static final String KERNEL = "2";
+
+  /** Empty while it is not known what the kernel holds. */
+  private Optional<HostRoutes> held = Optional.empty();
+
+  /**
+   * Adds what the rules of a plan rely on. It takes nothing away that the rules before them need.
+   *
+   * @param repair whether to check that what was added is still there
+   */
+  void prepare(MeshPlan plan, HostAddresses host, boolean repair, IpListings ip) {
+    HostRoutes wanted = HostRoutes.ofNetworks(plan);
+    Optional<HostRoutes> known = held.filter(any -> !repair);
+    if (known.isEmpty()) {
+      require(rules(ip).keep(plan.networks(), host), ip);
+    }
+    HostRoutes found = known.orElseGet(() -> find(wanted, ip));
+    boolean done = ip.change("ip", wanted.additionsTo(found)).isEmpty();
+    held = Optional.of(found.and(wanted)).filter(all -> done);
+  }
+
+  /**
+   * Brings about the rest, once the plan's rules are in effect.
+   *
+   * @return why not all of it is there
+   */
+  Optional<String> complete(MeshPlan plan, IpListings ip) {
+    HostRoutes wanted = HostRoutes.of(plan);
+    HostRoutes found = held.orElseGet(() -> find(wanted, ip));
+    for (NetworkRow network : plan.networks()) {
+      String bridge = Devices.bridge(network.id());
+      if (found.addresses().contains(new At(bridge, withLength(network)))) {
+        adopt(network, bridge);
+      }
+    }
+    // A bridge may be gone by now, with its routes.
+    Optional<String> fault =
+        change(found, wanted, ip).flatMap(first -> change(find(wanted, ip), wanted, ip));
+    held = Optional.of(wanted).filter(all -> fault.isEmpty());
+    return fault;
+  }
+
+  void remove() {
+    IpListings ip = new IpListings();
+    held = Optional.empty();
+    change(find(HostRoutes.NOTHING, ip), HostRoutes.NOTHING, ip);
+    require(rules(ip).remove(), ip);
+  }
+
+  /** A bridge of an older version is about to lose the host's route. Its connections go on. */
+  private static void adopt(NetworkRow network, String bridge) {
+    Programs.run(MeshRules.adoption(network.subnet())); // it fails if there is none
+    // An engine without its userland proxy needs the setting on all its bridges.
+
+    HostFiles.set(
+        "conf/" + bridge + "/route_localnet", HostSettings.engineLacksProxy() ? "1" : "0");
+  }
+
+  private static String withLength(NetworkRow network) {
+    return network.gateway() + network.subnet().substring(network.subnet().indexOf('/'));
+  }
+
+  private static Optional<String> change(HostRoutes found, HostRoutes wanted, IpListings ip) {
+    return ip.change("ip", wanted.additionsTo(found))
+        .or(() -> ip.change("ip", wanted.deletionsFrom(found)));
+  }
+
+  /** Other bridges keep their gateway address: they may be those of a swarm in local mode. */
+  private static HostRoutes find(HostRoutes wanted, IpListings ip) {
+    Set<At> addresses = new HashSet<>();
+    String own = Wiring.HOST + "/32";
+    for (JsonNode link : ip.of(Query.ADDRESSES)) {
+      String name = link.path("ifname").asText();
+      for (JsonNode held : link.path("addr_info")) {
+        At at = new At(name, held.path("local").asText() + "/" + held.path("prefixlen").asInt());
+        if (at.address().equals(own) || wanted.addresses().contains(new At(name, own))) {
+          addresses.add(at);
+        }
+      }
+    }
+    Set<Route> routes = new HashSet<>();
+    for (JsonNode route : ip.of(Query.ROUTES)) {
+      String table = route.path("table").asText();
+      if (!table.equals(Wiring.ROUTES)) {
+        routes.add(
+            new Route(
+                table,
+                route.path("type").asText().equals(Links.LOCAL),
+                route.path("dst").asText(),
+                route.path("dev").asText()));
+      }
+    }
+    return new HostRoutes(addresses, routes);
+  }
+
+  private static RoutingRules rules(IpListings ip) {
+    List<RoutingRules.Rule> found = new ArrayList<>();
+    for (JsonNode rule : ip.of(Query.RULES)) {
+      String mark = "fwmark " + rule.path("fwmark").asText() + "/" + rule.path("fwmask").asText();
+      String to = "to " + rule.path("dst").asText() + "/" + rule.path("dstlen").asText();
+      found.add(
+          new RoutingRules.Rule(
+              rule.path("priority").asInt(),
+              rule.has("fwmark") ? mark : rule.has("dst") ? to : "",
+              rule.path("table").asText(),
+              rule.path("protocol").asText().equals(KERNEL)));
+    }
+    return new RoutingRules(found);
+  }
+
+  private static void require(List<String> steps, IpListings ip) {
+    Optional<String> fault = ip.change("ip", steps);
+    if (fault.isPresent()) {
+      throw new NetworkFailure("cannot change the routing rules: " + fault.get());
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.os.Programs;
+import dev.waggle.model.id.ClusterId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The published ports that a node with another data directory has left. They are not closed: that
+ * node may only be stopped, or this one may have been given the wrong directory.
+ */
+final class LeftoverPorts {
+  private static final int MOST_NAMED = 10;
+
+  private LeftoverPorts() {}
+
+  /**
+   * What to tell the operator; empty if there are none.
+   *
+   * @param directory of this kernel's mesh
+   * @param own the swarm of this node
+   * @param abandoned whether the rules are there and no node keeps them; asked only if it matters
+   */
+  static Optional<String> advice(
+      Path directory, Optional<ClusterId> own, BooleanSupplier abandoned) {
+    List<String> ports = HeldPorts.ofOtherSwarms(directory, own);
+    if (ports.isEmpty() || !abandoned.getAsBoolean()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the rules of an earlier node still serve published ports on this host (%s%s): start that node with its data directory, or stop this one and run waggle clean --force, which also removes the host's tasks"
+            .formatted(
+                String.join(", ", ports.subList(0, Math.min(MOST_NAMED, ports.size()))),
+                ports.size() > MOST_NAMED ? " and others" : ""));
+  }
+
+  /** Files alone prove nothing: a new network namespace may have the number of an old one. */
+  static boolean kernelHasRules() {
+    return Programs.run("nft list chain ip waggle pre").isWell();
+  }
+}

@@ -1,0 +1,126 @@
+package dev.waggle.agent.core.network;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The difference between two collections. An item that is there twice counts twice. */
+public record CollectionDiff<T>(List<T> gone, List<T> come) {
+  /** An empty one, to be filled. */
+  public CollectionDiff() {
+    this(new ArrayList<>(), new ArrayList<>());
+  }
+
+  /**
+   * Of two lists in the same order. It is quick where they share their objects. Lists that are not
+   * in that order give a larger change, but no wrong one.
+   *
+   * @param stale the items that go and come again although they are equal
+   */
+  public static <T> CollectionDiff<T> between(
+      List<T> before, List<T> after, Comparator<? super T> order, Predicate<? super T> stale) {
+    CollectionDiff<T> change = new CollectionDiff<>();
+    int old = 0;
+    int fresh = 0;
+    while (old < before.size() && fresh < after.size()) {
+      T was = before.get(old);
+      T is = after.get(fresh);
+      if (Objects.equals(was, is) && !stale.test(is)) {
+        old++;
+        fresh++;
+        continue;
+      }
+      int side = order.compare(was, is);
+      if (side <= 0) {
+        change.gone.add(was);
+        old++;
+      }
+      if (side >= 0) {
+        change.come.add(is);
+        fresh++;
+      }
+    }
+    change.gone.addAll(before.subList(old, before.size()));
+    change.come.addAll(after.subList(fresh, after.size()));
+    return change;
+  }
+
+  /** Without stale items. */
+  public static <T> CollectionDiff<T> between(
+      List<T> before, List<T> after, Comparator<? super T> order) {
+    return between(before, after, order, item -> false);
+  }
+
+  public boolean isEmpty() {
+    return gone.isEmpty() && come.isEmpty();
+  }
+
+  /** What has gone, and what has come. */
+  public Stream<T> items() {
+    return Stream.concat(gone.stream(), come.stream());
+  }
+
+  /** Sorted, and without what goes and comes again. */
+  public CollectionDiff<T> net(Comparator<? super T> order) {
+    return between(sorted(gone, order), sorted(come, order), order);
+  }
+
+  /**
+   * A sorted list after this change.
+   *
+   * @param order under which only equal items tie
+   * @throws IllegalArgumentException if the list lacks an item that goes
+   */
+  public List<T> applyTo(List<T> sorted, Comparator<? super T> order) {
+    CollectionDiff<T> net = net(order);
+    if (net.isEmpty()) {
+      return sorted;
+    }
+    List<T> kept = new ArrayList<>(sorted.size());
+    int next = 0;
+    for (T item : net.gone) {
+      int at = firstFrom(sorted, next, one -> order.compare(one, item) >= 0);
+      if (at == sorted.size() || !sorted.get(at).equals(item)) {
+        throw new IllegalArgumentException("not in the list: " + item);
+      }
+      kept.addAll(sorted.subList(next, at));
+      next = at + 1;
+    }
+    kept.addAll(sorted.subList(next, sorted.size()));
+    List<T> all = new ArrayList<>(kept.size() + net.come.size());
+    next = 0;
+    for (T item : net.come) {
+      int at = firstFrom(kept, next, one -> order.compare(one, item) >= 0);
+      all.addAll(kept.subList(next, at));
+      all.add(item);
+      next = at;
+    }
+    all.addAll(kept.subList(next, kept.size()));
+    return Collections.unmodifiableList(all);
+  }
+
+  /** The first position from {@code low} on that is reached; all later ones must be, too. */
+  static <T> int firstFrom(List<T> sorted, int low, Predicate<T> reached) {
+    int from = low;
+    int to = sorted.size();
+    while (from < to) {
+      int middle = (from + to) >>> 1;
+      if (reached.test(sorted.get(middle))) {
+        to = middle;
+      } else {
+        from = middle + 1;
+      }
+    }
+    return from;
+  }
+
+  private static <T> List<T> sorted(List<T> items, Comparator<? super T> order) {
+    List<T> sorted = new ArrayList<>(items);
+    sorted.sort(order);
+    return sorted;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.waggle.manager.adapter.rest.network;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.network.IngressExtensions;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import java.util.Optional;
+
+/** More addresses for published ports, while services run. */
+@RestResource
+@Path(Paths.ENLARGE_INGRESS)
+public class IngressResource {
+  private final Proposals proposals;
+
+  @Inject
+  public IngressResource(Proposals proposals) {
+    this.proposals = proposals;
+  }
+
+  /** The body may be empty. */
+  @POST
+  public IngressExtensions.Extension enlarge(byte[] body) {
+    return proposals.submit(
+        IngressExtensions.enlarge(
+            body.length == 0
+                ? new IngressExtensions.Enlargement(Optional.empty())
+                : RequestBody.decode(body, IngressExtensions.Enlargement.class)));
+  }
+}

@@ -1,0 +1,142 @@
+package dev.waggle.manager.adapter.rest.network;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.network.NetworkGuests;
+import dev.waggle.manager.core.query.TaskNames;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.api.NetworkPeer;
+import dev.waggle.model.api.NetworkService;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.service.VirtualIp;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.task.TaskState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What an inspection tells of an overlay network beyond the list: who is on it, and where. */
+record NetworkDetails(ClusterState state, NetworkId network) {
+  /**
+   * Adds {@code Peers}, the machines with a running task or a guest on the network.
+   *
+   * @param verbose adds {@code Services}, too
+   */
+  NetworkInspect addedTo(NetworkInspect listed, boolean verbose) {
+    List<NetworkPeer> peers = peers(listed.ingress());
+    Map<String, Object> services = verbose ? services(listed.ingress()) : Map.of();
+    return listed
+        .withPeers(Optional.of(peers).filter(all -> !all.isEmpty()))
+        .withExtra(
+            services.isEmpty()
+                ? Extra.NONE
+                : new Extra(Map.of("Services", EngineJson.api().toJson(services))));
+  }
+
+  /** Adds {@code Status} of API 1.52 to an overlay network: how full its subnet is. */
+  NetworkInspect withStatus(NetworkInspect shown) {
+    Map<String, String> fields = new TreeMap<>(shown.extra().fields());
+    state
+        .networks()
+        .get(network)
+        .flatMap(Overlay::of)
+        .ifPresent(overlay -> fields.put("Status", EngineJson.api().toJson(status(overlay))));
+    return shown.withExtra(new Extra(fields));
+  }
+
+  private Map<String, Object> status(Overlay overlay) {
+    Subnet subnet = overlay.subnet();
+    Set<Long> used = new HashSet<>(List.of(subnet.first(), subnet.last(), overlay.gateway()));
+    state.holdings().held(Holding.addresses(network)).forEach(used::add);
+    state.holdings().held(Holding.guests(network)).forEach(used::add);
+    long free = overlay.range().size() - used.stream().filter(overlay.range()::contains).count();
+    Map<String, Object> counts =
+        new TreeMap<>(Map.of("IPsInUse", used.size(), "DynamicIPsAvailable", free));
+    return Map.of("IPAM", Map.of("Subnets", Map.of(subnet.toString(), counts)));
+  }
+
+  private List<NetworkPeer> peers(boolean everywhere) {
+    Map<String, NetworkPeer> byAddress = new TreeMap<>();
+    state.nodes().stream()
+        .filter(node -> node.status().state() != NodeState.DOWN && (everywhere || isOn(node)))
+        .forEach(
+            node ->
+                dataPath(node)
+                    .ifPresent(
+                        ip ->
+                            byAddress.putIfAbsent(
+                                ip, new NetworkPeer(node.key().substring(0, 12), ip))));
+    return List.copyOf(byAddress.values());
+  }
+
+  private boolean isOn(Node node) {
+    return state.tasksOn(node.id()).stream().anyMatch(task -> address(task).isPresent())
+        || NetworkGuests.of(node).stream()
+            .flatMap(guest -> guest.addresses().stream())
+            .anyMatch(at -> at.network().equals(network));
+  }
+
+  private Map<String, Object> services(boolean ingress) {
+    Map<String, Object> services = new TreeMap<>();
+    for (Service service : state.services()) {
+      List<NetworkService.Member> tasks =
+          state.tasksOf(service.id()).stream()
+              .flatMap(task -> address(task).map(ip -> shown(task, ip)).stream())
+              .toList();
+      Optional<String> vip =
+          service.endpoint().virtualIpsOrEmpty().stream()
+              .filter(on -> on.networkId().equals(network.value()))
+              .findFirst()
+              .flatMap(VirtualIp::addr)
+              .map(Ipv4::withoutLength);
+      if (vip.isPresent() || !tasks.isEmpty()) {
+        List<String> ports = ingress ? ports(service) : List.of();
+        services.put(service.name(), new NetworkService(vip, ports, tasks).json());
+      }
+    }
+    return services;
+  }
+
+  private static List<String> ports(Service service) {
+    return service.endpoint().portsOrEmpty().stream()
+        .filter(port -> port.publishModeOrDefault() == PublishMode.INGRESS)
+        .map(port -> NetworkService.port(port.targetPortOrZero(), port.publishedPortOrZero()))
+        .toList();
+  }
+
+  private NetworkService.Member shown(Task task, String ip) {
+    String host =
+        task.nodeId().flatMap(state.nodes()::get).flatMap(NetworkDetails::dataPath).orElse("");
+    return new NetworkService.Member(TaskNames.of(state, task), task.key(), ip, host);
+  }
+
+  /** Empty unless the task runs on the network. */
+  private Optional<String> address(Task task) {
+    return task.attachmentsOrEmpty().stream()
+        .filter(on -> task.state() == TaskState.RUNNING && on.network().id().equals(network))
+        .flatMap(on -> on.addresses().stream())
+        .findFirst()
+        .map(Ipv4::withoutLength);
+  }
+
+  private static Optional<String> dataPath(Node node) {
+    return node.bookkeeping()
+        .network()
+        .map(NodeNetwork::reported)
+        .filter(NodeNetwork.Reported::carries)
+        .map(NodeNetwork.Reported::address);
+  }
+}

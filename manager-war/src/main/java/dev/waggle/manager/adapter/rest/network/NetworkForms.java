@@ -1,0 +1,119 @@
+package dev.waggle.manager.adapter.rest.network;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.api.NetworkCreateRequest;
+import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.api.NetworkIpam;
+import dev.waggle.model.api.NetworkIpamConfig;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.network.ConfigFrom;
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
+import dev.waggle.model.spec.network.NetworkSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The translation between the API's network objects and the swarm's stored ones. */
+public final class NetworkForms {
+  private NetworkForms() {}
+
+  /**
+   * The spec that a request asks for, without its empty values.
+   *
+   * @throws RejectedException if the request asks for something that a spec cannot hold
+   */
+  public static NetworkSpec spec(NetworkCreateRequest asked) {
+    if (!asked.enableIpv4().orElse(true)) {
+      throw new RejectedException(
+          Rejection.badParameter("IPv4 cannot be disabled in a Swarm scoped network"));
+    }
+    return new NetworkSpec(
+        asked.name(),
+        Optional.of(asked.labels().orElse(Map.of())),
+        Optional.of(new Driver(text(asked.driver()), filled(asked.options()), Extra.NONE)),
+        asked.enableIpv6().filter(on -> on),
+        asked.internal().filter(on -> on),
+        asked.attachable().filter(on -> on),
+        asked.ingress().filter(on -> on),
+        asked.ipam().map(NetworkForms::stored),
+        asked.configFrom().filter(from -> text(from.network()).isPresent()),
+        Optional.of(asked.scope().filter("local"::equals).orElse("swarm")),
+        Extra.NONE);
+  }
+
+  private static IpamOptions stored(NetworkIpam ipam) {
+    return new IpamOptions(
+        Optional.of(
+            new Driver(
+                Optional.of(text(ipam.driver()).orElse("default")),
+                filled(ipam.options()),
+                Extra.NONE)),
+        ipam.config()
+            .filter(all -> !all.isEmpty())
+            .map(all -> all.stream().map(NetworkForms::stored).toList()),
+        Extra.NONE);
+  }
+
+  private static IpamConfig stored(NetworkIpamConfig pool) {
+    if (filled(pool.auxiliaryAddresses()).isPresent()) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "swarm networks do not support --aux-address: use --ip-range to keep addresses free"));
+    }
+    return new IpamConfig(pool.subnet(), text(pool.ipRange()), text(pool.gateway()), Extra.NONE);
+  }
+
+  /** As an engine shows a network of the swarm on which it has no container. */
+  static NetworkInspect shown(Network network, ApiVersion version) {
+    NetworkSpec spec = network.spec();
+    Optional<Driver> driver = network.driverState().or(spec::driverConfiguration);
+    return new NetworkInspect(
+        network.name(),
+        network.id().value(),
+        network.createdAt(),
+        "swarm",
+        driver.flatMap(Driver::name).orElse(OverlayLabels.DRIVER),
+        version.isBelow("1.48") ? Optional.empty() : Optional.of(true),
+        spec.ipv6Enabled().orElse(false),
+        ipam(network.ipamOptions()),
+        spec.isInternal(),
+        spec.isAttachable(),
+        spec.isIngress(),
+        spec.configFrom().orElse(new ConfigFrom(Optional.of(""), Extra.NONE)),
+        false,
+        Optional.empty(),
+        filled(driver.flatMap(Driver::options)),
+        filled(spec.labels()),
+        Optional.empty(),
+        Extra.NONE);
+  }
+
+  private static NetworkIpam ipam(Optional<IpamOptions> given) {
+    Optional<Driver> driver = given.flatMap(IpamOptions::driver);
+    return new NetworkIpam(
+        Optional.of(driver.flatMap(Driver::name).orElse("")),
+        filled(driver.flatMap(Driver::options)),
+        given.map(
+            ipam -> ipam.configs().orElse(List.of()).stream().map(NetworkForms::pool).toList()),
+        Extra.NONE);
+  }
+
+  private static NetworkIpamConfig pool(IpamConfig pool) {
+    return new NetworkIpamConfig(
+        pool.subnet(), pool.range(), pool.gateway(), Optional.empty(), Extra.NONE);
+  }
+
+  private static Optional<String> text(Optional<String> text) {
+    return text.filter(some -> !some.isEmpty());
+  }
+
+  private static Optional<Map<String, String>> filled(Optional<Map<String, String>> map) {
+    return map.filter(some -> !some.isEmpty());
+  }
+}

@@ -1,0 +1,155 @@
+package dev.waggle.manager.adapter.rest.network;
+
+import dev.waggle.manager.adapter.rest.ApiVersionFilter;
+import dev.waggle.manager.adapter.rest.FilterParameter;
+import dev.waggle.manager.adapter.rest.QueryFlag;
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
+import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.network.NetworkGuests;
+import dev.waggle.manager.core.network.NetworkUsers;
+import dev.waggle.manager.core.network.PredefinedNetworks;
+import dev.waggle.manager.core.query.NetworkList;
+import dev.waggle.manager.core.query.PruneFilter;
+import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.api.NetworkCreateRequest;
+import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.spec.network.NetworkSpec;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/** {@code /networks} of the swarm's own. The gate merges them with those of the host's engine. */
+@RestResource
+@Path("/networks")
+public class NetworksResource {
+  private final Proposals proposals;
+  private final SwarmMembership membership;
+
+  @Inject
+  public NetworksResource(Proposals proposals, SwarmMembership membership) {
+    this.proposals = proposals;
+    this.membership = membership;
+  }
+
+  @GET
+  public List<NetworkInspect> list(
+      @Context HttpServletRequest request,
+      @QueryParam("filters") @DefaultValue("") String filters) {
+    return listed(proposals.read(), FilterParameter.parse(filters), ApiVersionFilter.of(request));
+  }
+
+  static List<NetworkInspect> listed(
+      ClusterState state, Map<String, List<String>> filters, ApiVersion version) {
+    List<NetworkInspect> all =
+        state.networks().stream()
+            .filter(network -> !PredefinedNetworks.isPredefined(network))
+            .map(network -> NetworkForms.shown(network, version))
+            .toList();
+    NetworkUsers users = new NetworkUsers(state);
+    return NetworkList.of(
+            all,
+            filters,
+            shown ->
+                state.networks().get(new NetworkId(shown.id())).flatMap(users::whyNeeded).isEmpty())
+        .orThrow();
+  }
+
+  @GET
+  @Path("{id}")
+  public NetworkInspect inspect(
+      @Context HttpServletRequest request,
+      @PathParam("id") String id,
+      @QueryParam("verbose") @DefaultValue("") String verbose) {
+    boolean withServices = QueryFlag.strict("verbose", verbose);
+    ClusterState state = proposals.read();
+    Network network = References.network(state, id).orThrow();
+    ApiVersion version = ApiVersionFilter.of(request);
+    NetworkDetails details = new NetworkDetails(state, network.id());
+    NetworkInspect shown = details.addedTo(NetworkForms.shown(network, version), withServices);
+    return version.isBelow("1.52") ? shown : details.withStatus(shown);
+  }
+
+  @POST
+  @Path("create")
+  public Response create(byte[] body) {
+    NetworkCreateRequest sent = RequestBody.decode(body, NetworkCreateRequest.class);
+    NetworkSpec spec = NetworkForms.spec(sent);
+    requireManager(membership.local());
+    NetworkId id = proposals.submit(NetworkCommands.create(spec));
+    String warning = String.join("; ", ObjectWarnings.network(sent));
+    return Response.status(201)
+        .entity(new TreeMap<>(Map.of("Id", id.value(), "Warning", warning)))
+        .build();
+  }
+
+  /** Docker refuses this request with other statuses than the rest of the swarm's API. */
+  static void requireManager(LocalSwarm node) {
+    if (node.state() == LocalSwarm.State.INACTIVE) {
+      throw new RejectedException(
+          new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, LocalSwarm.IN_NO_SWARM));
+    }
+    if (node.state() == LocalSwarm.State.ACTIVE && !node.controlAvailable()) {
+      throw new RejectedException(
+          new Rejection.ByEngine(
+              Rejection.EngineKind.FORBIDDEN,
+              "Cannot create a multi-host network from a worker node. Please create the network from a manager node."));
+    }
+  }
+
+  @DELETE
+  @Path("{id}")
+  public Response remove(@PathParam("id") String id) {
+    if (Ids.isWellFormed(id)) {
+      awaitNoGuests(proposals::stale, new NetworkId(id));
+    }
+    proposals.submit(NetworkCommands.remove(id));
+    return Response.noContent().build();
+  }
+
+  /**
+   * Waits up to 3 s. {@code docker compose down} removes a network right after its containers,
+   * before their node has reported that they are gone.
+   */
+  static void awaitNoGuests(Supplier<ClusterState> state, NetworkId network) {
+    for (int looks = 0; looks < 60 && !NetworkGuests.on(state.get(), network).isEmpty(); looks++) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    }
+  }
+
+  @POST
+  @Path("prune")
+  public Map<String, List<String>> prune(@QueryParam("filters") @DefaultValue("") String filters) {
+    PruneFilter filter =
+        PruneFilter.of(FilterParameter.parse(filters), OffsetDateTime.now(ZoneId.systemDefault()))
+            .orThrow();
+    return Map.of("NetworksDeleted", proposals.submit(NetworkCommands.prune(filter::takes)));
+  }
+}

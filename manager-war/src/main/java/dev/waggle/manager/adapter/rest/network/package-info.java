@@ -1,0 +1,3 @@
+/** The resources for the swarm's networks. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.manager.adapter.rest.network;

@@ -1,0 +1,106 @@
+package dev.waggle.manager.adapter.rest.peer;
+
+import dev.waggle.dispatch.AddressChange;
+import dev.waggle.dispatch.Headers;
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.JoinRequest;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RenewGrant;
+import dev.waggle.dispatch.RenewRequest;
+import dev.waggle.dispatch.RootAnswer;
+import dev.waggle.manager.adapter.rest.EmptyAnswer;
+import dev.waggle.manager.adapter.rest.RequestBody;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.model.id.NodeId;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+
+/**
+ * What machines ask of a swarm on its cluster port: its root, to be admitted, their next
+ * certificate, a seat among the voters. The caller is the node of the certificate that the gate
+ * saw.
+ */
+@RestResource
+@Path("/")
+public class AdmissionResource {
+  private final Admission admission;
+
+  @Inject
+  public AdmissionResource(Admission admission) {
+    this.admission = admission;
+  }
+
+  @GET
+  @Path(Paths.ROOT)
+  public RootAnswer root() {
+    return admission.root();
+  }
+
+  @POST
+  @Path(Paths.JOIN)
+  public JoinGrant join(@HeaderParam(Headers.PEER) @DefaultValue("") String peer, byte[] body) {
+    return admission.join(RequestBody.decode(body, JoinRequest.class), peer);
+  }
+
+  @POST
+  @Path(Paths.RENEW)
+  public RenewGrant renew(
+      @Context SecurityContext caller,
+      @HeaderParam(Headers.CERTIFICATE) @DefaultValue("") String presented,
+      byte[] body) {
+    NodeId node = CallerNode.of(caller);
+    RenewRequest said = RequestBody.decode(body, RenewRequest.class);
+    // A manager of an older version forwards no certificate; then the node's word is all there is.
+    Optional<String> held =
+        presented.isEmpty()
+            ? said.held()
+            : Optional.of(
+                "-----BEGIN CERTIFICATE-----\n" + presented + "\n-----END CERTIFICATE-----\n");
+    return admission.renew(
+        node, new RenewRequest(said.certificateRequest(), said.raftAddr(), held));
+  }
+
+  @POST
+  @Path(Paths.TAKE_SEAT)
+  public Response takeSeat(@Context SecurityContext caller) {
+    admission.takeSeat(CallerNode.manager(caller));
+    return EmptyAnswer.ok();
+  }
+
+  @POST
+  @Path(Paths.LEAVE_SEAT)
+  public Response leaveSeat(@Context SecurityContext caller) {
+    admission.leaveSeat(CallerNode.manager(caller));
+    return EmptyAnswer.ok();
+  }
+
+  @POST
+  @Path(Paths.SEAT_AGAIN)
+  public RaftSeat seatAgain(@Context SecurityContext caller) {
+    return admission.readmit(CallerNode.manager(caller));
+  }
+
+  @POST
+  @Path(Paths.SEAT_ADDRESS)
+  public Response moved(@Context SecurityContext caller, byte[] body) {
+    admission.moved(CallerNode.manager(caller), RequestBody.decode(body, AddressChange.class));
+    return EmptyAnswer.ok();
+  }
+
+  @GET
+  @Path(Paths.EPOCH)
+  public ManagerLife life(@Context SecurityContext caller) {
+    return admission.life(CallerNode.ifAny(caller));
+  }
+}

@@ -1,0 +1,48 @@
+package dev.waggle.manager.adapter.rest.peer;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection.ByEngine;
+import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.model.id.NodeId;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+
+/** The node that sent a request. The gate names it {@code node ID manager|worker CLUSTER}. */
+final class CallerNode {
+  private static final String PREFIX = "node ";
+
+  private CallerNode() {}
+
+  /**
+   * @throws RejectedException 403 when it is not a node that asks
+   */
+  static NodeId of(SecurityContext caller) {
+    return ifAny(caller)
+        .orElseThrow(
+            () ->
+                new RejectedException(
+                    new ByEngine(
+                        EngineKind.FORBIDDEN,
+                        "only nodes of the swarm may call this endpoint: present a node"
+                            + " certificate")));
+  }
+
+  /** The same; empty if a person asks. */
+  static Optional<NodeId> ifAny(SecurityContext caller) {
+    String name = caller.getUserPrincipal() == null ? "" : caller.getUserPrincipal().getName();
+    return name.startsWith(PREFIX) ? Optional.of(new NodeId(name.split(" ")[1])) : Optional.empty();
+  }
+
+  /**
+   * @throws RejectedException 403 when it is not a manager that asks
+   */
+  static NodeId manager(SecurityContext caller) {
+    if (!caller.isUserInRole("manager")) {
+      throw new RejectedException(
+          new ByEngine(
+              EngineKind.FORBIDDEN,
+              "only managers may call this endpoint: present a manager certificate"));
+    }
+    return of(caller);
+  }
+}

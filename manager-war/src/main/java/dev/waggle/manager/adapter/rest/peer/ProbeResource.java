@@ -1,0 +1,43 @@
+package dev.waggle.manager.adapter.rest.peer;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.dispatch.ProbeAnswer;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.cluster.MachineProbe;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One manager asks another whether machines answer that one, too. */
+@RestResource
+@Path(Paths.PROBE)
+public class ProbeResource {
+  private final MachineProbe probe;
+
+  @Inject
+  public ProbeResource(MachineProbe probe) {
+    this.probe = probe;
+  }
+
+  @GET
+  public ProbeAnswer probe(
+      @Context SecurityContext caller,
+      @QueryParam("address") @DefaultValue("") String address,
+      @QueryParam("also") List<String> also) {
+    CallerNode.manager(caller);
+    if (also.size() >= ProbeAnswer.MOST_MACHINES) {
+      throw new RejectedException(
+          Rejection.invalidArgument("too many machines: at most " + ProbeAnswer.MOST_MACHINES));
+    }
+    List<Boolean> answers = probe.answer(Stream.concat(Stream.of(address), also.stream()).toList());
+    return new ProbeAnswer(answers.get(0), answers.subList(1, answers.size()));
+  }
+}

@@ -1,0 +1,29 @@
+package dev.waggle.manager.adapter.rest.peer;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.cluster.ManagerView;
+import dev.waggle.manager.core.dispatch.ShownAnswer;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
+
+/** A manager asks the leader what only the leader knows of nodes. */
+@RestResource
+@Path(Paths.SHOWN)
+public class ShownResource {
+  private final ManagerView managers;
+
+  @Inject
+  public ShownResource(ManagerView managers) {
+    this.managers = managers;
+  }
+
+  @GET
+  public ShownAnswer shown(@Context SecurityContext caller) {
+    CallerNode.manager(caller);
+    return new ShownAnswer(managers.shown());
+  }
+}

@@ -1,0 +1,3 @@
+/** The resources that other nodes call on the cluster port. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.manager.adapter.rest.peer;

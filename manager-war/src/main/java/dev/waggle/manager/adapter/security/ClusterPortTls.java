@@ -1,0 +1,100 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.manager.core.cluster.ClientRules;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.util.IPAddress;
+
+/**
+ * TLS of a manager's cluster port for nodes and clients alike. Clients check the server's name,
+ * which a node's certificate does not have. So the manager signs its own certificate anew with
+ * names added: key, subject, dates and issuer stay, and nodes of any version see no difference. A
+ * worker cannot do that, since it lacks the root's key.
+ *
+ * @param own the manager's certificate
+ * @param hosts names and addresses, of which those count that pass {@link #isHost}
+ */
+public record ClusterPortTls(
+    NodeCertificate own, List<ClientRules.Root> roots, List<String> hosts) {
+  private static final Pattern DNS_NAME =
+      Pattern.compile("(\\w[\\w-]{0,62}\\.)*(?!\\d+$)\\w[\\w-]{0,62}");
+  private static final int LONGEST_NAME = 253;
+
+  /** Whether it is an IP address or a DNS name, without a port or a wildcard. */
+  public static boolean isHost(String text) {
+    return text.length() <= LONGEST_NAME
+        && (IPAddress.isValid(text) || DNS_NAME.matcher(text).matches());
+  }
+
+  /**
+   * A context for servers. It takes the swarm's nodes and what the roots have signed for clients,
+   * also after its end: the gate says what a certificate is worth.
+   *
+   * @throws GeneralSecurityException if none of the roots has signed the manager's certificate
+   */
+  public SSLContext context(InstantSource clock) throws GeneralSecurityException {
+    return new ReloadableTls(named(), clock)
+        .doorContext(
+            shown ->
+                ClientCertificates.isOne(shown)
+                    && ClientCertificates.signer(shown, roots).isPresent());
+  }
+
+  NodeCertificate named() throws GeneralSecurityException {
+    X509Certificate plain = own.chain().get(0);
+    ClientRules.Root root =
+        ClientCertificates.signer(plain, roots)
+            .orElseThrow(
+                () ->
+                    new GeneralSecurityException(
+                        "this node's certificate was not issued by the swarm's root CA"));
+    try {
+      X509CertificateHolder was = new X509CertificateHolder(plain.getEncoded());
+      X509v3CertificateBuilder next =
+          CertificateAuthority.builder(
+              was.getIssuer(),
+              was.getSubject(),
+              own.validUntil(),
+              own.validFrom().plus(CertificateAuthority.BACK_DATED),
+              plain.getPublicKey(),
+              new SecureRandom());
+      for (ASN1ObjectIdentifier extension : was.getExtensions().getExtensionOIDs()) {
+        next.addExtension(was.getExtension(extension));
+      }
+      next.replaceExtension(Extension.subjectAlternativeName, false, names(was));
+      return own.shownAs(CertificateAuthority.signed(next, Pem.privateKey(root.key())));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new GeneralSecurityException(
+          "cannot encode the host names of this node's certificate", e);
+    }
+  }
+
+  private GeneralNames names(X509CertificateHolder was) {
+    GeneralName[] before =
+        GeneralNames.fromExtensions(was.getExtensions(), Extension.subjectAlternativeName)
+            .getNames();
+    Stream<GeneralName> added =
+        hosts.stream()
+            .filter(ClusterPortTls::isHost)
+            .map(
+                host ->
+                    new GeneralName(
+                        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName,
+                        host));
+    return new GeneralNames(
+        Stream.concat(Stream.of(before), added).distinct().toArray(GeneralName[]::new));
+  }
+}

@@ -1,0 +1,51 @@
+package dev.waggle.model.net;
+
+import dev.waggle.model.id.NetworkId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All addresses that a node wants for its standalone containers. A {@link Lease} that is not among
+ * them ends, so a lost message or a crash leaks nothing.
+ *
+ * @param kept the addresses that its containers have, running or not
+ * @param returned the networks whose recalled slices it will never use
+ * @param serial counts the changes in one process: a heartbeat that timed out may arrive after the
+ *     next, and must not end its leases. It is not stored
+ */
+public record LeaseClaims(
+    List<Kept> kept, List<Request> requests, List<NetworkId> returned, long serial) {
+  public static final LeaseClaims NONE = new LeaseClaims(List.of(), List.of(), List.of());
+
+  /** The most addresses of one node, on all networks together. */
+  public static final int MOST = 2_000;
+
+  /** The most requests of one node at a time. */
+  public static final int MOST_REQUESTS = 64;
+
+  public LeaseClaims {
+    kept = List.copyOf(kept);
+    requests = List.copyOf(requests);
+    returned = List.copyOf(returned);
+  }
+
+  /** Without a serial. */
+  public LeaseClaims(List<Kept> kept, List<Request> requests, List<NetworkId> returned) {
+    this(kept, requests, returned, 0);
+  }
+
+  /** The addresses on one network. */
+  public record Kept(NetworkId network, List<String> ips) {
+    public Kept {
+      ips = List.copyOf(ips);
+    }
+  }
+
+  /**
+   * The wish for one more address.
+   *
+   * @param id random, so that a repeated report gets no second address
+   * @param ip empty for any
+   */
+  public record Request(String id, NetworkId network, Optional<String> ip) {}
+}

@@ -1,4 +1,0 @@
-package dev.waggle.model.object;
-
-/** A plugin of an engine. */
-public record PluginDescription(String type, String name) {}

@@ -1,4 +1,0 @@
-package dev.waggle.model.object;
-
-/** Numbers of tasks; only in answers. */
-public record ServiceStatus(long runningTasks, long desiredTasks, long completedTasks) {}

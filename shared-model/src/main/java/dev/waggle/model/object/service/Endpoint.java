@@ -1,0 +1,98 @@
+package dev.waggle.model.object.service;
+
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** How a service is really reached: what the allocator gave. */
+@RecordBuilder
+public record Endpoint(
+    EndpointSpec spec, Optional<List<PortConfig>> ports, Optional<List<VirtualIp>> virtualIps)
+    implements EndpointBuilder.With {
+  public Endpoint {
+    ports = ports.map(Copies::of);
+    virtualIps = virtualIps.map(Copies::of);
+  }
+
+  /** Nothing asked, nothing given. */
+  public static final Endpoint EMPTY =
+      new Endpoint(EndpointSpec.EMPTY, Optional.empty(), Optional.empty());
+
+  /**
+   * Of a service that has been given nothing yet: exactly as it asked, and nothing at all without a
+   * port or a network through which it could be reached.
+   */
+  public static Endpoint asAskedBy(ServiceSpec spec) {
+    return EMPTY.changedTo(spec);
+  }
+
+  /**
+   * The same with what was given before: VIPs, and the numbers of ports that the spec leaves open.
+   */
+  public Endpoint changedTo(ServiceSpec service) {
+    EndpointSpec asked = service.endpointSpec().orElse(EndpointSpec.EMPTY);
+    Optional<List<PortConfig>> wanted = asked.ports().filter(all -> !all.isEmpty());
+    return wanted.isEmpty() && service.networksInForce().isEmpty()
+        ? EMPTY
+        : new Endpoint(asked, wanted.map(this::sticky), virtualIps);
+  }
+
+  private List<PortConfig> sticky(List<PortConfig> wanted) {
+    Set<List<Object>> named = wanted.stream().map(Endpoint::outside).collect(Collectors.toSet());
+    Map<List<Object>, Queue<Long>> held = new HashMap<>();
+    portsOrEmpty().stream()
+        .filter(
+            port ->
+                port.publishModeOrDefault() == PublishMode.INGRESS
+                    && !port.isDynamic()
+                    && !named.contains(outside(port)))
+        .forEach(
+            port ->
+                held.computeIfAbsent(inside(port), key -> new ArrayDeque<>())
+                    .add(port.publishedPortOrZero()));
+    return wanted.stream()
+        .map(
+            port ->
+                port.isDynamic()
+                    ? port.withPublishedPort(
+                        Optional.ofNullable(held.get(inside(port))).map(Queue::poll))
+                    : port)
+        .toList();
+  }
+
+  private static List<Object> outside(PortConfig port) {
+    return List.of(port.protocolOrDefault(), port.publishedPortOrZero());
+  }
+
+  private static List<Object> inside(PortConfig port) {
+    return List.of(port.name().orElse(""), port.protocolOrDefault(), port.targetPortOrZero());
+  }
+
+  /** Its address there, in CIDR form. */
+  public Optional<String> vipOn(NetworkId network) {
+    return virtualIpsOrEmpty().stream()
+        .filter(vip -> vip.networkId().equals(network.value()))
+        .findFirst()
+        .flatMap(VirtualIp::addr);
+  }
+
+  public List<PortConfig> portsOrEmpty() {
+    return ports.orElse(List.of());
+  }
+
+  public List<VirtualIp> virtualIpsOrEmpty() {
+    return virtualIps.orElse(List.of());
+  }
+}

@@ -1,0 +1,4 @@
+package dev.waggle.model.object.service;
+
+/** Number of a run of a job, from 0. */
+public record JobIteration(long index) {}

@@ -1,0 +1,3 @@
+/** The spec of a task's container. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.model.spec.container;

@@ -1,0 +1,22 @@
+package dev.waggle.model.spec.network;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.Extra;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Use of a network: the identity once stored, before that perhaps its name. */
+@RecordBuilder
+public record NetworkAttachmentConfig(
+    Optional<String> target,
+    Optional<List<String>> aliases,
+    Optional<Map<String, String>> driverOpts,
+    Extra extra)
+    implements NetworkAttachmentConfigBuilder.With {
+  public NetworkAttachmentConfig {
+    aliases = aliases.map(Copies::of);
+    driverOpts = driverOpts.map(Copies::of);
+  }
+}

@@ -1,0 +1,3 @@
+/** The specs of networks, of attachments to them and of published ports. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.model.spec.network;

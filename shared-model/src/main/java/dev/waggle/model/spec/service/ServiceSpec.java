@@ -1,0 +1,121 @@
+package dev.waggle.model.spec.service;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the user wants of a service. */
+@RecordBuilder
+public record ServiceSpec(
+    Optional<String> name,
+    Optional<Map<String, String>> labels,
+    Optional<TaskSpec> taskTemplate,
+    Optional<ServiceMode> mode,
+    Optional<UpdateConfig> updateConfig,
+    Optional<UpdateConfig> rollbackConfig,
+    Optional<List<NetworkAttachmentConfig>> networks,
+    Optional<EndpointSpec> endpointSpec,
+    Extra extra)
+    implements ServiceSpecBuilder.With {
+  public ServiceSpec {
+    labels = labels.map(Copies::of);
+    networks = networks.map(Copies::of);
+  }
+
+  /** A replicated or global service as small as it can be. */
+  public static ServiceSpec of(String name, TaskSpec task, ServiceMode mode) {
+    return new ServiceSpec(
+        Optional.of(name),
+        Optional.of(Map.of()),
+        Optional.of(task),
+        Optional.of(mode),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Extra.NONE);
+  }
+
+  public Map<String, String> labelsOrEmpty() {
+    return labels.orElse(Map.of());
+  }
+
+  public String nameOrEmpty() {
+    return name.orElse("");
+  }
+
+  public TaskSpec taskTemplateOrEmpty() {
+    return taskTemplate.orElse(TaskSpec.EMPTY);
+  }
+
+  public ServiceMode modeOrDefault() {
+    return mode.orElse(ServiceMode.Replicated.ONE);
+  }
+
+  public boolean isReplicated() {
+    return modeOrDefault() instanceof ServiceMode.Replicated;
+  }
+
+  public boolean isGlobal() {
+    return modeOrDefault() instanceof ServiceMode.Global;
+  }
+
+  public boolean isJob() {
+    return modeOrDefault().isJob();
+  }
+
+  /** Wanted replicas of a replicated service; 0 for every other mode. */
+  public long replicas() {
+    return isReplicated() ? modeOrDefault().wantedTasks() : 0;
+  }
+
+  public UpdateConfig updateOrDefault() {
+    return updateConfig.orElse(UpdateConfig.DEFAULT);
+  }
+
+  public UpdateConfig rollbackOrDefault() {
+    return rollbackConfig.orElse(UpdateConfig.DEFAULT);
+  }
+
+  public ServiceSpec withReplicas(long replicas) {
+    return withMode(new ServiceMode.Replicated(Optional.of(replicas)));
+  }
+
+  public ServiceSpec withName(String name) {
+    return withName(Optional.of(name));
+  }
+
+  public ServiceSpec withLabels(Map<String, String> labels) {
+    return withLabels(Optional.of(labels));
+  }
+
+  public ServiceSpec withTaskTemplate(TaskSpec taskTemplate) {
+    return withTaskTemplate(Optional.of(taskTemplate));
+  }
+
+  public ServiceSpec withMode(ServiceMode mode) {
+    return withMode(Optional.of(mode));
+  }
+
+  public ServiceSpec withUpdateConfig(UpdateConfig updateConfig) {
+    return withUpdateConfig(Optional.of(updateConfig));
+  }
+
+  public ServiceSpec withRollbackConfig(UpdateConfig rollbackConfig) {
+    return withRollbackConfig(Optional.of(rollbackConfig));
+  }
+
+  public ServiceSpec withEndpointSpec(EndpointSpec endpointSpec) {
+    return withEndpointSpec(Optional.of(endpointSpec));
+  }
+
+  /** Those of its tasks; what older clients send beside the template has been moved there. */
+  public List<NetworkAttachmentConfig> networksInForce() {
+    return taskTemplateOrEmpty().networksOrEmpty();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.waggle.model.spec.service;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.spec.network.NetworkAttachmentSpec;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Optional;
+
+/** What a task is made from. */
+@RecordBuilder
+public record TaskSpec(
+    Optional<ContainerSpec> containerSpec,
+    Optional<PluginSpec> pluginSpec,
+    Optional<NetworkAttachmentSpec> networkAttachmentSpec,
+    Optional<ResourceRequirements> resources,
+    Optional<RestartPolicy> restartPolicy,
+    Optional<Placement> placement,
+    Optional<List<NetworkAttachmentConfig>> networks,
+    Optional<Driver> logDriver,
+    Optional<Long> forceUpdate,
+    Optional<String> runtime,
+    Extra extra)
+    implements TaskSpecBuilder.With {
+  public TaskSpec {
+    networks = networks.map(Copies::of);
+  }
+
+  /** Nothing said. */
+  public static final TaskSpec EMPTY = TaskSpecBuilder.builder().extra(Extra.NONE).build();
+
+  /** A task of one container. */
+  public static TaskSpec of(ContainerSpec container) {
+    return EMPTY.withContainerSpec(container);
+  }
+
+  public ContainerSpec containerOrEmpty() {
+    return containerSpec.orElse(ContainerSpec.EMPTY);
+  }
+
+  public RestartPolicy restartOrDefault() {
+    return restartPolicy.orElse(RestartPolicy.DEFAULT);
+  }
+
+  public Placement placementOrDefault() {
+    return placement.orElse(Placement.ANYWHERE);
+  }
+
+  /** What is reserved; all absent if nothing is. */
+  public Resources reservations() {
+    return resources.flatMap(ResourceRequirements::reservations).orElse(Resources.NONE);
+  }
+
+  public List<NetworkAttachmentConfig> networksOrEmpty() {
+    return networks.orElse(List.of());
+  }
+
+  public long forceUpdateOrZero() {
+    return forceUpdate.orElse(0L);
+  }
+
+  public TaskSpec withContainerSpec(ContainerSpec containerSpec) {
+    return withContainerSpec(Optional.of(containerSpec));
+  }
+
+  public TaskSpec withResources(ResourceRequirements resources) {
+    return withResources(Optional.of(resources));
+  }
+
+  public TaskSpec withRestartPolicy(RestartPolicy restartPolicy) {
+    return withRestartPolicy(Optional.of(restartPolicy));
+  }
+
+  public TaskSpec withPlacement(Placement placement) {
+    return withPlacement(Optional.of(placement));
+  }
+
+  public TaskSpec withNetworks(List<NetworkAttachmentConfig> networks) {
+    return withNetworks(Optional.of(networks));
+  }
+
+  public TaskSpec withLogDriver(Driver logDriver) {
+    return withLogDriver(Optional.of(logDriver));
+  }
+
+  public TaskSpec withForceUpdate(Long forceUpdate) {
+    return withForceUpdate(Optional.of(forceUpdate));
+  }
+
+  /** This without the runtime, as tasks show their spec. */
+  public TaskSpec withoutRuntime() {
+    return withRuntime(Optional.empty());
+  }
+}

@@ -1,0 +1,28 @@
+package dev.waggle.model.spec.volume;
+
+import dev.waggle.model.meta.Extra;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
+
+/** A file system inside a container. */
+@RecordBuilder
+public record Mount(
+    Optional<String> type,
+    Optional<String> source,
+    Optional<String> target,
+    Optional<Boolean> readOnly,
+    Optional<String> consistency,
+    Optional<BindOptions> bindOptions,
+    Optional<VolumeOptions> volumeOptions,
+    Optional<TmpfsOptions> tmpfsOptions,
+    Optional<ImageOptions> imageOptions,
+    Optional<ClusterOptions> clusterOptions,
+    Extra extra)
+    implements MountBuilder.With {
+  /** The kind: bind unless said otherwise; empty if the word is not known. */
+  public Optional<MountType> kind() {
+    return type.filter(t -> !t.isEmpty())
+        .map(MountType::fromApi)
+        .orElse(Optional.of(MountType.BIND));
+  }
+}

@@ -1,0 +1,3 @@
+/** Mounts, and the specs of cluster volumes. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.model.spec.volume;
