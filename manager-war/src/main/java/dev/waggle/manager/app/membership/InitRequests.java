@@ -4,7 +4,7 @@ import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
@@ -26,11 +26,11 @@ import dev.waggle.manager.core.lifecycle.NodeRequest;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class InitRequests {
   }
 
   NodeRequest.Found found(SwarmInitRequest request) {
-    Doors doors = addresses.forInit(request);
+    Listeners doors = addresses.forInit(request);
     NewCluster.Addresses networks = networks(request);
     Availability availability = NodeAvailability.parse(request.availability());
     CertificateAuthority authority =
@@ -101,8 +101,8 @@ final class InitRequests {
         availability,
         credentials.certificate(),
         NodeDescription.EMPTY,
-        identity.doors().advertise(),
-        Optional.of(identity.doors().raft()));
+        identity.listeners().advertise(),
+        Optional.of(identity.listeners().raft()));
   }
 
   /** Some clients ask for autolock in the spec, others beside it. */
@@ -121,7 +121,7 @@ final class InitRequests {
         NetworkRules.dataPathPort(request.dataPathPort().orElse(0L)));
   }
 
-  private NodeIdentity identity(Doors doors) {
+  private NodeIdentity identity(Listeners doors) {
     NodeId id = new NodeId(LeaderContext.randomId());
     String raftId = RaftSeat.raftId(id, 1);
     return new NodeIdentity(

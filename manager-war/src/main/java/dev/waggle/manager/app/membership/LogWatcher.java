@@ -33,7 +33,7 @@ record LogWatcher(
     history.applied(entry);
     events.applied(entry);
     if (changes(entry, ObjectKind.NODE)) {
-      runtime.current().lookAtRoles();
+      runtime.current().checkRoles();
       stateChanged.run();
       leadershipChanged(); // a leader counts as known only with its address
     } else if (changes(entry, ObjectKind.CLUSTER)) {

@@ -70,7 +70,7 @@ final class ManagerLock implements AutoCloseable {
                   LockedGreeting.of(
                       self.nodeId(),
                       Optional.of(self.epoch()).filter(any -> self.stage() != Stage.FORCING)),
-                  Addressing.socketAddress(self.doors().listen())));
+                  Addressing.socketAddress(self.listeners().listen())));
       warning = Optional.of(NEVER_FETCHED).filter(any -> home.hasOnlyUnfetchedKey());
       LOG.log(
           Level.INFO,
@@ -80,7 +80,7 @@ final class ManagerLock implements AutoCloseable {
     } catch (IOException e) {
       warn(
           "This locked manager cannot listen on "
-              + self.doors().listen()
+              + self.listeners().listen()
               + " to tell the other managers that it is locked, so they will replace its tasks: "
               + e.getMessage());
     }

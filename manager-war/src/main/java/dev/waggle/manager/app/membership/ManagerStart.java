@@ -77,7 +77,7 @@ final class ManagerStart implements AutoCloseable {
 
   private RaftConfig config(NodeIdentity self, boolean mayHaveNoLog) {
     RaftSeat seat = self.seat().orElseThrow();
-    InetSocketAddress bind = Addressing.socketAddress(self.doors().raft());
+    InetSocketAddress bind = Addressing.socketAddress(self.listeners().raft());
     return new RaftConfig(
         home.raftDirectory(),
         seat.raftId(),

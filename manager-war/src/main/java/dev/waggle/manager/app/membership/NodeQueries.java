@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.cluster.Admission;
@@ -82,7 +82,7 @@ final class NodeQueries implements NodeLoop.Answers {
       NodeIdentity self = ask.self();
       return ask.answer(
           new Whereabouts(
-              addresses.now(self), self.seat().isPresent() && addresses.isGone(self.doors())));
+              addresses.now(self), self.seat().isPresent() && addresses.isGone(self.listeners())));
     } else if (query instanceof CheckDisk ask) {
       return ask.answer(runtime.space().poll());
     } else if (query instanceof ConfiguredJoin ask) {
@@ -116,7 +116,7 @@ final class NodeQueries implements NodeLoop.Answers {
     } else if (query instanceof ReportAddresses ask) {
       return ask.answer(
           seats.moved(
-              ask.self(), new MovedDoors(ask.listeners().advertise(), ask.listeners().raft())));
+              ask.self(), new AddressChange(ask.listeners().advertise(), ask.listeners().raft())));
     } else if (query instanceof Submit ask) {
       runtime.current().begin(ask.command());
       return ask.answer(true);

@@ -215,7 +215,7 @@ final class NodeRuntime implements AdmittingNode {
 
   void openClusterPort(NodeIdentity self) {
     openTls();
-    InetSocketAddress listen = Addressing.socketAddress(self.doors().listen());
+    InetSocketAddress listen = Addressing.socketAddress(self.listeners().listen());
     try {
       gate.get().openCluster(listen).toCompletableFuture().get(BIND_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

@@ -53,7 +53,7 @@ final class RenewalClient {
     JoinOutcome<RenewGrant> outcome =
         runtime.current().thisNodeLeads()
             ? own(self, key)
-            : client.renew(runtime.heldTls(), asked.manager().addr(), key, self.doors().raft());
+            : client.renew(runtime.heldTls(), asked.manager().addr(), key, self.listeners().raft());
     if (outcome instanceof JoinOutcome.Granted<RenewGrant> granted) {
       RenewGrant grant = granted.grant();
       NodeCredentials next = new NodeCredentials(grant.certificate(), key.pem(), grant.root());
@@ -67,7 +67,7 @@ final class RenewalClient {
     NodeCertificate held = runtime.certificate();
     try {
       RenewGrant grant =
-          admission.renew(self.nodeId(), JoinClient.request(held, key, self.doors().raft()));
+          admission.renew(self.nodeId(), JoinClient.request(held, key, self.listeners().raft()));
       return JoinClient.renewed(held, key, grant);
     } catch (RejectedException e) {
       return new JoinOutcome.Unanswered<>(e.rejection().message());

@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.membership;
 
+import dev.waggle.dispatch.AddressChange;
 import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.MovedDoors;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.dispatch.RaftSeat;
@@ -60,7 +60,7 @@ final class SeatClient {
   }
 
   /** Whether the leader took this node's new addresses. */
-  boolean moved(NodeIdentity self, MovedDoors doors) {
+  boolean moved(NodeIdentity self, AddressChange doors) {
     if (leads.getAsBoolean()) {
       return movedHere(self, doors);
     }
@@ -69,7 +69,7 @@ final class SeatClient {
         .isPresent();
   }
 
-  private boolean movedHere(NodeIdentity self, MovedDoors addresses) {
+  private boolean movedHere(NodeIdentity self, AddressChange addresses) {
     try {
       here.moved(self.nodeId(), addresses);
       return true;

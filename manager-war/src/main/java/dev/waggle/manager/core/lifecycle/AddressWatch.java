@@ -3,7 +3,7 @@ package dev.waggle.manager.core.lifecycle;
 import static dev.waggle.manager.core.lifecycle.Flow.flow;
 
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Failed;
@@ -35,7 +35,7 @@ final class AddressWatch implements Flows.Watch {
       "WARNING: This node cannot check whether its address has changed, and is retrying: ";
 
   private final LocalNode node;
-  private Optional<Doors> seen = Optional.empty();
+  private Optional<Listeners> seen = Optional.empty();
   private long reportAgainNanos;
 
   AddressWatch(LocalNode node) {
@@ -53,9 +53,9 @@ final class AddressWatch implements Flows.Watch {
             new MachineAddresses(self),
             machine ->
                 self.stage() == Stage.MEMBER
-                        && isSamePlace(machine.fitting(), self.doors())
-                        && !machine.fitting().equals(self.doors())
-                    ? warn(self, machine).run(new Save(self.withDoors(machine.fitting())))
+                        && isSamePlace(machine.fitting(), self.listeners())
+                        && !machine.fitting().equals(self.listeners())
+                    ? warn(self, machine).run(new Save(self.withListeners(machine.fitting())))
                     : warn(self, machine));
   }
 
@@ -69,12 +69,12 @@ final class AddressWatch implements Flows.Watch {
     if (!mayMove()) {
       return flow();
     }
-    Doors before = node.self().doors();
+    Listeners before = node.self().listeners();
     return flow()
         .ask(new MachineAddresses(node.self()), machine -> mayMove() ? compare(machine) : flow())
         .onFailure(
             failure -> flow().show(Notice.ADDRESS, Optional.of(UNREADABLE + failure.getMessage())))
-        .then(() -> isSamePlace(before, node.self().doors()) ? flow() : NodeStart.again(node));
+        .then(() -> isSamePlace(before, node.self().listeners()) ? flow() : NodeStart.again(node));
   }
 
   private boolean mayMove() {
@@ -85,14 +85,14 @@ final class AddressWatch implements Flows.Watch {
   /** Nothing moves before two polls in a row have found the same. */
   private Flow compare(Whereabouts machine) {
     NodeIdentity self = node.self();
-    Doors fitting = machine.fitting();
-    boolean differs = !isSamePlace(fitting, self.doors());
+    Listeners fitting = machine.fitting();
+    boolean differs = !isSamePlace(fitting, self.listeners());
     boolean lasts = differs && seen.equals(Optional.of(fitting));
     seen = differs ? Optional.of(fitting) : Optional.empty();
     Flow warned = warn(self, machine);
     if (!lasts) {
       if (isNews(self) && !machine.gone()) {
-        return warned.then(() -> report(self.doors(), Flow::flow));
+        return warned.then(() -> report(self.listeners(), Flow::flow));
       }
       reportAgainNanos = 0;
       return warned;
@@ -112,10 +112,10 @@ final class AddressWatch implements Flows.Watch {
             Notice.ADDRESS,
             self.seat()
                 .filter(any -> machine.gone())
-                .map(any -> GONE.formatted(LocalStatus.host(self.doors().advertise()))));
+                .map(any -> GONE.formatted(LocalStatus.host(self.listeners().advertise()))));
   }
 
-  private static boolean isSamePlace(Doors a, Doors b) {
+  private static boolean isSamePlace(Listeners a, Listeners b) {
     return a.listen().equals(b.listen())
         && a.advertise().equals(b.advertise())
         && a.raft().equals(b.raft());
@@ -136,12 +136,12 @@ final class AddressWatch implements Flows.Watch {
         .filter(kept -> kept.raftId().equals(self.seat().map(RaftSeat::raftId)))
         .filter(
             kept ->
-                !kept.clusterAddr().equals(Optional.of(self.doors().advertise()))
-                    || !kept.raftAddr().equals(Optional.of(self.doors().raft())))
+                !kept.clusterAddr().equals(Optional.of(self.listeners().advertise()))
+                    || !kept.raftAddr().equals(Optional.of(self.listeners().raft())))
         .isPresent();
   }
 
-  private Flow report(Doors where, Supplier<Flow> stored) {
+  private Flow report(Listeners where, Supplier<Flow> stored) {
     if (node.state() instanceof Failed || !node.isPast(reportAgainNanos)) {
       return flow();
     }
@@ -154,14 +154,14 @@ final class AddressWatch implements Flows.Watch {
             });
   }
 
-  private Flow move(Doors to) {
+  private Flow move(Listeners to) {
     NodeIdentity self = node.self();
     seen = Optional.empty();
     return flow()
         .log(
             Level.INFO,
             "this node's advertise address changed to %s from %s"
-                .formatted(to.advertise(), self.doors().advertise()))
-        .run(new Save(Roster.withOwnAddresses(self.withDoors(to))));
+                .formatted(to.advertise(), self.listeners().advertise()))
+        .run(new Save(Roster.withOwnAddresses(self.withListeners(to))));
   }
 }

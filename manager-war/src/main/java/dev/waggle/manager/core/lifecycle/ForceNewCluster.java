@@ -7,7 +7,7 @@ import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.cluster.EpochRule;
@@ -87,17 +87,17 @@ final class ForceNewCluster {
     return why.map(RejectedException::new).map(flow()::fail).orElse(flow());
   }
 
-  private static Flow force(LocalNode node, Doors listeners) {
+  private static Flow force(LocalNode node, Listeners listeners) {
     return requireWholeLog(node)
         .ask(new AgentFence(), fence -> store(node, alone(node, listeners, fence)));
   }
 
-  private static NodeIdentity alone(LocalNode node, Doors listeners, Optional<Fence> fence) {
+  private static NodeIdentity alone(LocalNode node, Listeners listeners, Optional<Fence> fence) {
     NodeIdentity self = node.self();
     RaftSeat seat = self.seat().orElseThrow();
     return self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : nextEpoch(node, fence))
         .withStage(Stage.FORCING)
-        .withDoors(listeners)
+        .withListeners(listeners)
         .withManagers(List.of(new ManagerAddress(self.nodeId(), listeners.advertise())))
         .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), listeners.raft()))));
   }
@@ -147,8 +147,8 @@ final class ForceNewCluster {
         RoleCommands.forced(
             self.nodeId(),
             self.epoch().count(),
-            self.doors().advertise(),
-            new RaftSeat.Voter(self.seat().orElseThrow().raftId(), self.doors().raft()));
+            self.listeners().advertise(),
+            new RaftSeat.Voter(self.seat().orElseThrow().raftId(), self.listeners().raft()));
     return flow()
         .run(new StartLog(self, LogStart.FORCED))
         .mark(Step.OPENED)

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.lifecycle;
 
 import dev.waggle.dispatch.JoinGrant;
 import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 
 /** The result of one attempt to join, unless it is refused. */
 public sealed interface JoinAnswer {
@@ -10,7 +10,7 @@ public sealed interface JoinAnswer {
   /**
    * @param listeners with the address at which the leader has found this node
    */
-  record Granted(JoinGrant grant, NodeCredentials credentials, Doors listeners)
+  record Granted(JoinGrant grant, NodeCredentials credentials, Listeners listeners)
       implements JoinAnswer {}
 
   /**

@@ -66,7 +66,7 @@ final class LearnerPromotion {
   /** On disk before the leader is asked: from then on a missing log counts as damaged. */
   private static NodeIdentity amongVoters(NodeIdentity self) {
     RaftSeat seat = self.seat().orElseThrow();
-    RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), self.doors().raft());
+    RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), self.listeners().raft());
     return seat.includesSelf()
         ? self
         : self.withSeat(

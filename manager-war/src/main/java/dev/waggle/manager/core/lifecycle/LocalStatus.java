@@ -118,7 +118,7 @@ public record LocalStatus(
   /** As {@code docker info} shows it. Any thread may call it. */
   public LocalSwarm describe(NodeFacts facts) {
     if (facts.isLocked()) {
-      return LocalSwarm.locked(identity.map(self -> host(self.doors().advertise())).orElse(""));
+      return LocalSwarm.locked(identity.map(self -> host(self.listeners().advertise())).orElse(""));
     }
     Optional<NodeIdentity> shown =
         state instanceof Switching switching ? Optional.of(switching.next()) : identity;
@@ -143,7 +143,7 @@ public record LocalStatus(
     return new LocalSwarm(
         error.isEmpty() ? working : LocalSwarm.State.ERROR,
         Optional.of(self.nodeId()),
-        host(self.doors().advertise()),
+        host(self.listeners().advertise()),
         manager && settled && canBeAsked,
         error,
         known.stream().map(one -> new RemoteManager(one.nodeId().value(), one.addr())).toList(),

@@ -6,7 +6,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.manager.core.cluster.Leaderless;
@@ -46,7 +46,7 @@ public sealed interface NodeQuery<A> {
   record NewSeat(NodeIdentity self) implements NodeQuery<Optional<RaftSeat>> {}
 
   /** Whether the leader has reached this manager there, and has stored the addresses. */
-  record ReportAddresses(NodeIdentity self, Doors listeners) implements NodeQuery<Boolean> {}
+  record ReportAddresses(NodeIdentity self, Listeners listeners) implements NodeQuery<Boolean> {}
 
   /** Submits a command to this node's own log, also while it is forcing. */
   record Submit(Command<?> command) implements NodeQuery<Boolean> {}
@@ -109,7 +109,7 @@ public sealed interface NodeQuery<A> {
    * @param fitting the listeners that the node should have on this machine as it is now
    * @param gone whether it advertises an address that the machine does not have
    */
-  record Whereabouts(Doors fitting, boolean gone) {}
+  record Whereabouts(Listeners fitting, boolean gone) {}
 
   /**
    * What the leader has last told the agent.

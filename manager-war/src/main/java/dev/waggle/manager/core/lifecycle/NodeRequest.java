@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.lifecycle;
 
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Doors;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.lifecycle.NodeAction.OpenKeys;
@@ -31,7 +31,8 @@ public sealed interface NodeRequest {
    * @param listeners present if the request names an address
    * @param autolock switches autolock on
    */
-  record Force(Optional<Doors> listeners, Optional<Command<?>> autolock) implements NodeRequest {}
+  record Force(Optional<Listeners> listeners, Optional<Command<?>> autolock)
+      implements NodeRequest {}
 
   record Leave(boolean force) implements NodeRequest {}
 

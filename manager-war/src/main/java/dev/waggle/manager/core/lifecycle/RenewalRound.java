@@ -64,7 +64,8 @@ final class RenewalRound {
         Stream.concat(agent.restored().stream(), agent.managers().stream())
             .filter(manager -> self.seat().isEmpty() && !manager.nodeId().equals(self.nodeId()));
     Stream<ManagerAddress> own =
-        self.seat().stream().map(any -> new ManagerAddress(self.nodeId(), self.doors().fromHere()));
+        self.seat().stream()
+            .map(any -> new ManagerAddress(self.nodeId(), self.listeners().fromHere()));
     return Stream.concat(Stream.concat(current, self.otherManagers().stream()).distinct(), own)
         .toList();
   }

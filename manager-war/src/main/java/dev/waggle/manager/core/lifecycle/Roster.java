@@ -62,13 +62,13 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
 
   /** The identity with its own entries among managers and voters set to its listeners. */
   static NodeIdentity withOwnAddresses(NodeIdentity self) {
-    ManagerAddress own = new ManagerAddress(self.nodeId(), self.doors().advertise());
+    ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().advertise());
     NodeIdentity moved =
         self.withManagers(
             self.managers().stream()
                 .map(one -> one.nodeId().equals(own.nodeId()) ? own : one)
                 .toList());
-    return moved.withSeat(self.seat().map(seat -> at(seat, self.doors().raft())));
+    return moved.withSeat(self.seat().map(seat -> at(seat, self.listeners().raft())));
   }
 
   private static RaftSeat at(RaftSeat seat, String addr) {

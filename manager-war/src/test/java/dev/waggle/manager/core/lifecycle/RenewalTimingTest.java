@@ -2,7 +2,7 @@ package dev.waggle.manager.core.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.app.membership.RenewalTiming.Overdue;
+import dev.waggle.manager.core.lifecycle.RenewalTiming.Overdue;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
