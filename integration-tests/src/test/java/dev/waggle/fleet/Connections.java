@@ -62,21 +62,21 @@ final class Connections {
   }
 
   /** Without a body it is a GET. */
-  static FullHttpRequest request(LeaderRoute door, String target, Optional<byte[]> body) {
+  static FullHttpRequest request(LeaderRoute route, String target, Optional<byte[]> body) {
     FullHttpRequest request =
         new DefaultFullHttpRequest(
             HttpVersion.HTTP_1_1,
             body.isPresent() ? HttpMethod.POST : HttpMethod.GET,
             target,
             Unpooled.wrappedBuffer(body.orElse(new byte[0])));
-    request.headers().set("Host", door.manager().addr());
+    request.headers().set("Host", route.manager().addr());
     body.ifPresent(
         bytes ->
             request
                 .headers()
                 .set("Content-Type", "application/json")
                 .set("Content-Length", bytes.length));
-    if (door.relay()) {
+    if (route.relay()) {
       request.headers().set(Headers.RELAY, "leader");
     }
     return request;

@@ -51,7 +51,7 @@ final class PlayedAgent {
   private @Nullable Future<?> alarm;
 
   private static final class Session {
-    private final LeaderRoute door;
+    private final LeaderRoute route;
     private final String path;
     private Runnable hangUp = () -> {};
     private long sequence;
@@ -60,8 +60,8 @@ final class PlayedAgent {
     private boolean reportedAll;
     private boolean reporting;
 
-    Session(LeaderRoute door, ManagerMessage.SessionStarted started) {
-      this.door = door;
+    Session(LeaderRoute route, ManagerMessage.SessionStarted started) {
+      this.route = route;
       this.path = Paths.SESSION + "/" + started.sessionId() + "/";
     }
   }
@@ -127,10 +127,10 @@ final class PlayedAgent {
     }
   }
 
-  private void connect(LeaderRoute door) {
+  private void connect(LeaderRoute route) {
     AgentMessage hello = node.hello().withTable(Optional.of(table.digest()));
     post(
-        door,
+        route,
         Paths.SESSION,
         hello,
         OPEN.plus(SessionStepper.leeway(swarmSize())),
@@ -140,7 +140,7 @@ final class PlayedAgent {
                   ? EngineJson.log().fromJson(body, ManagerMessage.class)
                   : status;
           if (answer instanceof ManagerMessage.SessionStarted started && !stepper.isOver()) {
-            opened(new Session(door, started), started);
+            opened(new Session(route, started), started);
           } else if (answer instanceof ManagerMessage.NotLeader elsewhere) {
             stepper.redirected(elsewhere.leader());
           } else {
@@ -160,7 +160,7 @@ final class PlayedAgent {
     opened.hangUp =
         connections.send(
             Connections.request(
-                opened.door,
+                opened.route,
                 opened.path + Paths.ASSIGNMENTS + "?" + Packing.PARAMETER + "=1",
                 Optional.empty()),
             Duration.ZERO,
@@ -219,7 +219,7 @@ final class PlayedAgent {
   private void beat(Session in) {
     tally.heartbeats++;
     post(
-        in.door,
+        in.route,
         in.path + Paths.HEARTBEAT,
         node.heartbeat(in.sequence, applied),
         SessionStepper.BEAT_LIMIT.plus(SessionStepper.leeway(swarmSize())),
@@ -237,7 +237,7 @@ final class PlayedAgent {
     in.reporting = true;
     Statuses said = new Statuses(!in.reportedAll, tasks.report(!in.reportedAll));
     post(
-        in.door,
+        in.route,
         in.path + Paths.STATUSES,
         said,
         REPORT.plus(SessionStepper.leeway(swarmSize())),
@@ -280,7 +280,7 @@ final class PlayedAgent {
   }
 
   private void post(
-      LeaderRoute door,
+      LeaderRoute route,
       String path,
       AgentMessage message,
       Duration limit,
@@ -288,7 +288,7 @@ final class PlayedAgent {
     byte[] json = EngineJson.log().toJsonBytes(message, AgentMessage.class);
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     connections.send(
-        Connections.request(door, path, Optional.of(json)),
+        Connections.request(route, path, Optional.of(json)),
         limit,
         chunk -> body.writeBytes(ByteBufUtil.getBytes(chunk)),
         status -> done.accept(status, body.toByteArray()));

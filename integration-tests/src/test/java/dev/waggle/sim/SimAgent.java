@@ -109,7 +109,7 @@ final class SimAgent {
 
   private void lookEvery() {
     host.later(
-        NodeTasks.LOOK_MILLIS,
+        NodeTasks.POLL_MILLIS,
         () -> {
           lookAtAll();
           lookEvery();

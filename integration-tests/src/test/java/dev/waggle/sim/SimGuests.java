@@ -54,14 +54,14 @@ final class SimGuests {
     }
   }
 
-  Optional<LeaseClaims> wishes() {
+  Optional<LeaseClaims> claims() {
     return site.get()
         .flatMap(
             told -> {
               Map<NetworkId, Tenancy> found = new HashMap<>();
               LeaseBook.networksOf(told).forEach(row -> found.put(row.id(), tenancy(row)));
               book.listed(found, book.ending(world.now()));
-              return book.wishes(IdleNetworks.marked(told, book.awaited()), Optional.of(told));
+              return book.claims(IdleNetworks.marked(told, book.awaited()), Optional.of(told));
             });
   }
 

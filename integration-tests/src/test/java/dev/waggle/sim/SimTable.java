@@ -85,7 +85,7 @@ final class SimTable {
       return Optional.empty();
     }
     NetworkReport report =
-        NetworkFixtures.report(host.name()).withApplied(applied).withLeases(guests.wishes());
+        NetworkFixtures.report(host.name()).withApplied(applied).withLeases(guests.claims());
     return Optional.of(
         host.name().startsWith("m")
             ? report.withAddress(report.address() + "0").withUsed(List.of("10.0.0.0/24"))

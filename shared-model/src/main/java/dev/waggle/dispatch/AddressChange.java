@@ -1,10 +1,10 @@
 package dev.waggle.dispatch;
 
 /**
- * {@code POST /waggle/v1/seat/address}: a manager, known by the certificate that it shows, is
- * reached at other addresses than before.
+ * {@code POST /waggle/v1/seat/address}: a manager, identified by its certificate, reports its new
+ * addresses.
  *
- * @param addr host and port of its cluster door
- * @param raftAddr host and port of its Raft door
+ * @param addr host and port of its cluster port
+ * @param raftAddr host and port of its Raft port
  */
 public record AddressChange(String addr, String raftAddr) {}

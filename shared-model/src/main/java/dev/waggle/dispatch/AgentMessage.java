@@ -80,7 +80,7 @@ public sealed interface AgentMessage {
    * @param beside other nodes of which the engine has containers, in the order of their ids
    * @param remark what the operator is to know though the node can take tasks; empty for nothing,
    *     and from older versions
-   * @param network empty from older versions, and until the agent has looked at its host
+   * @param network empty from older versions, and until the agent has checked its host
    * @param faults empty for none, and from older versions
    */
   record Heartbeat(

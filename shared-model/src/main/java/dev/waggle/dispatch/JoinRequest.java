@@ -10,9 +10,9 @@ import java.util.OptionalLong;
  * @param token decides the role
  * @param certificateRequest PEM text. A request with the same key is the same machine asking again
  *     because it did not hear the answer
- * @param addr host and port of the node's cluster door; empty to be told by where it comes from
- * @param raftAddr host and port of its Raft door, used if it becomes a manager; empty likewise
- * @param greeting what both doors say to whoever connects while it asks, so that a manager which
+ * @param addr host and port of the node's cluster port; empty to be told by where it comes from
+ * @param raftAddr host and port of its Raft port, used if it becomes a manager; empty likewise
+ * @param greeting what both ports send to whoever connects while it asks, so that a manager which
  *     the others could not reach is found out before it is one; older versions say nothing
  * @param readsFormat the newest format of the state that its version reads; empty from older
  *     versions

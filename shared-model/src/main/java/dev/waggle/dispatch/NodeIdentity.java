@@ -61,13 +61,13 @@ public record NodeIdentity(
    *
    * @param listen what the cluster port is bound to
    * @param advertise what others are told
-   * @param raft the Raft door that others are told
+   * @param raft the Raft port that others are told
    * @param dataPath for containers' traffic; empty if it is the advertised host
    * @param asked what is to be advertised whenever this machine has it, an address or an interface:
    *     what the operator asked for, else where this machine's own choice was found. Absent in
    *     directories of older versions
-   * @param elsewhere whether the advertised address never was one of this machine's: another one
-   *     hands on what comes there
+   * @param elsewhere whether the advertised address never was one of this machine's: another
+   *     machine forwards its traffic
    */
   public record Listeners(
       String listen,
@@ -83,7 +83,7 @@ public record NodeIdentity(
     }
 
     /**
-     * The cluster door as this machine itself reaches it, whatever others are told: host and port.
+     * The cluster port as this machine itself reaches it, whatever others are told: host and port.
      */
     public String fromHere() {
       int colon = listen.lastIndexOf(':');

@@ -16,7 +16,7 @@ public record RaftSeat(String raftId, List<Voter> voters) implements RaftSeatBui
   /**
    * One that votes.
    *
-   * @param addr host and port of its Raft door
+   * @param addr host and port of its Raft port
    */
   public record Voter(String raftId, String addr) {}
 

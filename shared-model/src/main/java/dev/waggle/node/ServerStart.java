@@ -15,7 +15,7 @@ public final class ServerStart implements AutoCloseable {
   private static final Set<String> STARTING =
       Set.of("org.apache.catalina.core.StandardContext", "fish.payara.micro.impl.PayaraMicroImpl");
 
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
   private static final long READY_MILLIS = 250;
   private static final Duration END = Duration.ofSeconds(5);
 
@@ -67,7 +67,7 @@ public final class ServerStart implements AutoCloseable {
   private void run() {
     try {
       while (isStarting()) {
-        Thread.sleep(LOOK_MILLIS);
+        Thread.sleep(POLL_MILLIS);
       }
       while (!ready.getAsBoolean()) {
         Thread.sleep(READY_MILLIS);

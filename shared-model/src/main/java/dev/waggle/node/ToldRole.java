@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * {@code <data>/agent/role.json}: the role that the managers last gave this node. The agent writes
  * it, because it has the session; the manager part reads it and gets the certificate for it. Only a
- * sign to look: what counts is what the leader answers then.
+ * sign to check: what counts is what the leader answers then.
  *
  * @param format number of the file's form
  * @param trust the mark of the credentials that the node is to fetch, in a root rotation
@@ -49,7 +49,7 @@ public record ToldRole(int format, Role role, Optional<String> trust) {
   /**
    * {@link #read(Path)}, without opening a file that is still the one that was read before.
    *
-   * @param before what the last look found
+   * @param before what the last check found
    */
   public static Optional<Read> read(Path data, Optional<Read> before) {
     Path file = file(data);

@@ -67,7 +67,7 @@ class NodeDirectoryTest {
   }
 
   @Test
-  void doors_of_an_older_version_do_not_tell_who_chose_the_address() throws IOException {
+  void listeners_of_an_older_version_do_not_tell_who_chose_the_address() throws IOException {
     String now = EngineJson.log().toJson(IDENTITY);
     String then = now.replace(",\"Elsewhere\":false", "");
     assertThat(then).isNotEqualTo(now);

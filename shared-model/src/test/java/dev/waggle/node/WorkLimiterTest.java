@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WorkLimiterTest {
-  private final WorkLimiter turns = new WorkLimiter(1, 2, Duration.ofMinutes(5));
+  private final WorkLimiter limiter = new WorkLimiter(1, 2, Duration.ofMinutes(5));
 
   private String run(Supplier<String> work) {
-    return turns.run(work, () -> "busy");
+    return limiter.run(work, () -> "busy");
   }
 
   @Test
@@ -47,7 +47,7 @@ class WorkLimiterTest {
           Stream.generate(() -> CompletableFuture.supplyAsync(() -> run(work), callers))
               .limit(3)
               .toList();
-      await().until(() -> turns.waiting() == 2 && begun.get() > 0);
+      await().until(() -> limiter.waiting() == 2 && begun.get() > 0);
 
       assertThat(begun).hasValue(1);
       assertThat(run(() -> "more")).isEqualTo("busy");

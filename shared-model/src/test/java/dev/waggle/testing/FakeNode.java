@@ -18,7 +18,7 @@ import java.util.function.Function;
 /** Answers on a unix socket, one request per connection, until it is closed. */
 public final class FakeNode implements AutoCloseable {
   private final Path socket;
-  private final ServerSocketChannel door;
+  private final ServerSocketChannel listener;
   private final Thread thread;
 
   /**
@@ -28,8 +28,8 @@ public final class FakeNode implements AutoCloseable {
   public FakeNode(Path socket, Function<String, String> answer) {
     this.socket = socket;
     try {
-      door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-      door.bind(UnixDomainSocketAddress.of(socket));
+      listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+      listener.bind(UnixDomainSocketAddress.of(socket));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -56,7 +56,7 @@ public final class FakeNode implements AutoCloseable {
 
   private void serve(Function<String, String> answer) {
     while (true) {
-      try (SocketChannel client = door.accept()) {
+      try (SocketChannel client = listener.accept()) {
         String said = answer.apply(request(client));
         if (said.isEmpty()) {
           client.read(ByteBuffer.allocate(1));
@@ -95,7 +95,7 @@ public final class FakeNode implements AutoCloseable {
   @Override
   public void close() {
     try {
-      door.close();
+      listener.close();
       thread.join();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);

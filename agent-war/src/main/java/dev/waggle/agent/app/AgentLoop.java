@@ -79,7 +79,7 @@ final class AgentLoop
   private Optional<Link> link = Optional.empty();
   private final List<Effect> wanted = new ArrayList<>();
   private boolean knowsMembership;
-  private long lookAtMembershipMillis = Long.MIN_VALUE;
+  private long pollMembershipAtMillis = Long.MIN_VALUE;
   private long turnAtMillis = nowMillis();
   private volatile boolean closed;
 
@@ -132,7 +132,7 @@ final class AgentLoop
   private void run() {
     Optional<Throwable> fault = Optional.empty();
     try {
-      lookAtMembership();
+      pollMembership();
       perform(tasks.resume(now()));
       flush();
       while (!closed) {
@@ -174,7 +174,7 @@ final class AgentLoop
       told.forEach(Runnable::run);
       flush();
     }
-    if (lookAtMembership() || first != null || nowMillis() >= turnAtMillis) {
+    if (pollMembership() || first != null || nowMillis() >= turnAtMillis) {
       step();
     } else {
       engine.tick(nowMillis(), tasks);
@@ -195,16 +195,16 @@ final class AgentLoop
   }
 
   private long waitMillis() {
-    return Math.max(1, Math.min(lookAtMembershipMillis, turnAtMillis) - nowMillis());
+    return Math.max(1, Math.min(pollMembershipAtMillis, turnAtMillis) - nowMillis());
   }
 
   /** Returns whether something was found. */
-  private boolean lookAtMembership() {
-    if (nowMillis() < lookAtMembershipMillis) {
+  private boolean pollMembership() {
+    if (nowMillis() < pollMembershipAtMillis) {
       return false;
     }
-    lookAtMembershipMillis = nowMillis() + MEMBERSHIP_MILLIS;
-    Optional<Membership.Found> found = membership.look();
+    pollMembershipAtMillis = nowMillis() + MEMBERSHIP_MILLIS;
+    Optional<Membership.Found> found = membership.poll();
     found.ifPresent(news -> follow(news.member()));
     return found.isPresent();
   }

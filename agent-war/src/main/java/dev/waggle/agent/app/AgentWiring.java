@@ -117,23 +117,23 @@ public class AgentWiring {
     keepRuntime(config, store);
     Engine chosen = engineOf(config);
     clients = chosen instanceof DockerEngine docker ? Optional.of(docker) : Optional.empty();
-    NetworkCoordinator desk = new NetworkCoordinator();
-    engine.use(new NetworkedEngine(chosen, desk, config.networks()));
+    NetworkCoordinator coordinator = new NetworkCoordinator();
+    engine.use(new NetworkedEngine(chosen, coordinator, config.networks()));
     NetworkFile file = new NetworkFile(config.dataDir());
     NetworkKeeper wiring =
-        new NetworkKeeper(desk, planeOf(config, chosen, file), file, HostSurvey::look);
+        new NetworkKeeper(coordinator, planeOf(config, chosen, file), file, HostSurvey::scan);
     networks = Optional.of(wiring);
     wiring.start();
     condition.needs("networks", wiring::isAlive);
     LeaseKeeper keeper =
         new LeaseKeeper(
-            desk, chosen instanceof DockerEngine docker ? docker.tenants() : Tenants.NONE);
+            coordinator, chosen instanceof DockerEngine docker ? docker.tenants() : Tenants.NONE);
     leases = Optional.of(keeper);
     keeper.start();
     condition.needs("leases", keeper::isAlive);
     Consumer<Network> provider =
         chosen instanceof DockerEngine docker ? docker::provide : network -> {};
-    listen(AgentSocket.in(config.dataDir()), new GateRequests(desk, keeper, provider));
+    listen(AgentSocket.in(config.dataDir()), new GateRequests(coordinator, keeper, provider));
     LogSender logs = new LogSender((TaskOutput.Source) chosen, config.dataDir().resolve("agent"));
     ContainerCalls containers =
         new ContainerCalls(
@@ -155,7 +155,7 @@ public class AgentWiring {
                 store,
                 new NodeDirectory(config.dataDir()),
                 condition,
-                desk));
+                coordinator));
     agent = Optional.of(started);
     started.start();
   }

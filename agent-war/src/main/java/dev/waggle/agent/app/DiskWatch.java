@@ -22,7 +22,7 @@ final class DiskWatch {
   private final Path data;
   private final Function<Path, Optional<Space>> measure;
   private List<String> warnings = List.of();
-  private long lookAtMillis = Long.MIN_VALUE;
+  private long checkAtMillis = Long.MIN_VALUE;
 
   /** Of one file system, in bytes. */
   record Space(long free, long size) {}
@@ -42,14 +42,14 @@ final class DiskWatch {
 
   /** For the node's status. */
   List<String> warnings(Optional<Path> engineRoot, long nowMillis) {
-    if (nowMillis >= lookAtMillis) {
-      lookAtMillis = nowMillis + EVERY_MILLIS;
-      warnings = look(engineRoot);
+    if (nowMillis >= checkAtMillis) {
+      checkAtMillis = nowMillis + EVERY_MILLIS;
+      warnings = check(engineRoot);
     }
     return warnings;
   }
 
-  private List<String> look(Optional<Path> engineRoot) {
+  private List<String> check(Optional<Path> engineRoot) {
     List<String> found = new ArrayList<>();
     Optional<Space> own = measure.apply(data);
     own.flatMap(space -> warning(data, space)).ifPresent(found::add);

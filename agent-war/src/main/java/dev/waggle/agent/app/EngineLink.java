@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 
 /**
  * Keeps an eye on the engine: what it is, which containers changed, which there are. What it tells
- * is only that it is time to look; every look asks the engine anew. Confined to the loop's thread.
+ * is only that it is time to check; every check asks the engine anew. Confined to the loop's
+ * thread.
  */
 final class EngineLink implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EngineLink.class.getName());
@@ -37,8 +38,8 @@ final class EngineLink implements AutoCloseable {
   private final Executor loop;
   private final Listener listener;
   private final EngineAbsence absence = new EngineAbsence();
-  private final Set<TaskId> looking = new HashSet<>();
-  private final Set<TaskId> lookAgain = new HashSet<>();
+  private final Set<TaskId> checking = new HashSet<>();
+  private final Set<TaskId> checkAgain = new HashSet<>();
   private Optional<EngineFacts> facts = Optional.empty();
   private Optional<String> trouble = Optional.of("the engine has not answered yet");
   private Optional<NodeId> node = Optional.empty();
@@ -50,7 +51,7 @@ final class EngineLink implements AutoCloseable {
   private long describeAtMillis;
   private long watchAtMillis;
   private long listAtMillis;
-  private long lookAtAllMillis;
+  private long pollAtMillis;
 
   /**
    * A watch that has begun.
@@ -131,7 +132,7 @@ final class EngineLink implements AutoCloseable {
   public void close() {
     Optional<Begun> ended = watch;
     watch = Optional.empty();
-    ended.ifPresent(w -> runner.look(w.watch()::close));
+    ended.ifPresent(w -> runner.query(w.watch()::close));
   }
 
   /** Begins what is due. */
@@ -152,12 +153,12 @@ final class EngineLink implements AutoCloseable {
       asking(() -> engine.tasksOf(current), listener::found, this::complain);
       asking(() -> engine.tasksBeside(current), listener::foundBeside, this::complain);
     }
-    if (now >= lookAtAllMillis) {
-      lookAtAllMillis = now + NodeTasks.LOOK_MILLIS;
+    if (now >= pollAtMillis) {
+      pollAtMillis = now + NodeTasks.POLL_MILLIS;
       asking(
           () -> engine.runningOf(current),
           running -> {
-            tasks.doubtful(running).forEach(this::look);
+            tasks.doubtful(running).forEach(this::check);
             absence.listed(listener.nowMillis());
           },
           this::complain);
@@ -185,7 +186,7 @@ final class EngineLink implements AutoCloseable {
           Level.INFO,
           "the engine answers: {0}",
           answer.description().engineVersion().orElse("no version"));
-      lookAtAllMillis = 0;
+      pollAtMillis = 0;
     }
     trouble = Optional.empty();
     describeAtMillis = listener.nowMillis() + DESCRIBE_MILLIS;
@@ -209,7 +210,7 @@ final class EngineLink implements AutoCloseable {
         () ->
             engine.watch(
                 current,
-                task -> loop.execute(() -> look(task)),
+                task -> loop.execute(() -> check(task)),
                 () -> loop.execute(() -> broken(broken))),
         begun -> watching(current, new Begun(begun, broken)),
         why -> {
@@ -222,11 +223,11 @@ final class EngineLink implements AutoCloseable {
   private void watching(NodeId watched, Begun begun) {
     beginningToWatch = false;
     if (begun.broken().get() || !node.equals(Optional.of(watched))) {
-      runner.look(begun.watch()::close);
+      runner.query(begun.watch()::close);
       return;
     }
     watch = Optional.of(begun);
-    lookAtAllMillis = 0; // what changed before the watch began was told to nobody
+    pollAtMillis = 0; // what changed before the watch began was told to nobody
   }
 
   private void broken(AtomicBoolean which) {
@@ -238,20 +239,20 @@ final class EngineLink implements AutoCloseable {
     describeAtMillis = 0;
   }
 
-  private void look(TaskId task) {
+  private void check(TaskId task) {
     Optional<LocalTask> known = listener.task(task);
     if (known.isEmpty()) {
       return;
     }
-    if (!looking.add(task)) {
-      lookAgain.add(task);
+    if (!checking.add(task)) {
+      checkAgain.add(task);
       return;
     }
     TaskRef ref = TaskRef.of(known.get().assigned());
     runner.ask(
         () -> {
           Optional<Optional<ContainerView>> seen = inspected(ref);
-          loop.execute(() -> looked(task, seen));
+          loop.execute(() -> checked(task, seen));
         });
   }
 
@@ -259,20 +260,20 @@ final class EngineLink implements AutoCloseable {
     try {
       return Optional.of(engine.inspect(ref));
     } catch (RuntimeException | Error e) {
-      return Optional.empty(); // looked at again with all others
+      return Optional.empty(); // checked again with all others
     }
   }
 
-  private void looked(TaskId task, Optional<Optional<ContainerView>> seen) {
-    looking.remove(task);
+  private void checked(TaskId task, Optional<Optional<ContainerView>> seen) {
+    checking.remove(task);
     seen.ifPresent(container -> listener.seen(task, container));
-    if (lookAgain.remove(task)) {
-      look(task);
+    if (checkAgain.remove(task)) {
+      check(task);
     }
   }
 
   private <T> void asking(Supplier<T> question, Consumer<T> answer, Consumer<String> failed) {
-    runner.look(
+    runner.query(
         () -> {
           try {
             T told = question.get();

@@ -48,13 +48,13 @@ final class EngineRunner implements AutoCloseable {
   private static final int MOST_CHANGES = 64;
 
   private static final int CHANGES_AT_ONCE = 16;
-  private static final int LOOKS_AT_ONCE = 16;
+  private static final int QUERIES_AT_ONCE = 16;
 
   private static final StepOutcome.Failed BROKEN_OFF = new StepOutcome.Failed(true, "interrupted");
 
   private final Engine engine;
   private final ExecutorService changes;
-  private final ExecutorService looks = threads("waggle-look", LOOKS_AT_ONCE);
+  private final ExecutorService queries = threads("waggle-query", QUERIES_AT_ONCE);
   private final ExecutorService waits = waiting("waggle-wait");
   private final StartLimiter starts;
   private final Breaker breaker = new Breaker();
@@ -121,8 +121,8 @@ final class EngineRunner implements AutoCloseable {
   }
 
   /** Asks the engine how things are; kept apart, for what it answers decides what is done next. */
-  void look(Runnable question) {
-    looks.execute(question);
+  void query(Runnable question) {
+    queries.execute(question);
   }
 
   /** Asks the engine something that may wait for long. */
@@ -138,7 +138,7 @@ final class EngineRunner implements AutoCloseable {
   @Override
   public void close() {
     changes.shutdownNow();
-    looks.shutdownNow();
+    queries.shutdownNow();
     waits.shutdownNow();
   }
 

@@ -32,7 +32,7 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
  */
 @ApplicationScoped
 public class GuardedEngine implements Engine {
-  private static final long LOOK_MILLIS = 35_000;
+  private static final long QUERY_MILLIS = 35_000;
 
   /** After that a task may be stopped, though the engine goes on with its start. */
   private static final long START_MILLIS = 65_000;
@@ -74,7 +74,7 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  @Timeout(LOOK_MILLIS)
+  @Timeout(QUERY_MILLIS)
   public EngineFacts describe() {
     return engine().describe();
   }
@@ -101,7 +101,7 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  @Timeout(LOOK_MILLIS)
+  @Timeout(QUERY_MILLIS)
   @Retry(
       maxRetries = 2,
       delay = 100,
@@ -143,7 +143,7 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  @Timeout(LOOK_MILLIS)
+  @Timeout(QUERY_MILLIS)
   @Retry(
       maxRetries = 2,
       delay = 100,
@@ -155,7 +155,7 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  @Timeout(LOOK_MILLIS)
+  @Timeout(QUERY_MILLIS)
   @Retry(
       maxRetries = 2,
       delay = 100,
@@ -167,7 +167,7 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  @Timeout(LOOK_MILLIS)
+  @Timeout(QUERY_MILLIS)
   @Retry(
       maxRetries = 2,
       delay = 100,

@@ -66,8 +66,8 @@ public class GuardedManagers implements ManagerClient {
 
   @Override
   @Timeout(OPEN_MILLIS)
-  public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
-    return managers().open(door, hello);
+  public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {
+    return managers().open(route, hello);
   }
 
   @Override

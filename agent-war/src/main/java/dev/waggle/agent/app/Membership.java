@@ -38,8 +38,8 @@ final class Membership {
     this.directory = directory;
   }
 
-  /** What is there now, if that changed since the last look; empty also if it cannot be read. */
-  Optional<Found> look() {
+  /** What is there now, if that changed since the last check; empty also if it cannot be read. */
+  Optional<Found> poll() {
     try {
       String now = directory.stamp();
       if (now.equals(stamp)) {
@@ -56,7 +56,7 @@ final class Membership {
 
   /**
    * Whether it is written down that this node is no longer that one, empty for any. That it is not
-   * found does not say so: then all goes on as before, and the next look asks again.
+   * found does not say so: then all goes on as before, and the next check asks again.
    */
   boolean hasEnded(Optional<NodeId> node) {
     try {

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * does not count any more. Thread-safe.
  */
 final class StartLimiter {
-  /** How often a waiting start looks at the processors. */
+  /** How often a waiting start checks the processors. */
   static final Duration GLANCE = Duration.ofMillis(250);
 
   private static final double NANOS_PER_PROCESSOR = 1e9;
@@ -32,7 +32,7 @@ final class StartLimiter {
   private final LongSupplier nanoTime;
   private final Deque<Permit> underWay = new ArrayDeque<>(); // oldest first
   private int waiting;
-  private long lookedAt;
+  private long sampledAt;
   private Duration idleThen = Duration.ZERO;
 
   /**
@@ -98,7 +98,7 @@ final class StartLimiter {
 
   private void await() throws InterruptedException {
     if (waiting == 0) {
-      look();
+      sample();
     }
     waiting++;
     try {
@@ -116,17 +116,17 @@ final class StartLimiter {
 
   /** Each glance lets one begin: what it does to the processors is seen by the next. */
   private boolean processorsIdle() {
-    long past = nanoTime.getAsLong() - lookedAt;
+    long past = nanoTime.getAsLong() - sampledAt;
     if (past < GLANCE.toNanos()) {
       return false;
     }
     Duration before = idleThen;
-    look();
+    sample();
     return idleThen.minus(before).toNanos() > past / IDLE_SHARE;
   }
 
-  private void look() {
-    lookedAt = nanoTime.getAsLong();
+  private void sample() {
+    sampledAt = nanoTime.getAsLong();
     idleThen = idle.get();
   }
 }

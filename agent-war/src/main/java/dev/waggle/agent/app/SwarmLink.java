@@ -360,8 +360,8 @@ final class SwarmLink implements AutoCloseable {
         Level.INFO,
         "session {0} with manager {1} at {2}",
         open.id(),
-        open.door().manager().nodeId(),
-        open.door().manager().addr());
+        open.route().manager().nodeId(),
+        open.route().manager().addr());
     current = Optional.of(open);
     introduced = said.map(introduction -> introduction.following(OptionalLong.empty()));
     reporter.opened(listener.nowMillis());

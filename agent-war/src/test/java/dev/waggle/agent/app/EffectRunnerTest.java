@@ -182,8 +182,8 @@ class EffectRunnerTest {
     List<Effect> found = List.of(new Effect.RemoveOrphan(former, id(1)));
     effects.perform(found, Optional.of(NODE), 0);
     await().atMost(BUDGET).until(() -> engine.removing.size() == 1);
-    for (int look = 1; look <= 20; look++) {
-      effects.perform(found, Optional.of(NODE), 60_000L * look);
+    for (int check = 1; check <= 20; check++) {
+      effects.perform(found, Optional.of(NODE), 60_000L * check);
     }
     effects.perform(List.of(new Effect.RemoveStray(id(2))), Optional.of(NODE), 0);
     await().atMost(BUDGET).until(() -> engine.removing.size() > 1);

@@ -49,16 +49,16 @@ class EngineLinkTest implements EngineLink.Listener {
   }
 
   @Test
-  void only_what_does_not_run_well_is_looked_at_closely() {
+  void only_what_does_not_run_well_is_checked_closely() {
     engine.started.addAll(List.of(running.id(), starting.id()));
     link.follow(Optional.of(TestTasks.NODE));
     link.tick(1, tasks);
-    await().atMost(BUDGET).until(this::lookedAtTwo);
+    await().atMost(BUDGET).until(this::checkedTwo);
     assertThat(engine.inspected).containsOnly(lost.id(), starting.id());
   }
 
   @Test
-  void what_has_ended_and_runs_again_is_looked_at_closely() {
+  void what_has_ended_and_runs_again_is_checked_closely() {
     LocalTask ended = TestTasks.local(4, TaskState.SHUTDOWN, TaskState.FAILED);
     LocalTask gone = TestTasks.local(5, TaskState.SHUTDOWN, TaskState.FAILED);
     engine.started.add(ended.id());
@@ -67,7 +67,7 @@ class EngineLinkTest implements EngineLink.Listener {
     NodeTasks some = new NodeTasks(Optional.empty(), List.of(ended, gone, lost));
     kept = some;
     link.tick(1, some);
-    await().atMost(BUDGET).until(this::lookedAtTwo);
+    await().atMost(BUDGET).until(this::checkedTwo);
     assertThat(engine.inspected).containsOnly(ended.id(), lost.id());
   }
 
@@ -79,7 +79,7 @@ class EngineLinkTest implements EngineLink.Listener {
     assertThat(engine.recalled).containsExactly(Map.entry(TaskRef.of(ran.assigned()), "c1"));
   }
 
-  private boolean lookedAtTwo() {
+  private boolean checkedTwo() {
     turn();
     return Set.copyOf(seen).size() >= 2;
   }

@@ -22,7 +22,7 @@ class StartLimiterTest {
   private final AtomicLong now = new AtomicLong();
   private final AtomicLong idle = new AtomicLong();
 
-  private StartLimiter turns(int atOnce) {
+  private StartLimiter limiter(int atOnce) {
     return new StartLimiter(atOnce, () -> Duration.ofNanos(idle.get()), now::get);
   }
 
@@ -36,8 +36,8 @@ class StartLimiterTest {
     threads.shutdownNow();
   }
 
-  private Future<StartLimiter.Permit> takes(StartLimiter turns) {
-    return threads.submit(turns::take);
+  private Future<StartLimiter.Permit> takes(StartLimiter limiter) {
+    return threads.submit(limiter::take);
   }
 
   private static void awaitTurn(Future<?> turn) {
@@ -45,9 +45,9 @@ class StartLimiterTest {
   }
 
   /** Those who wait, and have looked many times over, do not have their turn. */
-  private static void assertWaiting(List<? extends Future<?>> turns) throws InterruptedException {
+  private static void assertWaiting(List<? extends Future<?>> limiter) throws InterruptedException {
     Thread.sleep(600);
-    assertThat(turns).noneMatch(Future::isDone);
+    assertThat(limiter).noneMatch(Future::isDone);
   }
 
   @Test
@@ -65,11 +65,11 @@ class StartLimiterTest {
 
   @Test
   void as_many_as_there_are_processors_begin_and_the_next_when_one_ends() throws Exception {
-    StartLimiter turns = turns(2);
-    StartLimiter.Permit first = turns.take();
-    turns.take();
+    StartLimiter limiter = limiter(2);
+    StartLimiter.Permit first = limiter.take();
+    limiter.take();
     List<Future<StartLimiter.Permit>> waiting =
-        new ArrayList<>(List.of(takes(turns), takes(turns)));
+        new ArrayList<>(List.of(takes(limiter), takes(limiter)));
     assertWaiting(waiting);
     first.end();
     await().atMost(BUDGET).until(() -> waiting.removeIf(Future::isDone));
@@ -79,22 +79,22 @@ class StartLimiterTest {
 
   @Test
   void a_turn_that_ends_twice_makes_way_once() throws Exception {
-    StartLimiter turns = turns(2);
-    StartLimiter.Permit first = turns.take();
-    turns.take();
+    StartLimiter limiter = limiter(2);
+    StartLimiter.Permit first = limiter.take();
+    limiter.take();
     first.end();
     first.end();
-    turns.take();
-    assertWaiting(List.of(takes(turns)));
+    limiter.take();
+    assertWaiting(List.of(takes(limiter)));
   }
 
   @Test
   void while_processors_stand_idle_each_glance_lets_one_begin() throws Exception {
-    StartLimiter turns = turns(1);
-    turns.take();
+    StartLimiter limiter = limiter(1);
+    limiter.take();
     List<Future<StartLimiter.Permit>> waiting =
-        new ArrayList<>(List.of(takes(turns), takes(turns), takes(turns)));
-    await().atMost(BUDGET).until(() -> turns.waiting() == 3);
+        new ArrayList<>(List.of(takes(limiter), takes(limiter), takes(limiter)));
+    await().atMost(BUDGET).until(() -> limiter.waiting() == 3);
     assertWaiting(waiting);
     for (int left = 2; left >= 0; left--) {
       glance(StartLimiter.GLANCE.multipliedBy(2).dividedBy(3));
@@ -106,45 +106,45 @@ class StartLimiterTest {
 
   @Test
   void processors_that_hardly_rest_let_nobody_begin() throws Exception {
-    StartLimiter turns = turns(1);
-    turns.take();
-    Future<StartLimiter.Permit> second = takes(turns);
-    await().atMost(BUDGET).until(() -> turns.waiting() == 1);
+    StartLimiter limiter = limiter(1);
+    limiter.take();
+    Future<StartLimiter.Permit> second = takes(limiter);
+    await().atMost(BUDGET).until(() -> limiter.waiting() == 1);
     glance(StartLimiter.GLANCE.dividedBy(3));
     assertWaiting(List.of(second));
   }
 
   @Test
   void what_was_idle_before_anyone_waited_does_not_count() throws Exception {
-    StartLimiter turns = turns(1);
-    turns.take();
+    StartLimiter limiter = limiter(1);
+    limiter.take();
     glance(Duration.ofHours(1));
-    assertWaiting(List.of(takes(turns)));
+    assertWaiting(List.of(takes(limiter)));
   }
 
   @Test
   void who_is_under_way_for_long_makes_way() throws Exception {
-    StartLimiter turns = turns(1);
-    StartLimiter.Permit stuck = turns.take();
-    Future<StartLimiter.Permit> second = takes(turns);
+    StartLimiter limiter = limiter(1);
+    StartLimiter.Permit stuck = limiter.take();
+    Future<StartLimiter.Permit> second = takes(limiter);
     assertWaiting(List.of(second));
     now.addAndGet(StartLimiter.PATIENCE.toNanos());
     awaitTurn(second);
-    Future<StartLimiter.Permit> third = takes(turns);
+    Future<StartLimiter.Permit> third = takes(limiter);
     stuck.end();
     assertWaiting(List.of(third));
   }
 
   @Test
   void who_is_broken_off_while_waiting_has_no_turn() throws Exception {
-    StartLimiter turns = turns(1);
-    StartLimiter.Permit first = turns.take();
+    StartLimiter limiter = limiter(1);
+    StartLimiter.Permit first = limiter.take();
     AtomicReference<Optional<Throwable>> end = new AtomicReference<>(Optional.empty());
     Thread waiting =
         new Thread(
             () -> {
               try {
-                turns.take();
+                limiter.take();
               } catch (InterruptedException e) {
                 end.set(Optional.of(e));
               }
@@ -155,6 +155,6 @@ class StartLimiterTest {
     waiting.join(BUDGET.toMillis());
     assertThat(end.get()).containsInstanceOf(InterruptedException.class);
     first.end();
-    awaitTurn(takes(turns));
+    awaitTurn(takes(limiter));
   }
 }

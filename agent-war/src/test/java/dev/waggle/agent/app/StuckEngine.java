@@ -23,12 +23,12 @@ final class StuckEngine implements AutoCloseable {
   final List<String> asked = new CopyOnWriteArrayList<>();
   private final List<SocketChannel> open = new CopyOnWriteArrayList<>();
   private final Path path;
-  private final ServerSocketChannel door;
+  private final ServerSocketChannel listener;
 
   StuckEngine(Path path) throws IOException {
     this.path = path;
-    this.door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    door.bind(UnixDomainSocketAddress.of(path));
+    this.listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    listener.bind(UnixDomainSocketAddress.of(path));
     Thread thread = new Thread(this::serve, "stuck-engine");
     thread.setDaemon(true);
     thread.start();
@@ -41,7 +41,7 @@ final class StuckEngine implements AutoCloseable {
   private void serve() {
     try {
       while (true) {
-        SocketChannel client = door.accept();
+        SocketChannel client = listener.accept();
         open.add(client);
         ByteBuffer head = ByteBuffer.allocate(8192);
         client.read(head);
@@ -73,7 +73,7 @@ final class StuckEngine implements AutoCloseable {
   @Override
   public void close() {
     try {
-      door.close();
+      listener.close();
       for (SocketChannel client : open) {
         client.close();
       }

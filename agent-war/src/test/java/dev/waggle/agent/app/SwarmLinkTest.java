@@ -141,7 +141,7 @@ class SwarmLinkTest {
         following(
             new OneSession() {
               @Override
-              public ManagerMessage.SessionStarted open(LeaderRoute door, Hello hello) {
+              public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
                 return new ManagerMessage.SessionStarted(
                     1, new SessionId("s".repeat(25)), Duration.ofHours(1), List.of(MANAGER));
               }
@@ -354,7 +354,7 @@ class SwarmLinkTest {
   /** Opens, tells a role and goes on for ever. */
   private static class OneSession implements ManagerClient {
     @Override
-    public ManagerMessage.SessionStarted open(LeaderRoute door, Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
       return new ManagerMessage.SessionStarted(
           1,
           new SessionId("s".repeat(25)),
@@ -403,7 +403,7 @@ class SwarmLinkTest {
   /** Says that the node is no longer part of the swarm. */
   private static final class Removing extends OneSession {
     @Override
-    public ManagerMessage.SessionStarted open(LeaderRoute door, Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
       throw new ManagerFailure.Removed(Optional.empty());
     }
   }

@@ -27,7 +27,7 @@ final class NodeWait {
   private static final Duration WORK = Duration.ofSeconds(4);
 
   /** What is still missing, as in "waiting for …"; empty when it is there. */
-  interface Look {
+  interface Check {
     String missing() throws Refused, InterruptedException;
   }
 
@@ -61,8 +61,8 @@ final class NodeWait {
    *
    * @throws CannotStart if nothing moves any more
    */
-  void until(Look look) throws Refused, InterruptedException {
-    String missing = tryFor(still, look);
+  void until(Check check) throws Refused, InterruptedException {
+    String missing = tryFor(still, check);
     if (!missing.isEmpty()) {
       throw new CannotStart("timed out waiting for " + missing);
     }
@@ -74,13 +74,13 @@ final class NodeWait {
    * @return what is still missing after nothing has moved for {@code patience}; empty if all is
    *     there
    */
-  String tryFor(Duration patience, Look look) throws Refused, InterruptedException {
+  String tryFor(Duration patience, Check check) throws Refused, InterruptedException {
     long began = System.nanoTime();
     long moved = began;
     long saysAt = began + FIRST_SAID.toNanos();
     String last = "";
     while (true) {
-      String missing = look(look);
+      String missing = check(check);
       if (missing.isEmpty()) {
         return missing;
       }
@@ -110,9 +110,9 @@ final class NodeWait {
     return system.getSystemLoadAverage() > 2 * system.getAvailableProcessors();
   }
 
-  private static String look(Look look) throws Refused, InterruptedException {
+  private static String check(Check check) throws Refused, InterruptedException {
     try {
-      return look.missing();
+      return check.missing();
     } catch (Silent e) {
       return "an answer (" + e.getMessage() + ")";
     }

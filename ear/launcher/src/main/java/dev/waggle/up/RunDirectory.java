@@ -83,7 +83,7 @@ final class RunDirectory implements AutoCloseable {
   }
 
   /**
-   * The node's own lock is taken later, by the node. It is looked at because of those that were
+   * The node's own lock is taken later, by the node. It is checked because of those that were
    * started without this class. Closed again before that: closing would end the node's.
    */
   private static void requireNoOther(Path data) throws IOException {

@@ -20,7 +20,7 @@ final class SwarmSetup {
   /** So long nothing moves: we go on without what is missing. */
   private static final Duration READY = Duration.ofSeconds(30);
 
-  private static final Duration LOCKED_LOOK = Duration.ofMillis(500);
+  private static final Duration LOCKED_POLL = Duration.ofMillis(500);
 
   private final List<UpNode> nodes;
   private final Consumer<String> progress;
@@ -45,9 +45,9 @@ final class SwarmSetup {
     await(node, node::missingAnswer);
   }
 
-  private void await(UpNode node, NodeWait.Look look) throws InterruptedException {
+  private void await(UpNode node, NodeWait.Check check) throws InterruptedException {
     try {
-      waiting.until(look);
+      waiting.until(check);
     } catch (Refused e) {
       throw new CannotStart(node.name() + ": " + e.getMessage() + "; see " + node.console());
     }
@@ -98,7 +98,7 @@ final class SwarmSetup {
     }
     for (UpNode node : locked) {
       while (state(node).equals("locked")) {
-        Thread.sleep(LOCKED_LOOK.toMillis());
+        Thread.sleep(LOCKED_POLL.toMillis());
       }
     }
   }

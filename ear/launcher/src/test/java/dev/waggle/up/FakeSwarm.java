@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class FakeSwarm implements AutoCloseable {
   static final String TOKEN = "SWMTKN-1-digest-manager";
 
-  private final List<FakeNode> doors = new ArrayList<>();
+  private final List<FakeNode> fakeNodes = new ArrayList<>();
   private final Map<Integer, String> states = new ConcurrentHashMap<>();
   private final List<UpNode> nodes;
   final List<String> told = new CopyOnWriteArrayList<>();
@@ -43,7 +43,7 @@ final class FakeSwarm implements AutoCloseable {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      doors.add(new FakeNode(nodes.get(i - 1).api().socket(), r -> answer(number, r)));
+      fakeNodes.add(new FakeNode(nodes.get(i - 1).api().socket(), r -> answer(number, r)));
     }
   }
 
@@ -147,6 +147,6 @@ final class FakeSwarm implements AutoCloseable {
 
   @Override
   public void close() {
-    doors.forEach(FakeNode::close);
+    fakeNodes.forEach(FakeNode::close);
   }
 }

@@ -11,19 +11,19 @@ import org.junit.jupiter.api.Test;
 class NodeWaitTest {
   private static final Duration STILL = Duration.ofMillis(500);
 
-  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger checks = new AtomicInteger();
 
   @Test
   void it_waits_as_long_as_the_nodes_work() throws Exception {
-    new NodeWait(STILL, looks::get, line -> {}).until(() -> missing(10, "an answer"));
-    assertThat(looks).hasValue(10);
+    new NodeWait(STILL, checks::get, line -> {}).until(() -> missing(10, "an answer"));
+    assertThat(checks).hasValue(10);
   }
 
   @Test
   void it_waits_as_long_as_what_is_missing_changes() throws Exception {
     NodeWait idle = new NodeWait(STILL, () -> 0, line -> {});
-    idle.until(() -> missing(10, looks + " more"));
-    assertThat(looks).hasValue(10);
+    idle.until(() -> missing(10, checks + " more"));
+    assertThat(checks).hasValue(10);
   }
 
   @Test
@@ -36,7 +36,7 @@ class NodeWaitTest {
               }
               throw new Silent("no answer in time");
             });
-    assertThat(looks).hasValue(2);
+    assertThat(checks).hasValue(2);
   }
 
   @Test
@@ -48,6 +48,6 @@ class NodeWaitTest {
   }
 
   private String missing(int enough, String what) {
-    return looks.incrementAndGet() >= enough ? "" : what;
+    return checks.incrementAndGet() >= enough ? "" : what;
   }
 }

@@ -213,7 +213,7 @@ final class FaultSwarm implements AutoCloseable {
     run(host, "iptables", "-w", verb, "INPUT", "-i", "eth0", "-j", "DROP");
   }
 
-  UnixHttp door(int host) {
+  UnixHttp api(int host) {
     return new UnixHttp(nodes.socket(host));
   }
 
@@ -227,7 +227,7 @@ final class FaultSwarm implements AutoCloseable {
   /** The answer to a question, asked again until there is a good one. */
   JsonNode get(int host, String path) {
     return eventually(path + " of machine " + host)
-        .until(() -> door(host).get(path), answer -> answer.status() == 200)
+        .until(() -> api(host).get(path), answer -> answer.status() == 200)
         .json();
   }
 
@@ -248,7 +248,7 @@ final class FaultSwarm implements AutoCloseable {
 
   private Answer answer(String method, int host, String path, String body) {
     try {
-      return door(host).send(method, path, body);
+      return api(host).send(method, path, body);
     } catch (IOException e) {
       throw new UncheckedIOException(path, e);
     }
@@ -313,7 +313,7 @@ final class FaultSwarm implements AutoCloseable {
   }
 
   private List<String> unwell(int asked) throws IOException {
-    Answer answer = door(asked).get("/nodes");
+    Answer answer = api(asked).get("/nodes");
     if (answer.status() != 200) {
       return List.of(answer.body());
     }
@@ -334,8 +334,8 @@ final class FaultSwarm implements AutoCloseable {
       eventually("machine " + host + " itself knows what the leader knows")
           .until(
               () -> {
-                Answer own = door(host).stale(path);
-                return own.status() == 200 && own.body().equals(door(1).get(path).body());
+                Answer own = api(host).stale(path);
+                return own.status() == 200 && own.body().equals(api(1).get(path).body());
               });
     }
   }

@@ -231,7 +231,7 @@ final class OverlaySwarm implements AutoCloseable {
     return docker("node inspect -f '{{.Status.Message}}' " + hosts.name(host));
   }
 
-  /** Each look starts programs, so it looks seldom. */
+  /** Each poll starts programs, so it polls seldom. */
   static void soon(ThrowingRunnable assertion) {
     await()
         .atMost(Duration.ofMinutes(2))

@@ -57,7 +57,7 @@ class PowerCutFaultsIT {
     List<Integer> order = new ArrayList<>(swarm.managers());
     Collections.shuffle(order, random);
     order.forEach(swarm.nodes()::launch);
-    eventually("a leader").until(() -> swarm.door(1).get("/services").status() == 200);
+    eventually("a leader").until(() -> swarm.api(1).get("/services").status() == 200);
     swarm.awaitWhole();
     writers.assertOneTruth();
     assertThat(swarm.services(1).values())

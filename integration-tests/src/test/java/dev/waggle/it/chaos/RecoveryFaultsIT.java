@@ -105,13 +105,13 @@ class RecoveryFaultsIT {
           .until(
               () ->
                   swarm
-                      .door(host)
+                      .api(host)
                       .get("/info")
                       .json()
                       .at("/Swarm/Error")
                       .asText()
                       .contains("recreated with --force-new-cluster without this manager"));
-      assertThat(swarm.door(host).post("/services/create", SPEC.formatted("old-" + host)).status())
+      assertThat(swarm.api(host).post("/services/create", SPEC.formatted("old-" + host)).status())
           .isGreaterThanOrEqualTo(400);
     }
     assertThat(swarm.leaderAt(survivor)).isEqualTo(survivor);
@@ -131,11 +131,11 @@ class RecoveryFaultsIT {
 
   private static void refusesEverything(FaultSwarm swarm, int survivor) throws Exception {
     eventually("no leader, in Docker's words")
-        .until(() -> swarm.door(survivor).get("/services").body().contains(NO_LEADER));
-    Answer write = swarm.door(survivor).post("/services/create", SPEC.formatted("never"));
+        .until(() -> swarm.api(survivor).get("/services").body().contains(NO_LEADER));
+    Answer write = swarm.api(survivor).post("/services/create", SPEC.formatted("never"));
     assertThat(write.status()).isEqualTo(500);
     assertThat(write.body()).contains(NO_LEADER);
-    assertThat(swarm.door(survivor).get("/info").json().at("/Swarm/Error").asText())
+    assertThat(swarm.api(survivor).get("/info").json().at("/Swarm/Error").asText())
         .contains(NO_LEADER);
   }
 

@@ -75,7 +75,7 @@ final class RetryingClient implements Runnable, AutoCloseable {
 
   private String failure(int host, String method, String path, String body, boolean again) {
     try {
-      Answer answer = swarm.door(host).send(method, path, body);
+      Answer answer = swarm.api(host).send(method, path, body);
       boolean good = answer.status() < 300 || again && answer.status() == CONFLICT;
       return good ? "" : host + " " + answer.status() + " " + answer.body().strip();
     } catch (IOException e) {

@@ -65,7 +65,7 @@ final class WallClocks {
   private static Instant newConfigsTime(FaultSwarm swarm) throws IOException {
     String name = "clock-" + System.nanoTime();
     Answer created =
-        swarm.door(1).post("/configs/create", "{\"Name\":\"" + name + "\",\"Data\":\"eA==\"}");
+        swarm.api(1).post("/configs/create", "{\"Name\":\"" + name + "\",\"Data\":\"eA==\"}");
     return created.status() == 201
         ? Instant.parse(swarm.get(1, "/configs/" + name).path("CreatedAt").asText())
         : Instant.EPOCH;

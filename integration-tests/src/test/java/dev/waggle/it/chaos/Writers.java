@@ -41,7 +41,7 @@ final class Writers implements AutoCloseable {
           host,
           IntStream.rangeClosed(1, clients)
               .mapToObj(n -> story + "-" + host + "-" + n)
-              .map(name -> ServiceWriter.start(name, swarm.door(host)))
+              .map(name -> ServiceWriter.start(name, swarm.api(host)))
               .toList());
     }
     swarm.managers().forEach(host -> all.awaitMore(host, 3));

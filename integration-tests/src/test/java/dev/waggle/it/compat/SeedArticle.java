@@ -34,7 +34,7 @@ final class SeedArticle {
   void play() {
     initializeSwarm();
     createService();
-    lookInside();
+    inspectInside();
     new LostMajority(cast, teller).play();
     addThirdManager();
     scaleWithFaultTolerance();
@@ -84,7 +84,7 @@ final class SeedArticle {
     teller.tell("remove the leader", cast.swarm2(), "node rm " + cast.nameOf(cast.swarm1()));
   }
 
-  private void lookInside() {
+  private void inspectInside() {
     int swarm2 = cast.swarm2();
     String container = "$(docker ps -q --filter name=helloworld | head -n 1)";
     teller.tell("a task's container", swarm2, "inspect " + container, Views.CONTAINER);

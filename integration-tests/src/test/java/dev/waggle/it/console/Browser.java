@@ -94,7 +94,7 @@ final class Browser implements AutoCloseable {
                 .build(),
             options);
     driver.manage().timeouts().scriptTimeout(PATIENCE);
-    look("light", 1280);
+    emulate("light", 1280);
   }
 
   static void assumeInstalled() {
@@ -226,7 +226,7 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand(command, parameters);
   }
 
-  void look(String scheme, int width) {
+  void emulate(String scheme, int width) {
     devTools(
         "Emulation.setEmulatedMedia",
         Map.of(
@@ -248,7 +248,7 @@ final class Browser implements AutoCloseable {
     try {
       for (int width : List.of(1280, 320)) {
         for (String scheme : List.of("light", "dark")) {
-          look(scheme, width);
+          emulate(scheme, width);
           picture(Path.of("target/console", "%s-%s-%d.png".formatted(state, scheme, width)));
           assertThat((List<?>) driver.executeAsyncScript(AXE))
               .as("%s, %s, %d px", state, scheme, width)
@@ -256,7 +256,7 @@ final class Browser implements AutoCloseable {
         }
       }
     } finally {
-      look("light", 1280);
+      emulate("light", 1280);
     }
   }
 

@@ -37,7 +37,7 @@ class BadInputIT {
       """
       {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}""";
 
-  /** As many connections as the gate holds open at its local door. */
+  /** As many connections as the gate holds open at its API socket. */
   private static final int ROOM = 2_000;
 
   private final NodeProcess node;
@@ -60,16 +60,16 @@ class BadInputIT {
   }
 
   private void create(String name) throws IOException {
-    assertThat(node.door().post("/services/create", SPEC.formatted(name)).status()).isIn(201, 409);
+    assertThat(node.api().post("/services/create", SPEC.formatted(name)).status()).isIn(201, 409);
   }
 
   /** All that is in the swarm, with the versions of all objects. */
   private String everything() throws IOException {
-    JsonNode swarm = node.door().get("/swarm").json();
+    JsonNode swarm = node.api().get("/swarm").json();
     return swarm
-        + node.door().get("/services").body()
-        + node.door().get("/tasks").body()
-        + node.door().get("/nodes").json().findValues("Version");
+        + node.api().get("/services").body()
+        + node.api().get("/tasks").body()
+        + node.api().get("/nodes").json().findValues("Version");
   }
 
   private List<String> log() throws IOException {
@@ -126,7 +126,7 @@ class BadInputIT {
           """)
   void wrong_requests_are_refused_in_dockers_words(
       String method, String path, String body, int status, String message) throws IOException {
-    Answer answer = node.door().send(method, path, body == null ? "" : body);
+    Answer answer = node.api().send(method, path, body == null ? "" : body);
 
     assertThat(answer.status()).as(answer.body()).isEqualTo(status);
     assertThat(answer.json().path("message").asText()).isEqualTo(message);
@@ -137,7 +137,7 @@ class BadInputIT {
   @Test
   void more_tasks_than_the_managers_have_memory_for_are_refused() throws IOException {
     String spec = SPEC.formatted("big").replace("\"Replicas\":0", "\"Replicas\":90000");
-    Answer answer = node.door().post("/services/create", spec);
+    Answer answer = node.api().post("/services/create", spec);
 
     assertThat(answer.status()).as(answer.body()).isEqualTo(500);
     assertThat(answer.json().path("message").asText())
@@ -147,15 +147,15 @@ class BadInputIT {
   @Test
   void an_ambiguous_prefix_is_refused_with_the_number_of_matches() throws IOException {
     // One character more than two ids have in common is unique; none at all is in both.
-    List<String> ids = node.door().get("/services").json().findValuesAsText("ID");
+    List<String> ids = node.api().get("/services").json().findValuesAsText("ID");
     String common = commonPrefix(ids);
     if (!common.isEmpty()) {
-      Answer answer = node.door().get("/services/" + common);
+      Answer answer = node.api().get("/services/" + common);
       assertThat(answer.status()).isEqualTo(400);
       assertThat(answer.body()).contains("service " + common + " is ambiguous (");
     }
     for (String id : ids) {
-      assertThat(node.door().get("/services/" + id.substring(0, 24)).json().path("ID").asText())
+      assertThat(node.api().get("/services/" + id.substring(0, 24)).json().path("ID").asText())
           .isEqualTo(id);
     }
   }
@@ -172,7 +172,7 @@ class BadInputIT {
 
   @Test
   void a_body_that_is_too_large_is_refused_before_it_is_read() throws IOException {
-    Answer answer = node.door().raw(post("/services/create", "Content-Length: 9000000"));
+    Answer answer = node.api().raw(post("/services/create", "Content-Length: 9000000"));
 
     assertThat(answer.status()).isEqualTo(413);
     assertThat(answer.body()).contains("request body too large: at most 8388608 bytes");
@@ -188,7 +188,7 @@ class BadInputIT {
             + "%7D%7D";
     String request =
         "GET /tasks?filters=" + filters + " HTTP/1.1\r\nHost: d\r\nConnection: close\r\n\r\n";
-    Answer answer = node.door().raw(request);
+    Answer answer = node.api().raw(request);
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.body().trim()).isEqualTo("[]");
   }
@@ -197,31 +197,31 @@ class BadInputIT {
   void heads_that_are_too_large_are_refused() throws IOException {
     String longLine =
         "GET /services?filters=" + "x".repeat(1 << 20) + " HTTP/1.1\r\nHost: d\r\n\r\n";
-    assertThat(node.door().raw(longLine).status()).isEqualTo(414);
+    assertThat(node.api().raw(longLine).status()).isEqualTo(414);
     String header = "X-Long: " + "x".repeat(1 << 20);
-    assertThat(node.door().raw(post("/services/create", header)).status()).isEqualTo(431);
+    assertThat(node.api().raw(post("/services/create", header)).status()).isEqualTo(431);
   }
 
   @Test
   void a_body_whose_end_is_in_doubt_is_refused() throws IOException {
     assertThat(
-            node.door()
+            node.api()
                 .raw(post("/services/create", "Content-Length: 5\r\nTransfer-Encoding: gzip"))
                 .status())
         .isEqualTo(400);
-    assertThat(node.door().raw("no http at all\r\n\r\n").status()).isEqualTo(400);
-    assertThat(node.door().raw(post("/services/create", "Content-Length: -1")).status())
+    assertThat(node.api().raw("no http at all\r\n\r\n").status()).isEqualTo(400);
+    assertThat(node.api().raw(post("/services/create", "Content-Length: -1")).status())
         .isEqualTo(400);
   }
 
   @Test
   void the_server_never_answers_with_a_page_of_its_own() throws IOException {
     String head = " HTTP/1.1\r\nHost: d\r\nConnection: close\r\nAccept: ;;\r\nContent-Type: x\r\n";
-    assertThat(node.door().raw("GET /services" + head + "\r\n").status()).isEqualTo(200);
+    assertThat(node.api().raw("GET /services" + head + "\r\n").status()).isEqualTo(200);
     assertThat(
-            node.door().raw("POST /services/create" + head + "Content-Length: 2\r\n\r\n{}").body())
+            node.api().raw("POST /services/create" + head + "Content-Length: 2\r\n\r\n{}").body())
         .contains("unsupported Content-Type header (x)");
-    Answer options = node.door().send("OPTIONS", "/services", "");
+    Answer options = node.api().send("OPTIONS", "/services", "");
     assertThat(options.status()).isEqualTo(200);
     assertThat(options.body()).isEmpty();
   }
@@ -254,7 +254,7 @@ class BadInputIT {
 
   @Test
   void a_head_that_never_ends_does_not_hold_its_connection_for_ever() throws IOException {
-    byte[] said = node.door().everything("GET /services HTTP/1.1\r\nHost: d\r\nX-Slow: ");
+    byte[] said = node.api().everything("GET /services HTTP/1.1\r\nHost: d\r\nX-Slow: ");
 
     assertThat(new String(said, StandardCharsets.ISO_8859_1)).doesNotContain(" 200 ");
   }
@@ -281,7 +281,7 @@ class BadInputIT {
     await("an answer")
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(() -> node.door().get("/services").status() == 200);
+        .until(() -> node.api().get("/services").status() == 200);
   }
 
   private static boolean isTurnedAway(SocketChannel channel) {
@@ -297,7 +297,7 @@ class BadInputIT {
     String requests =
         "GET /services/nosuch HTTP/1.1\r\nHost: d\r\n\r\n".repeat(50)
             + "GET /_ping HTTP/1.1\r\nHost: d\r\nConnection: close\r\n\r\n";
-    String said = new String(node.door().everything(requests), StandardCharsets.ISO_8859_1);
+    String said = new String(node.api().everything(requests), StandardCharsets.ISO_8859_1);
 
     assertThat(said.split("service nosuch not found", -1)).hasSize(51);
     assertThat(said).endsWith("OK");

@@ -28,7 +28,7 @@ class ClassArchiveIT {
     Path log = dir.resolve("classes.log");
 
     try (NodeProcess node = NodeProcess.withJavaOptions("-Xlog:class+load:file=" + log)) {
-      assertThat(node.door().get("/_ping").status()).isEqualTo(200);
+      assertThat(node.api().get("/_ping").status()).isEqualTo(200);
       List<String> loaded = Files.readAllLines(log);
 
       assertThat(archived(loaded, "org.glassfish.")).isGreaterThan(0.9);
@@ -47,7 +47,7 @@ class ClassArchiveIT {
     Files.writeString(archive, "no archive");
 
     try (NodeProcess node = NodeProcess.withJavaOptions("-XX:SharedArchiveFile=" + archive)) {
-      assertThat(node.door().get("/_ping").status()).isEqualTo(200);
+      assertThat(node.api().get("/_ping").status()).isEqualTo(200);
     }
   }
 

@@ -64,7 +64,7 @@ class EngineBreakerIT {
   }
 
   private static void create(String service) throws IOException {
-    assertThat(node.door().post("/services/create", SPEC.formatted(service, REPLICAS)).status())
+    assertThat(node.api().post("/services/create", SPEC.formatted(service, REPLICAS)).status())
         .isEqualTo(201);
   }
 
@@ -74,7 +74,7 @@ class EngineBreakerIT {
 
   private static List<JsonNode> wanted(String service) throws IOException {
     JsonNode tasks =
-        node.door().get("/tasks?filters={%22service%22:[%22" + service + "%22]}").json();
+        node.api().get("/tasks?filters={%22service%22:[%22" + service + "%22]}").json();
     return StreamSupport.stream(tasks.spliterator(), false)
         .filter(task -> task.path("DesiredState").asText().equals("running"))
         .toList();
@@ -102,8 +102,8 @@ class EngineBreakerIT {
 
   /** As {@code docker node inspect} shows it. */
   private static JsonNode status() throws IOException {
-    String id = node.door().get("/nodes").json().path(0).path("ID").asText();
-    return node.door().get("/nodes/" + id).json().path("Status");
+    String id = node.api().get("/nodes").json().path(0).path("ID").asText();
+    return node.api().get("/nodes/" + id).json().path("Status");
   }
 
   private static void awaitTrouble(String reason) {
@@ -148,7 +148,7 @@ class EngineBreakerIT {
     awaitRunning("late");
     awaitReady();
     assertNothingTwice();
-    assertThat(node.door().send("DELETE", "/services/late", "").status()).isEqualTo(200);
+    assertThat(node.api().send("DELETE", "/services/late", "").status()).isEqualTo(200);
     eventually("its containers are gone").until(() -> engine.containers().size() == REPLICAS);
   }
 

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The door of a Docker Engine with no engine behind it: its containers are entries in a list. It
- * fails in the ways in which real ones do, when told to.
+ * The API socket of a Docker Engine with no engine behind it: its containers are entries in a list.
+ * It fails in the ways in which real ones do, when told to.
  */
 final class FakeEngine implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -76,7 +76,7 @@ final class FakeEngine implements AutoCloseable {
   private final Map<String, Made> containers = new ConcurrentSkipListMap<>();
   private final List<Long> creations = new CopyOnWriteArrayList<>();
   private final List<String> starts = new CopyOnWriteArrayList<>();
-  private Optional<Channel> door = Optional.empty();
+  private Optional<Channel> listener = Optional.empty();
   private volatile Mood mood = Mood.WELL;
   private int made;
 
@@ -111,14 +111,14 @@ final class FakeEngine implements AutoCloseable {
                         .addLast(new FakeEngineConnection(FakeEngine.this));
                   }
                 });
-    door =
+    listener =
         Optional.of(
             server.bind(new DomainSocketAddress(socket.toFile())).syncUninterruptibly().channel());
   }
 
   /** Like an engine that was stopped: nobody listens, what was open is closed. */
   void stop() {
-    door.ifPresent(channel -> channel.close().syncUninterruptibly());
+    listener.ifPresent(channel -> channel.close().syncUninterruptibly());
     connections.close().syncUninterruptibly();
   }
 

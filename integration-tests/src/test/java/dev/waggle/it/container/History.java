@@ -27,7 +27,7 @@ record History(MicroNode node) {
   }
 
   private List<JsonNode> rows(String query) throws IOException {
-    Answer answer = node.door().get("/waggle/v1/history?" + query);
+    Answer answer = node.api().get("/waggle/v1/history?" + query);
     return answer.status() == 200
         ? StreamSupport.stream(answer.json().path("Rows").spliterator(), false).toList()
         : List.of();

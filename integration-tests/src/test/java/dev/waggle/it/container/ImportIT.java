@@ -191,7 +191,7 @@ class ImportIT {
     String[] words = request.split(" ", 3);
     try {
       String body = request.substring(request.indexOf("\r\n\r\n") + 4);
-      Answer answer = node.door().send(words[0], words[1], body);
+      Answer answer = node.api().send(words[0], words[1], body);
       return words[0].equals("GET") ? OK + answer.body() : "lost";
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -222,11 +222,11 @@ class ImportIT {
   }
 
   private static JsonNode get(String path) throws IOException {
-    return node.door().get(path).json();
+    return node.api().get(path).json();
   }
 
   private static void post(String path, String json) throws IOException {
-    Answer answer = node.door().post(path, json.replace('\'', '"'));
+    Answer answer = node.api().post(path, json.replace('\'', '"'));
     assertThat(answer.status()).as(answer.body()).isBetween(200, 201);
   }
 }

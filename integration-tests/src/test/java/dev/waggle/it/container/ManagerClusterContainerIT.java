@@ -103,11 +103,11 @@ class ManagerClusterContainerIT {
   @Order(1)
   void a_ping_says_how_long_its_body_is() throws IOException {
     for (MicroNode node : trio.nodes()) {
-      Answer get = node.door().get("/_ping");
+      Answer get = node.api().get("/_ping");
       assertThat(get.status()).isEqualTo(200);
       assertThat(get.headers()).containsEntry("content-length", "2");
       assertThat(get.body()).isEqualTo("OK");
-      Answer head = node.door().send("HEAD", "/_ping", "");
+      Answer head = node.api().send("HEAD", "/_ping", "");
       assertThat(head.status()).isEqualTo(200);
       assertThat(head.headers()).containsEntry("content-length", "0");
       assertThat(head.body()).isEmpty();
@@ -118,10 +118,10 @@ class ManagerClusterContainerIT {
   @Order(1)
   void each_manager_refuses_in_the_words_and_the_type_that_clients_compare() throws IOException {
     for (MicroNode node : trio.nodes()) {
-      assertRefused(node.door().send("PUT", "/v1.41/services", ""), 404, "page not found");
-      assertRefused(node.door().get("/v1.41/services/nosuch"), 404, "service nosuch not found");
+      assertRefused(node.api().send("PUT", "/v1.41/services", ""), 404, "page not found");
+      assertRefused(node.api().get("/v1.41/services/nosuch"), 404, "service nosuch not found");
       assertRefused(
-          node.door().post("/v1.41/services/create", "{bad"),
+          node.api().post("/v1.41/services/create", "{bad"),
           400,
           "invalid JSON: invalid character 'b' looking for beginning of object key string");
     }
@@ -152,7 +152,7 @@ class ManagerClusterContainerIT {
   @Order(1)
   void monitoring_finds_a_check_of_each_manager() throws IOException {
     for (MicroNode node : trio.nodes()) {
-      assertThat(node.door().get("/health/ready").json().path("checks"))
+      assertThat(node.api().get("/health/ready").json().path("checks"))
           .filteredOn(check -> check.path("name").asText().equals("waggle-manager"))
           .extracting(check -> check.path("status").asText())
           .containsExactly("UP");
@@ -165,7 +165,7 @@ class ManagerClusterContainerIT {
     Awaitility.await()
         .untilAsserted(
             () ->
-                assertThat(trio.leader().door().get("/metrics").body())
+                assertThat(trio.leader().api().get("/metrics").body())
                     .containsPattern("waggle_manager_leader\\{.*} 1")
                     .containsPattern("waggle_manager_term\\{.*} [1-9]")
                     .containsPattern("waggle_nodes\\{.*state=\"ready\".*} 3")
@@ -176,9 +176,9 @@ class ManagerClusterContainerIT {
   @Order(1)
   void monitoring_finds_the_whole_api_at_the_standard_path() throws Exception {
     MicroNode node = trio.leader();
-    assertThat(node.door().get("/openapi").body())
+    assertThat(node.api().get("/openapi").body())
         .contains("\"/waggle/v1/history\"")
-        .isEqualTo(node.door().get("/waggle/v1/openapi").body());
+        .isEqualTo(node.api().get("/waggle/v1/openapi").body());
     URI pastTheGate = URI.create("http://127.0.0.1:" + node.serverPort() + "/openapi");
     assertThat(
             HttpClient.newHttpClient()
@@ -196,15 +196,15 @@ class ManagerClusterContainerIT {
         """
         {"Name":"told","TaskTemplate":{"ContainerSpec":{"Image":"web","Command":["sleep","900"],
         "Env":["KEY=hidden"]}},"Mode":{"Replicated":{"Replicas":%d}}}""";
-    Answer created = asked.door().post("/services/create", spec.formatted(1));
+    Answer created = asked.api().post("/services/create", spec.formatted(1));
     assertThat(created.status()).as(created.body()).isEqualTo(201);
     String id = created.json().path("ID").asText();
-    long version = asked.door().get("/services/" + id).json().at("/Version/Index").asLong();
+    long version = asked.api().get("/services/" + id).json().at("/Version/Index").asLong();
     Answer scaled =
-        asked.door().post("/services/" + id + "/update?version=" + version, spec.formatted(3));
+        asked.api().post("/services/" + id + "/update?version=" + version, spec.formatted(3));
     assertThat(scaled.status()).as(scaled.body()).isEqualTo(200);
 
-    String self = asked.door().get("/info").json().at("/Swarm/NodeID").asText();
+    String self = asked.api().get("/info").json().at("/Swarm/NodeID").asText();
     for (MicroNode node : trio.nodes()) {
       List<JsonNode> rows = History.of(node).await("id=" + id, found -> found.size() == 2);
       assertThat(rows.get(1).path("Action").asText()).isEqualTo("create");
@@ -217,11 +217,11 @@ class ManagerClusterContainerIT {
           URLEncoder.encode(
               "{\"type\":[\"service\"],\"service\":[\"told\"]}", StandardCharsets.UTF_8);
       long soon = Instant.now().getEpochSecond() + 1;
-      assertThat(node.door().get("/events?until=" + soon + "&filters=" + told).body())
+      assertThat(node.api().get("/events?until=" + soon + "&filters=" + told).body())
           .hasLineCount(2)
           .containsSubsequence("\"create\"", "\"replicas.new\":\"3\"");
     }
-    assertThat(asked.door().send("DELETE", "/services/" + id, "").status()).isEqualTo(200);
+    assertThat(asked.api().send("DELETE", "/services/" + id, "").status()).isEqualTo(200);
   }
 
   @Test
@@ -231,57 +231,57 @@ class ManagerClusterContainerIT {
         """
         {"Name":"talk","Mode":{"Global":{}},"TaskTemplate":{"ContainerSpec":{"Image":"web",
          "Command":["sh","-c","echo early; echo late; exec sleep 900"]}}}""";
-    UnixHttp door = trio.leader().door();
-    assertThat(door.post("/services/create", spec).status()).isEqualTo(201);
+    UnixHttp api = trio.leader().api();
+    assertThat(api.post("/services/create", spec).status()).isEqualTo(201);
     for (MicroNode node : trio.nodes()) {
       Awaitility.await()
           .atMost(Duration.ofMinutes(2))
           .untilAsserted(
               () -> {
-                Answer logs = node.door().get("/services/talk/logs?stdout=1&stderr=1&tail=1");
+                Answer logs = node.api().get("/services/talk/logs?stdout=1&stderr=1&tail=1");
                 assertThat(logs.body()).isEqualTo("\1\0\0\0\0\0\0\5late\n".repeat(3));
               });
     }
-    assertThat(door.send("DELETE", "/services/talk", "").status()).isEqualTo(200);
+    assertThat(api.send("DELETE", "/services/talk", "").status()).isEqualTo(200);
   }
 
   @Test
   @Order(2)
   void the_root_is_rotated_without_a_failed_request_or_a_lost_task() throws IOException {
-    UnixHttp door = trio.nodes().get(1).door();
+    UnixHttp api = trio.nodes().get(1).api();
     String spec =
         """
         {"Name":"stays","Mode":{"Global":{}},"TaskTemplate":{"ContainerSpec":{"Image":"web",
          "Command":["sleep","900"]}}}""";
-    String id = door.post("/services/create", spec).json().path("ID").asText();
+    String id = api.post("/services/create", spec).json().path("ID").asText();
     ConditionFactory patiently = Awaitility.await().atMost(Duration.ofMinutes(3));
-    Set<String> tasks = patiently.until(() -> running(door, id), found -> found.size() == 3);
-    JsonNode before = door.get("/swarm").json();
+    Set<String> tasks = patiently.until(() -> running(api, id), found -> found.size() == 3);
+    JsonNode before = api.get("/swarm").json();
     String update = "/swarm/update?version=" + before.at("/Version/Index");
     String external = "{\"CAConfig\":{\"ExternalCAs\":[{\"Protocol\":\"cfssl\"}]}}";
-    assertThat(door.post(update, external).status()).isEqualTo(501);
+    assertThat(api.post(update, external).status()).isEqualTo(501);
     ((ObjectNode) before.at("/Spec/CAConfig")).put("ForceRotate", 1);
 
     List<ServiceWriter> writers = trio.writers("rotated");
     try {
       writers.forEach(writer -> NodeTrio.awaitMore(writer, 2));
-      assertThat(door.post(update, before.path("Spec").toString()).status()).isEqualTo(200);
+      assertThat(api.post(update, before.path("Spec").toString()).status()).isEqualTo(200);
       JsonNode after =
           patiently.until(
-              () -> door.get("/swarm").json(),
+              () -> api.get("/swarm").json(),
               swarm -> !swarm.path("RootRotationInProgress").asBoolean(true));
       writers.forEach(writer -> NodeTrio.awaitMore(writer, 2));
 
       assertThat(after.at("/TLSInfo/TrustRoot")).isNotEqualTo(before.at("/TLSInfo/TrustRoot"));
-      assertThat(door.get("/nodes").json().findValues("TLSInfo"))
+      assertThat(api.get("/nodes").json().findValues("TLSInfo"))
           .hasSize(3)
           .containsOnly(after.path("TLSInfo"));
-      assertThat(running(door, id)).isEqualTo(tasks);
+      assertThat(running(api, id)).isEqualTo(tasks);
       History.of(trio.nodes().get(0))
           .await("type=swarm", rows -> rows.toString().contains("root rotation ended"));
     } finally {
       writers.forEach(ServiceWriter::close);
-      door.send("DELETE", "/services/stays", "");
+      api.send("DELETE", "/services/stays", "");
     }
     for (ServiceWriter writer : writers) {
       assertThat(writer.refused()).isEmpty();
@@ -289,8 +289,8 @@ class ManagerClusterContainerIT {
     }
   }
 
-  private static Set<String> running(UnixHttp door, String service) throws IOException {
-    return StreamSupport.stream(door.get("/tasks").json().spliterator(), false)
+  private static Set<String> running(UnixHttp api, String service) throws IOException {
+    return StreamSupport.stream(api.get("/tasks").json().spliterator(), false)
         .filter(task -> task.path("ServiceID").asText().equals(service))
         .filter(task -> task.at("/Status/State").asText().equals("running"))
         .map(task -> task.path("ID").asText())

@@ -27,7 +27,7 @@ class ManyRequestsIT {
 
   private static void ask(NodeProcess node, int times) throws IOException {
     for (int i = 0; i < times; i++) {
-      assertThat(node.door().get("/services").status()).isEqualTo(200);
+      assertThat(node.api().get("/services").status()).isEqualTo(200);
     }
   }
 }

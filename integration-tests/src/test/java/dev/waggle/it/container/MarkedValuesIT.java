@@ -49,7 +49,7 @@ class MarkedValuesIT {
         PrivateEngine engine = PrivateEngine.start(Files.createTempDirectory("wgm"));
         NodeProcess node = NodeProcess.withLocalNetworks(engine.socket(), database(deaf))) {
       engine.importBusybox(MarkedSwarm.IMAGE);
-      MarkedSwarm swarm = new MarkedSwarm(node.door());
+      MarkedSwarm swarm = new MarkedSwarm(node.api());
       swarm.refused(
           "/swarm/join",
           "{'ListenAddr':'0.0.0.0:2377','AdvertiseAddr':'127.0.0.1','RemoteAddrs':['%s'],'JoinToken':'SWMTKN-1-^token'}"
@@ -95,7 +95,7 @@ class MarkedValuesIT {
     Caller viewer = person("viewer", node, swarm);
     await()
         .until(() -> viewer.send("GET", "/waggle/v1/history?limit=1000", "").contains("rollback"));
-    RouteWalk walk = new RouteWalk(node.door());
+    RouteWalk walk = new RouteWalk(node.api());
     List<String> unanswered = new ArrayList<>();
     for (Map.Entry<String, List<String>> route : walk.targets(Instant.now()).entrySet()) {
       List<String> statuses = new ArrayList<>();
@@ -118,7 +118,7 @@ class MarkedValuesIT {
     for (String service : walk.ids("services")) {
       open.put(
           "status of " + service,
-          node.door().get("/services/" + service).json().path("UpdateStatus").toString());
+          node.api().get("/services/" + service).json().path("UpdateStatus").toString());
       for (String request :
           List.of(
               "{'Method':'DELETE','Path':'/services/%s'}",
@@ -155,7 +155,7 @@ class MarkedValuesIT {
   private static Caller person(String role, NodeProcess node, MarkedSwarm swarm)
       throws IOException {
     JsonNode link =
-        node.door().post("/waggle/v1/console/links", marked("{'Role':'" + role + "'}")).json();
+        node.api().post("/waggle/v1/console/links", marked("{'Role':'" + role + "'}")).json();
     URI page = URI.create(link.get("Link").asText());
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", page.getPort());
     String host = "Host: " + page.getAuthority() + "\r\n";

@@ -58,12 +58,12 @@ final class MicroNode {
     return "127.0.0.1:" + clusterPort;
   }
 
-  /** The node's own door, as the docker command uses it. */
-  UnixHttp door() {
+  /** The node's API socket, as the docker command uses it. */
+  UnixHttp api() {
     return new UnixHttp(dataDir.resolve("waggle.sock"));
   }
 
-  /** Returns when the server has deployed both applications; the doors open a little later. */
+  /** Returns when the server has deployed both applications; the listeners open a little later. */
   void start(ContainerController controller, Deployer deployer) {
     Path temp = dataDir.resolve("tmp");
     Trees.delete(temp);

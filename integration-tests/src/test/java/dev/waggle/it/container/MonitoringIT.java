@@ -59,7 +59,7 @@ class MonitoringIT {
         assertThat(get(metricsPort, "/info").statusCode()).isEqualTo(404);
 
         node.init();
-        assertThat(node.door().post("/services/create", UNPLACEABLE).status()).isEqualTo(201);
+        assertThat(node.api().post("/services/create", UNPLACEABLE).status()).isEqualTo(201);
         finds("waggle_manager_leader == 1 and waggle_quorum_margin == 0");
         finds("waggle_services_not_as_wanted == 1 and waggle_agent_connected == 1");
         finds("waggle_certificate_days_left{certificate='node'} > 89 < 91");

@@ -131,7 +131,7 @@ final class NodeProcess implements AutoCloseable {
       await("answer of the node, see " + node.console())
           .atMost(PATIENCE)
           .ignoreExceptionsInstanceOf(IOException.class)
-          .until(() -> !node.process.isAlive() || node.door().get("/_ping").status() == 200);
+          .until(() -> !node.process.isAlive() || node.api().get("/_ping").status() == 200);
       assertThat(node.process.isAlive()).as(node.said()).isTrue();
       answers = true;
       return node;
@@ -192,7 +192,7 @@ final class NodeProcess implements AutoCloseable {
     return data().resolve("waggle.sock");
   }
 
-  UnixHttp door() {
+  UnixHttp api() {
     return new UnixHttp(socket());
   }
 
@@ -211,22 +211,22 @@ final class NodeProcess implements AutoCloseable {
 
   /** The swarm object; made first if the node is in no swarm. */
   JsonNode swarm() throws IOException {
-    Answer answer = door().get("/swarm");
+    Answer answer = api().get("/swarm");
     if (answer.status() == 503) {
       init();
-      answer = door().get("/swarm");
+      answer = api().get("/swarm");
     }
     assertThat(answer.status()).as(answer.body()).isEqualTo(200);
     return answer.json();
   }
 
   void init() throws IOException {
-    Answer answer = door().post("/swarm/init", INIT);
+    Answer answer = api().post("/swarm/init", INIT);
     assertThat(answer.status()).as(answer.body()).isEqualTo(200);
   }
 
   void leave() throws IOException {
-    Answer answer = door().post("/swarm/leave?force=1", "");
+    Answer answer = api().post("/swarm/leave?force=1", "");
     assertThat(answer.status()).as(answer.body()).isEqualTo(200);
   }
 

@@ -46,13 +46,13 @@ final class NodeTrio {
     MicroNode first = trio.nodes.get(0);
     Answer init =
         first
-            .door()
+            .api()
             .post(
                 "/swarm/init", "{\"ListenAddr\":\"0.0.0.0:2377\",\"AdvertiseAddr\":\"127.0.0.1\"}");
     assertThat(init.status()).as(init.body()).isEqualTo(200);
-    String token = first.door().get("/swarm").json().at("/JoinTokens/Manager").asText();
+    String token = first.api().get("/swarm").json().at("/JoinTokens/Manager").asText();
     for (MicroNode node : trio.nodes.subList(1, trio.nodes.size())) {
-      Answer join = node.door().post("/swarm/join", joinRequest(first, token));
+      Answer join = node.api().post("/swarm/join", joinRequest(first, token));
       if (!join.body().contains("will continue in the background")) { // the machine is busy
         assertThat(join.status()).as(join.body()).isEqualTo(200);
       }
@@ -79,7 +79,7 @@ final class NodeTrio {
     await("answer of " + node.name())
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(() -> node.door().get("/_ping").status() == 200);
+        .until(() -> node.api().get("/_ping").status() == 200);
   }
 
   /** By SIGKILL. */
@@ -138,7 +138,7 @@ final class NodeTrio {
 
   /** The managers' status by name; empty while the node cannot say. */
   private static Map<String, JsonNode> managers(MicroNode asked) throws IOException {
-    Answer answer = asked.door().get("/nodes");
+    Answer answer = asked.api().get("/nodes");
     Map<String, JsonNode> managers = new TreeMap<>();
     if (answer.status() == 200) {
       for (JsonNode node : answer.json()) {
@@ -154,7 +154,7 @@ final class NodeTrio {
         await("services, asked at " + asked.name())
             .atMost(PATIENCE)
             .ignoreExceptionsInstanceOf(IOException.class)
-            .until(() -> asked.door().get("/services"), got -> got.status() == 200);
+            .until(() -> asked.api().get("/services"), got -> got.status() == 200);
     Map<String, String> services = new TreeMap<>();
     StreamSupport.stream(answer.json().spliterator(), false)
         .forEach(s -> services.put(s.path("ID").asText(), s.at("/Spec/Name").asText()));
@@ -168,7 +168,7 @@ final class NodeTrio {
    */
   List<ServiceWriter> writers(String story) {
     return nodes.stream()
-        .map(node -> ServiceWriter.start(story + "-" + node.name(), node.door()))
+        .map(node -> ServiceWriter.start(story + "-" + node.name(), node.api()))
         .toList();
   }
 

@@ -120,7 +120,7 @@ class OutsideScanIT {
   @BeforeEach
   void make_a_swarm() throws IOException {
     swarm = node.swarm();
-    self = node.door().get("/info").json().at("/Swarm/NodeID").asText();
+    self = node.api().get("/info").json().at("/Swarm/NodeID").asText();
   }
 
   @Test
@@ -133,7 +133,7 @@ class OutsideScanIT {
 
   @Test
   void no_port_answers_without_the_right_certificate() throws Exception {
-    String before = node.door().get("/services").body();
+    String before = node.api().get("/services").body();
     int stackTraces = node.stackTraces().size();
     List<Stranger> strangers =
         List.of(
@@ -154,7 +154,7 @@ class OutsideScanIT {
     }
     assertThat(answered).isEmpty();
     assertThat(node.stackTraces()).as("the log is not the stranger's to fill").hasSize(stackTraces);
-    assertThat(node.door().get("/services").body()).isEqualTo(before);
+    assertThat(node.api().get("/services").body()).isEqualTo(before);
     assertThat(node.swarm().path("ID")).isEqualTo(swarm.path("ID"));
   }
 
@@ -169,7 +169,7 @@ class OutsideScanIT {
   }
 
   @Test
-  void everybody_may_read_the_root_and_nothing_else_so_the_scan_would_notice_an_open_door()
+  void everybody_may_read_the_root_and_nothing_else_so_the_scan_would_notice_an_open_route()
       throws Exception {
     Stranger anonymous = Stranger.anonymous();
 
@@ -192,7 +192,7 @@ class OutsideScanIT {
           .as("another request")
           .startsWith("HTTP/1.1 409 ");
     } finally {
-      node.door().send("DELETE", "/services/scan-once", "");
+      node.api().send("DELETE", "/services/scan-once", "");
     }
   }
 
@@ -208,7 +208,7 @@ class OutsideScanIT {
   @Test
   void a_client_of_the_socket_does_not_become_a_manager_by_saying_so() throws IOException {
     Answer answer =
-        node.door()
+        node.api()
             .raw(
                 request(
                     "POST /waggle/v1/seat/leave",
@@ -220,17 +220,17 @@ class OutsideScanIT {
     assertThat(answer.status()).isEqualTo(403);
     String twice = "X-Waggle-Request: 4711\r\n";
     for (String name : List.of("scan-a", "scan-b")) {
-      assertThat(node.door().raw(create(name, twice, "[\"true\"]", 0)).status())
+      assertThat(node.api().raw(create(name, twice, "[\"true\"]", 0)).status())
           .as("another request, not the same again")
           .isEqualTo(201);
-      node.door().send("DELETE", "/services/" + name, "");
+      node.api().send("DELETE", "/services/" + name, "");
     }
   }
 
   @Test
   void no_secret_is_in_a_log_or_in_the_clear_in_a_file() throws Exception {
     String header = "X-Registry-Auth: " + CREDENTIALS + "\r\n";
-    Answer created = node.door().raw(create("scan-secret", header, "[\"sleep\",\"1000\"]", 1));
+    Answer created = node.api().raw(create("scan-secret", header, "[\"sleep\",\"1000\"]", 1));
     assertThat(created.status()).as(created.body()).isEqualTo(201);
     try {
       await("a running task").atMost(Duration.ofMinutes(2)).until(this::runs);
@@ -253,7 +253,7 @@ class OutsideScanIT {
         }
       }
     } finally {
-      node.door().send("DELETE", "/services/scan-secret", "");
+      node.api().send("DELETE", "/services/scan-secret", "");
     }
   }
 
@@ -270,7 +270,7 @@ class OutsideScanIT {
   }
 
   private boolean runs() throws IOException {
-    for (JsonNode task : node.door().get("/tasks").json()) {
+    for (JsonNode task : node.api().get("/tasks").json()) {
       if (task.at("/Spec/ContainerSpec/Image").asText().equals("scan")
           && task.at("/Status/State").asText().equals("running")) {
         return true;

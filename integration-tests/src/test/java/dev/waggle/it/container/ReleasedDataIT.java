@@ -82,10 +82,10 @@ class ReleasedDataIT {
     start("up");
 
     for (int node = 1; node <= 3; node++) {
-      UnixHttp door = new UnixHttp(dir.resolve("waggle/up/" + node + "/waggle.sock"));
-      assertAllThere(door, version, stored, networks);
+      UnixHttp api = new UnixHttp(dir.resolve("waggle/up/" + node + "/waggle.sock"));
+      assertAllThere(api, version, stored, networks);
       if (networks) {
-        assertThat(timeless(answer(door, "/waggle/v1/clients")))
+        assertThat(timeless(answer(api, "/waggle/v1/clients")))
             .isEqualTo(timeless(stored(version, "clients")));
       }
       // A history that H2 cannot open would be set aside, and rebuilt from the log.
@@ -112,23 +112,23 @@ class ReleasedDataIT {
     Path data = dir.resolve("waggle");
     start("node", "--data-dir", data.toString(), "--engine", "unix://" + dir.resolve("gone.sock"));
 
-    UnixHttp door = new UnixHttp(data.resolve("waggle.sock"));
-    assertAllThere(door, version, Instant.parse("2026-12-28T07:44:58Z"), true);
+    UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
+    assertAllThere(api, version, Instant.parse("2026-12-28T07:44:58Z"), true);
     assertThat(data.resolve("history")).isDirectoryNotContaining("glob:**.damaged-*");
   }
 
-  private void assertAllThere(UnixHttp door, String version, Instant stored, boolean networks)
+  private void assertAllThere(UnixHttp api, String version, Instant stored, boolean networks)
       throws IOException {
     for (String kind : List.of("services", "secrets", "configs", "swarm")) {
-      assertThat(comparable(answer(door, "/" + kind), networks))
+      assertThat(comparable(answer(api, "/" + kind), networks))
           .as(kind)
           .isEqualTo(comparable(stored(version, kind), networks));
     }
     if (networks) {
-      assertThat(answer(door, "/networks")).isEqualTo(stored(version, "networks"));
+      assertThat(answer(api, "/networks")).isEqualTo(stored(version, "networks"));
     }
-    assertThat(specs(answer(door, "/nodes"))).isEqualTo(specs(stored(version, "nodes")));
-    assertThat(answer(door, "/waggle/v1/history?limit=1000&until=" + stored))
+    assertThat(specs(answer(api, "/nodes"))).isEqualTo(specs(stored(version, "nodes")));
+    assertThat(answer(api, "/waggle/v1/history?limit=1000&until=" + stored))
         .isEqualTo(stored(version, "history"));
   }
 
@@ -158,11 +158,11 @@ class ReleasedDataIT {
     return dir.resolve("console");
   }
 
-  private JsonNode answer(UnixHttp door, String path) {
+  private JsonNode answer(UnixHttp api, String path) {
     return await(path + ", see " + console())
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(() -> door.get(path), answer -> answer.status() == 200)
+        .until(() -> api.get(path), answer -> answer.status() == 200)
         .json();
   }
 
@@ -196,14 +196,14 @@ class ReleasedDataIT {
   }
 
   private void awaitRunning(Map<String, Integer> expected) {
-    UnixHttp door = new UnixHttp(dir.resolve("waggle/up/1/waggle.sock"));
+    UnixHttp api = new UnixHttp(dir.resolve("waggle/up/1/waggle.sock"));
     await("running tasks, see " + console())
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(IOException.class)
         .untilAsserted(
             () -> {
               Map<String, Integer> running = new TreeMap<>();
-              door.get("/services?status=true")
+              api.get("/services?status=true")
                   .json()
                   .forEach(
                       service ->

@@ -72,7 +72,7 @@ class RemoteAccessIT {
     assertThat(type("stat -c %a anna anna/key.pem").required()).isEqualTo("700\n600\n");
     type("cd anna\n" + printed(said, "docker context")).required();
     type("echo x | docker config create by-anna -").required();
-    assertThat(node.door().get("/configs/by-anna").status()).isEqualTo(200);
+    assertThat(node.api().get("/configs/by-anna").status()).isEqualTo(200);
 
     assertThat(type("waggle client add anna").errors()).contains("already exists");
     assertThat(type("waggle client add anna --out again").errors())
@@ -87,7 +87,7 @@ class RemoteAccessIT {
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(
             () ->
-                assertThat(node.door().get("/waggle/v1/history").body())
+                assertThat(node.api().get("/waggle/v1/history").body())
                     .contains("\"client anna\"", "client anna added", "client anna revoked"));
   }
 
@@ -106,8 +106,7 @@ class RemoteAccessIT {
 
   @Test
   void the_api_describes_itself() throws IOException {
-    assertThat(node.door().get("/waggle/v1/openapi").json().path("paths").has("/services"))
-        .isTrue();
+    assertThat(node.api().get("/waggle/v1/openapi").json().path("paths").has("/services")).isTrue();
   }
 
   /** The server is started for each connection and has no port. */

@@ -15,25 +15,25 @@ class SealedNodeIT {
   @Test
   void a_swarm_that_begins_with_autolock_has_a_ready_node_and_a_key_that_rotates(NodeProcess node)
       throws IOException {
-    UnixHttp door = node.door();
+    UnixHttp api = node.api();
     node.swarm();
     node.leave();
     String init =
         """
     {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"127.0.0.1","AutoLockManagers":true}""";
-    assertThat(door.post("/swarm/init", init).status()).isEqualTo(200);
+    assertThat(api.post("/swarm/init", init).status()).isEqualTo(200);
     try {
       await()
           .atMost(Duration.ofMinutes(2))
-          .until(() -> door.get("/nodes").json().at("/0/Status/State").asText(), "ready"::equals);
-      String first = door.get("/swarm/unlockkey").body();
+          .until(() -> api.get("/nodes").json().at("/0/Status/State").asText(), "ready"::equals);
+      String first = api.get("/swarm/unlockkey").body();
       JsonNode swarm = node.swarm();
-      door.post(
+      api.post(
           "/swarm/update?rotateManagerUnlockKey=true&version=" + swarm.at("/Version/Index"),
           swarm.path("Spec").toString());
 
-      assertThat(door.get("/swarm/unlockkey").body()).contains("SWMKEY-1-").isNotEqualTo(first);
-      assertThat(swarm + door.get("/info").body() + node.said()).doesNotContain("SWMKEY");
+      assertThat(api.get("/swarm/unlockkey").body()).contains("SWMKEY-1-").isNotEqualTo(first);
+      assertThat(swarm + api.get("/info").body() + node.said()).doesNotContain("SWMKEY");
       assertThat(node.data().resolve("node")).isDirectoryNotContaining("glob:**{key.pem,raft.key}");
     } finally {
       node.leave();

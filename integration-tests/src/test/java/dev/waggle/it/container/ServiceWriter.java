@@ -27,16 +27,16 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
       List.of("context deadline exceeded", "broke before it answered", "broke off before");
 
   private final String name;
-  private final UnixHttp door;
+  private final UnixHttp api;
   private final List<String> acknowledged = new CopyOnWriteArrayList<>();
   private final Map<String, String> refused = new ConcurrentHashMap<>();
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
   private final Thread thread;
   private volatile boolean closed;
 
-  private ServiceWriter(String name, UnixHttp door) {
+  private ServiceWriter(String name, UnixHttp api) {
     this.name = name;
-    this.door = door;
+    this.api = api;
     this.thread = new Thread(this, "writer at " + name);
   }
 
@@ -45,8 +45,8 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
    *
    * @param name what the services' names begin with
    */
-  public static ServiceWriter start(String name, UnixHttp door) {
-    ServiceWriter writer = new ServiceWriter(name, door);
+  public static ServiceWriter start(String name, UnixHttp api) {
+    ServiceWriter writer = new ServiceWriter(name, api);
     writer.thread.start();
     return writer;
   }
@@ -87,7 +87,7 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
   private void create(String service) {
     long asked = System.nanoTime();
     try {
-      Answer answer = door.post("/services/create", SPEC.formatted(service));
+      Answer answer = api.post("/services/create", SPEC.formatted(service));
       if (answer.status() == CREATED) {
         acknowledged.add(service);
       } else if (leavesOutcomeOpen(answer)) {

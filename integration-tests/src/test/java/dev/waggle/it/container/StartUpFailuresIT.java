@@ -80,7 +80,7 @@ class StartUpFailuresIT {
         .asString()
         .contains(running.data().toString())
         .contains("process " + running.pid());
-    assertThat(running.door().get("/_ping").status()).isEqualTo(200);
+    assertThat(running.api().get("/_ping").status()).isEqualTo(200);
   }
 
   @Test

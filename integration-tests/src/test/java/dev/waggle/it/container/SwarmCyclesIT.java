@@ -51,7 +51,7 @@ class SwarmCyclesIT {
 
   @Test
   void nothing_is_left_of_twenty_swarms(NodeProcess node) throws Exception {
-    if (node.door().get("/swarm").status() == 200) {
+    if (node.api().get("/swarm").status() == 200) {
       node.leave();
     }
     cycles(node, WARM_UP);
@@ -89,23 +89,23 @@ class SwarmCyclesIT {
     for (int i = 0; i < count; i++) {
       long begin = System.nanoTime();
       node.init();
-      assertThat(node.door().get("/services").status()).isEqualTo(200);
+      assertThat(node.api().get("/services").status()).isEqualTo(200);
       node.leave();
-      assertThat(node.door().get("/services").status()).isEqualTo(503);
+      assertThat(node.api().get("/services").status()).isEqualTo(503);
       quickest = Math.min(quickest, System.nanoTime() - begin);
     }
     // What always waits for something slows each of them, a busy machine only some.
     assertThat(Duration.ofNanos(quickest)).as("the quickest cycle").isLessThan(QUICK);
   }
 
-  /** A first look may find a port or a file that is about to go. */
-  private static <T> T settled(Callable<T> look) {
+  /** A first check may find a port or a file that is about to go. */
+  private static <T> T settled(Callable<T> check) {
     AtomicReference<T> last = new AtomicReference<>();
     return await("no more changes")
         .atMost(Duration.ofMinutes(2))
         .during(Duration.ofSeconds(5))
         .ignoreException(UncheckedIOException.class)
-        .until(look, now -> now.equals(last.getAndSet(now)));
+        .until(check, now -> now.equals(last.getAndSet(now)));
   }
 
   /** On its own thread, soon after the node: its fence is the last that it forgets. */

@@ -15,7 +15,7 @@ import org.eclipse.microprofile.config.Config;
  * The settings of a node, read once at start-up and checked before anything is opened. The names
  * are those of {@code bin/waggle node}'s options: {@code waggle.raft.port} is {@code --raft-port}.
  *
- * @param listen {@code ADDR:PORT} of the cluster door if given; it wins over what init and join ask
+ * @param listen {@code ADDR:PORT} of the cluster port if given; it wins over what init and join ask
  * @param raftPort if given; else the cluster port + 1
  * @param advertise what others are told, if given
  * @param engineSocket the engine's unix socket; empty on the process runtime

@@ -250,7 +250,7 @@ final class ManagerNode implements AutoCloseable {
     return clients;
   }
 
-  /** The console's desk for one request. */
+  /** The console's links and sessions, for one request. */
   ConsoleLogins console(Asker asker) {
     return new Reception(console, asker);
   }
@@ -264,8 +264,8 @@ final class ManagerNode implements AutoCloseable {
   }
 
   /**
-   * Doors shut first, then leadership handed over, then the log closed and the rest of the history
-   * written, then the directory left.
+   * Listeners closed first, then leadership handed over, then the log closed and the rest of the
+   * history written, then the directory left.
    */
   @Override
   public void close() {

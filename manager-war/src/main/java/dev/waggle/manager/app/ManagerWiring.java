@@ -97,7 +97,7 @@ public class ManagerWiring {
   /** One for each request. */
   @Produces
   @RequestScoped
-  ConsoleLogins consoleDesk(HttpServletRequest request) {
+  ConsoleLogins consoleLogins(HttpServletRequest request) {
     return node()
         .console(new Asker(actor(request).map(node()::onThisNode).orElse(""), session(request)));
   }
@@ -145,7 +145,7 @@ public class ManagerWiring {
 
   @Produces
   @Singleton
-  AgentDispatch agentDesk() {
+  AgentDispatch agentDispatch() {
     return node().current();
   }
 
@@ -169,13 +169,13 @@ public class ManagerWiring {
 
   @Produces
   @Singleton
-  BackupService backupDesk() {
+  BackupService backupService() {
     return node().backups();
   }
 
   @Produces
   @Singleton
-  ClientIssuer clientDesk() {
+  ClientIssuer clientIssuer() {
     return node().clients();
   }
 

@@ -48,8 +48,8 @@ final class LoopbackServer implements AutoCloseable {
     server.start();
   }
 
-  void serve(Admission by, BackupService desk) {
-    backups = desk;
+  void serve(Admission by, BackupService backupService) {
+    backups = backupService;
     admission = by;
   }
 

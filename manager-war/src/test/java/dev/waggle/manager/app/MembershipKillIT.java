@@ -84,15 +84,15 @@ class MembershipKillIT {
   }
 
   /** One kill of the change, or its whole course; what is checked holds in both cases. */
-  private interface Course {
+  private interface Scenario {
     /** Runs the change on a node that dies after so many steps; whether it died. */
     boolean run(int steps) throws Exception;
   }
 
-  private void killAfterEachStep(Course course, Step... steps) throws Exception {
+  private void killAfterEachStep(Scenario scenario, Step... steps) throws Exception {
     killedAfter.clear();
     for (int step = 1; step <= MORE_THAN_ANY_CHANGE_HAS; step++) {
-      if (!course.run(step)) {
+      if (!scenario.run(step)) {
         assertThat(killedAfter).as("every step of the change").contains(steps);
         return;
       }

@@ -72,9 +72,9 @@ class MovedMachineIT {
   /** As if all had been done at an address that the machine does not have any more. */
   private static void haveBeenAt(String host, LoopbackNode self) {
     NodeIdentity identity = self.identity().orElseThrow();
-    Listeners doors = identity.listeners();
-    String advertise = Addressing.withHost(doors.advertise(), host);
-    String raft = Addressing.withHost(doors.raft(), host);
+    Listeners listeners = identity.listeners();
+    String advertise = Addressing.withHost(listeners.advertise(), host);
+    String raft = Addressing.withHost(listeners.raft(), host);
     RaftSeat seat = identity.seat().orElseThrow();
     self.home()
         .save(
@@ -83,7 +83,12 @@ class MovedMachineIT {
                 .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), raft))))
                 .withListeners(
                     new Listeners(
-                        doors.listen(), advertise, raft, Optional.empty(), doors.asked(), false)));
+                        listeners.listen(),
+                        advertise,
+                        raft,
+                        Optional.empty(),
+                        listeners.asked(),
+                        false)));
   }
 
   @Test

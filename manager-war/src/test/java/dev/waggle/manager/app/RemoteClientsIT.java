@@ -61,7 +61,7 @@ class RemoteClientsIT {
         assertThatThrownBy(() -> ping(anna, worker, host))
             .hasMessageContaining("No subject alternative");
       }
-      // A door that knows only nodes, as that of an older version, takes it for none.
+      // An older version's cluster port knows only nodes, and does not take a client for one.
       assertThatThrownBy(() -> ping(anna, worker, "swarm-worker"))
           .isInstanceOf(IOException.class)
           .hasMessageNotContaining("No subject alternative");

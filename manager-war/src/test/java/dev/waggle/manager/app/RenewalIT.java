@@ -210,7 +210,7 @@ class RenewalIT {
         .until(() -> other.home().credentials().orElseThrow(), now -> !now.equals(before));
   }
 
-  /** What the node's cluster door shows to a new connection of the other one. */
+  /** What the node's cluster port shows to a new connection of the other one. */
   private Certificate shown(LoopbackNode node) throws Exception {
     SSLContext client = (node == leader ? other : leader).clientTls();
     try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket()) {

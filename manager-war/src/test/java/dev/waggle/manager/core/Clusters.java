@@ -86,7 +86,7 @@ public final class Clusters {
     return new TestContext(clusterMillis);
   }
 
-  /** A draft in which everything must be looked at, as a new leader's first one. */
+  /** A draft in which everything must be checked, as a new leader's first one. */
   public static Draft draftOf(ClusterState state) {
     Draft draft = new Draft(state);
     draft.markEverything();

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import java.util.function.Supplier;
 
-/** Where commands are handed in one by one, each in a round of its own that commits. */
+/** Runs commands one by one, each in a round of its own that commits. */
 public final class CommandRunner {
   private ClusterState state;
   private final TestContext context = Clusters.at(50_000);

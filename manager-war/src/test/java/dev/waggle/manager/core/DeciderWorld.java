@@ -155,7 +155,7 @@ final class DeciderWorld {
     throw new AssertionError("still deciding after " + MOST_ROUNDS + " rounds");
   }
 
-  /** What a new leader, who looks at everything and remembers nothing, would still change now. */
+  /** What a new leader, who checks everything and remembers nothing, would still change now. */
   Draft secondThoughts() {
     Draft draft = Clusters.draftOf(state);
     Scheduler fresh = new Scheduler(sessions::contains, state -> true);

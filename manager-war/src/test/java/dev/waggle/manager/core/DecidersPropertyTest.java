@@ -57,7 +57,7 @@ class DecidersPropertyTest {
   private DeciderWorld world = new DeciderWorld(ClusterState.empty());
 
   /** Nodes that were lost and have not been told since what to stop. */
-  private final Set<NodeId> outOfSight = new TreeSet<>();
+  private final Set<NodeId> unreachable = new TreeSet<>();
 
   static LongStream seeds() {
     return SeedShare.current().of(1, 40);
@@ -147,7 +147,7 @@ class DecidersPropertyTest {
 
   private void lose(String node) {
     world.loseNode(node);
-    outOfSight.add(Clusters.nodeId(node));
+    unreachable.add(Clusters.nodeId(node));
   }
 
   private Availability anyAvailability() {
@@ -183,7 +183,7 @@ class DecidersPropertyTest {
   private void maybeStep(NodeId node) {
     if (random.nextBoolean() && world.isReachable(node)) {
       world.agentStep(node);
-      outOfSight.remove(node);
+      unreachable.remove(node);
     }
   }
 
@@ -237,7 +237,7 @@ class DecidersPropertyTest {
         wanted.computeIfAbsent(slot, s -> new ArrayList<>()).add(task.id());
       }
       if (world.containers().containsKey(task.id())
-          && !outOfSight.contains(task.nodeId().orElseThrow())) {
+          && !unreachable.contains(task.nodeId().orElseThrow())) {
         running.computeIfAbsent(slot, s -> new ArrayList<>()).add(task.id());
       }
     }

@@ -55,7 +55,7 @@ class RollingUpdatePropertyTest {
   private final Set<String> withoutNode = new TreeSet<>();
 
   /** Nodes that were lost and have not been told since what to stop. */
-  private final Set<NodeId> outOfSight = new TreeSet<>();
+  private final Set<NodeId> unreachable = new TreeSet<>();
 
   static LongStream seeds() {
     return SeedShare.current().of(1, 40);
@@ -143,7 +143,7 @@ class RollingUpdatePropertyTest {
 
   private void lose(String node) {
     world.loseNode(node);
-    outOfSight.add(Clusters.nodeId(node));
+    unreachable.add(Clusters.nodeId(node));
   }
 
   private Availability anyAvailability() {
@@ -161,7 +161,7 @@ class RollingUpdatePropertyTest {
   private void maybeStep(NodeId node) {
     if (random.nextBoolean() && world.isReachable(node)) {
       world.agentStep(node);
-      outOfSight.remove(node);
+      unreachable.remove(node);
     }
   }
 
@@ -214,7 +214,7 @@ class RollingUpdatePropertyTest {
         wanted.computeIfAbsent(place, p -> new ArrayList<>()).add(task);
       }
       if (world.containers().containsKey(task.id())
-          && task.nodeId().filter(node -> !outOfSight.contains(node)).isPresent()) {
+          && task.nodeId().filter(node -> !unreachable.contains(node)).isPresent()) {
         live.computeIfAbsent(place, p -> new ArrayList<>()).add(task.id());
       }
     }

@@ -42,7 +42,7 @@ public record LeaseClaims(
   }
 
   /**
-   * The wish for one more address.
+   * The request for one more address.
    *
    * @param id random, so that a repeated report gets no second address
    * @param ip empty for any

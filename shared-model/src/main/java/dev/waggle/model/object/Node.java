@@ -63,7 +63,7 @@ public record Node(
    * @param certificatePem the certificate last issued, then those of other keys that it may hold
    * @param raftId member of the log, {@code <node id>.<n>}
    * @param raftAddr address with port of that member
-   * @param clusterAddr address with port of its cluster door, as it advertised it when it joined
+   * @param clusterAddr address with port of its cluster port, as it advertised it when it joined
    * @param downSinceMillis cluster time at which it was found down
    * @param observedRole the role it has now
    * @param bootId the kernel's boot id last reported

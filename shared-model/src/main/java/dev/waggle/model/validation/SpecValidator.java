@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /**
  * Says the first fault of a spec that a client sent, in Docker's order and words. Only the spec
- * itself is looked at: whether names are taken and references exist is decided against the state.
+ * itself is checked: whether names are taken and references exist is decided against the state.
  */
 public final class SpecValidator {
   /** Label of the networks that exist by themselves; users cannot set it. */
@@ -81,7 +81,7 @@ public final class SpecValidator {
   }
 
   /**
-   * Docker looks at a template only where it is used, so what is wrong with one is said there; what
+   * Docker checks a template only where it is used, so what is wrong with one is said there; what
    * would be right in Docker and is not supported here is refused at once.
    */
   private static Optional<Violation> template(Optional<Driver> driver, Optional<Payload> data) {

@@ -98,7 +98,7 @@ class SpecTemplatesTest {
   }
 
   @Test
-  void bytes_are_looked_at_for_what_is_not_supported_only() {
+  void bytes_are_checked_for_what_is_not_supported_only() {
     assertThat(
             SpecValidator.secret(EngineJson.api().fromJson(templated("{{ bad"), SecretSpec.class)))
         .isEmpty();

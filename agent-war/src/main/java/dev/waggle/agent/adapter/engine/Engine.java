@@ -81,7 +81,7 @@ public interface Engine {
 
   /**
    * Those tasks whose container runs, and whether it does so without being known to be ill: found
-   * by one question, for who has to look closely only where something may have changed.
+   * by one question, so that the caller inspects only where something may have changed.
    */
   Map<TaskId, Boolean> runningOf(NodeId node);
 
@@ -92,7 +92,7 @@ public interface Engine {
 
   /**
    * Tells each time that a container of {@code node} changes, until closed. What it tells is only
-   * that it is time to look; it may tell too often, and when the watch breaks off it tells that
+   * that it is time to check; it may tell too often, and when the watch breaks off it tells that
    * once, by {@code broken}, and no more.
    */
   Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken);

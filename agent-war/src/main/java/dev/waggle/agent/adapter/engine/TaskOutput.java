@@ -17,7 +17,7 @@ public interface TaskOutput extends Closeable {
      * @return empty if the container is not started yet
      * @throws EngineFailure if the engine does not say
      */
-    Optional<TaskOutput> output(TaskRef task, LogSelection wish) throws IOException;
+    Optional<TaskOutput> output(TaskRef task, LogSelection selection) throws IOException;
   }
 
   /** Takes a line or a part of one; the last part ends with a newline. */

@@ -143,7 +143,8 @@ public final class LocalPlane implements DataPlane {
   /** Returns what the engine has refused. */
   private List<String> keepAliases(Site site, boolean repair) {
     List<MemberRow> tasks = Machine.tasks(site);
-    Map<String, TaskAliases.Connected> running = tasks.isEmpty() ? Map.of() : aliases.look(tasks);
+    Map<String, TaskAliases.Connected> running =
+        tasks.isEmpty() ? Map.of() : aliases.connections(tasks);
     List<Reconnect> open = new ArrayList<>(AliasPlan.steps(site, running));
     List<Reconnect> due =
         open.stream()

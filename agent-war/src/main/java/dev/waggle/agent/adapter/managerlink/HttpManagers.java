@@ -63,8 +63,8 @@ public final class HttpManagers implements ManagerClient {
   }
 
   @Override
-  public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
-    ManagerMessage message = decoded(sent(post(door, Paths.SESSION, hello), OPEN.plus(leeway)));
+  public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {
+    ManagerMessage message = decoded(sent(post(route, Paths.SESSION, hello), OPEN.plus(leeway)));
     if (message instanceof ManagerMessage.SessionStarted started) {
       if (started.format() > AgentMessage.FORMAT) {
         throw new Refused(
@@ -95,19 +95,19 @@ public final class HttpManagers implements ManagerClient {
   @Override
   public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
     sent(
-        post(session.door(), path(session, Paths.HEARTBEAT), beat),
+        post(session.route(), path(session, Paths.HEARTBEAT), beat),
         SessionStepper.BEAT_LIMIT.plus(leeway));
   }
 
   @Override
   public void report(Session session, AgentMessage.Statuses statuses) {
-    sent(post(session.door(), path(session, Paths.STATUSES), statuses), REPORT.plus(leeway));
+    sent(post(session.route(), path(session, Paths.STATUSES), statuses), REPORT.plus(leeway));
   }
 
   @Override
   public void assignments(Session session, Consumer<ManagerMessage> sink) {
     HttpRequest request =
-        request(session.door(), path(session, Paths.ASSIGNMENTS + "?" + Packing.PARAMETER + "=1"))
+        request(session.route(), path(session, Paths.ASSIGNMENTS + "?" + Packing.PARAMETER + "=1"))
             .header("Accept", "text/event-stream")
             .GET()
             .build();
@@ -132,19 +132,19 @@ public final class HttpManagers implements ManagerClient {
     return Paths.SESSION + "/" + session.id() + "/" + what;
   }
 
-  private HttpRequest.Builder post(LeaderRoute door, String path, AgentMessage message) {
+  private HttpRequest.Builder post(LeaderRoute route, String path, AgentMessage message) {
     byte[] body = EngineJson.log().toJsonBytes(message, AgentMessage.class);
-    return request(door, path).header("Content-Type", JSON).POST(BodyPublishers.ofByteArray(body));
+    return request(route, path).header("Content-Type", JSON).POST(BodyPublishers.ofByteArray(body));
   }
 
-  private HttpRequest.Builder request(LeaderRoute door, String path) {
+  private HttpRequest.Builder request(LeaderRoute route, String path) {
     String scheme = tls.isPresent() ? "https" : "http";
     try {
       HttpRequest.Builder request =
-          HttpRequest.newBuilder(URI.create(scheme + "://" + door.manager().addr() + path));
-      return door.relay() ? request.header(Headers.RELAY, "leader") : request;
+          HttpRequest.newBuilder(URI.create(scheme + "://" + route.manager().addr() + path));
+      return route.relay() ? request.header(Headers.RELAY, "leader") : request;
     } catch (IllegalArgumentException e) {
-      throw new Unreachable("not an address: " + door.manager().addr(), e);
+      throw new Unreachable("not an address: " + route.manager().addr(), e);
     }
   }
 

@@ -15,10 +15,10 @@ import java.util.function.Consumer;
  */
 public interface ManagerClient {
   /** An open session. */
-  record Session(LeaderRoute door, SessionId id) {}
+  record Session(LeaderRoute route, SessionId id) {}
 
   /** Opens a session; answered after the leader has found out that it still leads. */
-  ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello);
+  ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello);
 
   /**
    * Hands on all messages of the assignment stream, in order, in the calling thread, for as long as

@@ -232,17 +232,17 @@ public final class ManagerSession implements AutoCloseable {
     if (hello.isEmpty()) {
       return Ending.NO_SESSION;
     }
-    Optional<LeaderRoute> door = pick(events.knownManagers(), hello.get().nodeId());
-    if (door.isEmpty()) {
+    Optional<LeaderRoute> route = pick(events.knownManagers(), hello.get().nodeId());
+    if (route.isEmpty()) {
       complaints.say("no manager is known", Level.WARNING);
       return Ending.NO_SESSION;
     }
     try {
       AgentMessage.Hello said = hello.get().withTable(table.offer(events.heldTable()));
       managers.allow(SessionStepper.leeway(swarmSize()));
-      ManagerMessage.SessionStarted started = managers.open(door.get(), said);
+      ManagerMessage.SessionStarted started = managers.open(route.get(), said);
       toldSize = started.nodes().orElse(0);
-      return live(new Session(door.get(), started.sessionId()), started);
+      return live(new Session(route.get(), started.sessionId()), started);
     } catch (ManagerFailure.NotLeader elsewhere) {
       throw elsewhere;
     } catch (ManagerFailure.Removed e) {

@@ -43,7 +43,7 @@ final class BridgeOrders {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
 
-  /** The newest wish of each swarm that is not begun yet. */
+  /** The newest order of each swarm that is not begun yet. */
   private final Map<ClusterId, Site> waiting = new ConcurrentHashMap<>();
 
   private final AtomicBoolean devicesChanged = new AtomicBoolean();

@@ -35,11 +35,11 @@ public final class HostSurvey {
   /**
    * @throws NetworkFailure if the devices cannot be listed
    */
-  public static HostAddresses look() {
-    return look(new IpListings());
+  public static HostAddresses scan() {
+    return scan(new IpListings());
   }
 
-  static HostAddresses look(IpListings ip) {
+  static HostAddresses scan(IpListings ip) {
     List<Owned> addresses = new ArrayList<>();
     try {
       NetworkInterface.networkInterfaces().forEach(device -> add(device, addresses));

@@ -34,7 +34,7 @@ final class Links {
   /**
    * A step that fails holds up none of the others.
    *
-   * @param repair whether to look if what was made is still there
+   * @param repair whether to check if what was made is still there
    * @return why not all of it is there
    */
   Optional<String> keep(PlannedWiring wanted, boolean repair, IpListings ip) {
@@ -43,10 +43,10 @@ final class Links {
     Rewiring steps =
         before
             .flatMap(old -> withoutListing(old, wanted, repair, ip))
-            .orElseGet(() -> new Rewiring(look(ip), wanted.whole()));
-    // An engine may take a bridge away between the look and the step.
+            .orElseGet(() -> new Rewiring(scan(ip), wanted.whole()));
+    // An engine may take a bridge away between the check and the step.
     Optional<String> fault =
-        rewire(steps, ip).flatMap(first -> rewire(new Rewiring(look(ip), wanted.whole()), ip));
+        rewire(steps, ip).flatMap(first -> rewire(new Rewiring(scan(ip), wanted.whole()), ip));
     if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
       checkOnTheSide(wanted, ip);
     }
@@ -57,8 +57,8 @@ final class Links {
   void remove() {
     made = Optional.empty();
     IpListings ip = new IpListings();
-    if (rewire(new Rewiring(look(ip), Wiring.NOTHING), ip).isPresent()) {
-      rewire(new Rewiring(look(ip), Wiring.NOTHING), ip);
+    if (rewire(new Rewiring(scan(ip), Wiring.NOTHING), ip).isPresent()) {
+      rewire(new Rewiring(scan(ip), Wiring.NOTHING), ip);
     }
   }
 
@@ -151,7 +151,7 @@ final class Links {
     return new Wiring(bridges, vxlans, Map.of(), Map.of(), Optional.empty());
   }
 
-  private static Wiring look(IpListings ip) {
+  private static Wiring scan(IpListings ip) {
     Wiring devices = devices(ip);
     Map<At, String> arp = arp(ip);
     AtomicBoolean returns = new AtomicBoolean();

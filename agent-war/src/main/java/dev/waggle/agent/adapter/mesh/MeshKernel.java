@@ -162,7 +162,7 @@ final class MeshKernel {
       hasTimeouts = HostNeeds.kernelHasTimeouts();
     }
     HostNeeds.loadBridgeFilter();
-    host = HostSurvey.look(ip);
+    host = HostSurvey.scan(ip);
   }
 
   private List<String> keepFirewall(boolean engineRestarts) {

@@ -37,7 +37,7 @@ final class Nftables {
   private record Checked(Map<String, Long> packets, boolean damaged) {}
 
   /**
-   * @param intake is told the counters at each look
+   * @param intake is told the counters at each check
    */
   Nftables(Path directory, TunnelIntake intake) {
     this.intake = intake;
@@ -45,7 +45,7 @@ final class Nftables {
   }
 
   /**
-   * @param repair whether to look if what was written is still there
+   * @param repair whether to check if what was written is still there
    * @return whether a table had to be written whole
    */
   boolean keep(List<RuleTable> tables, boolean repair) {

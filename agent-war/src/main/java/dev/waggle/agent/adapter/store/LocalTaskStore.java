@@ -128,7 +128,7 @@ public final class LocalTaskStore {
     delete(tasks.resolve(task + SUFFIX));
   }
 
-  /** The highest fence; after a look at both files they say the same again. */
+  /** The highest fence; after a check of both files they say the same again. */
   public Optional<Fence> fence() {
     Optional<Fence> highest = fences.fence();
     boolean whole =

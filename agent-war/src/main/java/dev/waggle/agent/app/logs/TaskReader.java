@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
 /** Answers one question: waits for the task's start if it is to follow, and sends its lines. */
 final class TaskReader {
   private static final Logger LOG = System.getLogger(TaskReader.class.getName());
-  private static final Duration START_LOOK = Duration.ofMillis(500);
-  private static final Duration RAREST_LOOK = Duration.ofSeconds(10);
+  private static final Duration FIRST_POLL = Duration.ofMillis(500);
+  private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
 
   /** An engine may search a large file for so long before the first line that is wanted. */
   private static final Duration ENGINE_SILENCE = Duration.ofMinutes(2);
@@ -36,34 +36,34 @@ final class TaskReader {
   private final LongSupplier nanoTime;
   private final LineJoiner stdout;
   private final LineJoiner stderr;
-  private LogSelection wish;
+  private LogSelection selection;
   private Optional<TaskOutput> output = Optional.empty();
   private long movedNanos;
-  private long lookNanos;
+  private long pollNanos;
   private long floodsUntilNanos;
   private boolean hadSome = true;
 
   TaskReader(
       TaskRef task,
-      LogSelection wish,
+      LogSelection selection,
       TaskOutput.Source source,
       Path scratch,
       Consumer<Outgoing> out,
       LongSupplier nanoTime) {
     this.task = task;
-    this.wish = wish;
+    this.selection = selection;
     this.source = source;
     this.out = out;
     this.nanoTime = nanoTime;
     this.movedNanos = nanoTime.getAsLong();
-    this.lookNanos = movedNanos;
+    this.pollNanos = movedNanos;
     this.floodsUntilNanos = movedNanos;
     this.stdout = new LineJoiner(task.task(), LogPiece.Kind.STDOUT, scratch, out);
     this.stderr = new LineJoiner(task.task(), LogPiece.Kind.STDERR, scratch, out);
   }
 
   boolean follows() {
-    return wish.follow();
+    return selection.follow();
   }
 
   /** Whether it has more than a read takes, or somebody waits for its end. */
@@ -100,21 +100,21 @@ final class TaskReader {
 
   private Flow open() throws IOException {
     long now = nanoTime.getAsLong();
-    if (now - lookNanos < 0) {
+    if (now - pollNanos < 0) {
       return Flow.IDLE;
     }
-    output = source.output(task, wish);
+    output = source.output(task, selection);
     if (output.isPresent()) {
       movedNanos = nanoTime.getAsLong();
       return Flow.MOVED;
     }
     // Ever less often: a container whose start has failed stays as it is.
-    lookNanos =
+    pollNanos =
         now
             + Math.max(
-                START_LOOK.toNanos(), Math.min((now - movedNanos) / 10, RAREST_LOOK.toNanos()));
-    wish = wish.allSince(0);
-    return wish.follow() ? Flow.IDLE : Flow.ENDED;
+                FIRST_POLL.toNanos(), Math.min((now - movedNanos) / 10, LONGEST_POLL.toNanos()));
+    selection = selection.allSince(0);
+    return selection.follow() ? Flow.IDLE : Flow.ENDED;
   }
 
   private Flow read(TaskOutput from) throws IOException {
@@ -123,7 +123,8 @@ final class TaskReader {
             (error, nanos, details, text) -> (error ? stderr : stdout).add(nanos, details, text));
     if (flow != Flow.IDLE) {
       movedNanos = nanoTime.getAsLong();
-    } else if (!wish.follow() && nanoTime.getAsLong() - movedNanos > ENGINE_SILENCE.toNanos()) {
+    } else if (!selection.follow()
+        && nanoTime.getAsLong() - movedNanos > ENGINE_SILENCE.toNanos()) {
       throw new IOException("the engine does not answer");
     }
     return flow;

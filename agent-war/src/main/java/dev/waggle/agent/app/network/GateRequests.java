@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * @param provider creates a network with a local driver; throws {@link EngineFailure}
  */
 public record GateRequests(
-    NetworkCoordinator desk, LeaseKeeper leases, Consumer<Network> provider) {
+    NetworkCoordinator coordinator, LeaseKeeper leases, Consumer<Network> provider) {
   /** Docker waits as long for an attachment. */
   private static final Duration BRIDGE = Duration.ofSeconds(20);
 
@@ -50,7 +50,7 @@ public record GateRequests(
         AgentSocket.ATTACH,
         body -> attach(EngineJson.log().fromJson(body, Attach.class)),
         AgentSocket.NAMES,
-        body -> Answer.ok(Map.of("ready", desk.awaitContainers(START))),
+        body -> Answer.ok(Map.of("ready", coordinator.awaitContainers(START))),
         AgentSocket.STARTING,
         body -> starting(EngineJson.log().fromJson(body, Starting.class)),
         AgentSocket.STARTED,
@@ -60,25 +60,26 @@ public record GateRequests(
   }
 
   private NetworkTable table() {
-    return desk.known().map(Site::table).orElse(NetworkTable.EMPTY);
+    return coordinator.known().map(Site::table).orElse(NetworkTable.EMPTY);
   }
 
-  private Answer attach(Attach wish) throws InterruptedException {
+  private Answer attach(Attach attach) throws InterruptedException {
     String ticket = UUID.randomUUID().toString().replace("-", "");
-    AttachAnswer admission = leases.admit(ticket, wish);
+    AttachAnswer admission = leases.admit(ticket, attach);
     if (admission instanceof AttachAnswer.Refused refused) {
       return Answer.error(refused.status(), refused.message());
     }
     // With a bridge the container joins, though the mesh has a fault: it may need only its machine.
-    boolean hasBridge = leases.hasBridge(wish.network());
-    Optional<String> fault = desk.awaitBridge(wish.network(), hasBridge ? START : BRIDGE);
+    boolean hasBridge = leases.hasBridge(attach.network());
+    Optional<String> fault = coordinator.awaitBridge(attach.network(), hasBridge ? START : BRIDGE);
     if (fault.isPresent() && !hasBridge) {
       leases.done(ticket);
-      return Answer.error(503, "Could not attach to network " + nameOf(wish) + ": " + fault.get());
+      return Answer.error(
+          503, "Could not attach to network " + nameOf(attach) + ": " + fault.get());
     }
     Optional<String> ip = ((AttachAnswer.Granted) admission).ip();
-    if (wish.step() != Step.CREATE && ip.isPresent()) {
-      desk.awaitRoutes(wish.network(), ip.get(), START);
+    if (attach.step() != Step.CREATE && ip.isPresent()) {
+      coordinator.awaitRoutes(attach.network(), ip.get(), START);
     }
     return Answer.ok(new Attached(ticket, ip));
   }
@@ -99,12 +100,12 @@ public record GateRequests(
   }
 
   private Answer starting(Starting start) throws InterruptedException {
-    desk.expect(start.container(), start.pid());
-    return Answer.ok(Map.of("ready", desk.awaitContainers(START)));
+    coordinator.expect(start.container(), start.pid());
+    return Answer.ok(Map.of("ready", coordinator.awaitContainers(START)));
   }
 
   private Answer started(Starting start) {
-    desk.started(start.container());
+    coordinator.started(start.container());
     return Answer.ok(Map.of());
   }
 
@@ -113,11 +114,11 @@ public record GateRequests(
     return Answer.ok(Map.of());
   }
 
-  private String nameOf(Attach wish) {
+  private String nameOf(Attach attach) {
     return table().networks().stream()
-        .filter(row -> row.id().equals(wish.network()))
+        .filter(row -> row.id().equals(attach.network()))
         .findFirst()
         .map(NetworkRow::name)
-        .orElse(wish.network().value());
+        .orElse(attach.network().value());
   }
 }

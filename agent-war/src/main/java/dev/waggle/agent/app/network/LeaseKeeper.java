@@ -31,7 +31,7 @@ public final class LeaseKeeper implements AutoCloseable {
   /** While somebody waits for an address. */
   private static final Duration HURRY = Duration.ofMillis(250);
 
-  private final NetworkCoordinator desk;
+  private final NetworkCoordinator coordinator;
   private final Tenants tenants;
   private final Thread thread = Threads.daemon("waggle-leases", this::run);
 
@@ -44,8 +44,8 @@ public final class LeaseKeeper implements AutoCloseable {
   private long listedFromNanos = System.nanoTime();
 
   /** Nothing happens before {@link #start}. */
-  public LeaseKeeper(NetworkCoordinator desk, Tenants tenants) {
-    this.desk = desk;
+  public LeaseKeeper(NetworkCoordinator coordinator, Tenants tenants) {
+    this.coordinator = coordinator;
     this.tenants = tenants;
   }
 
@@ -59,15 +59,15 @@ public final class LeaseKeeper implements AutoCloseable {
   }
 
   /** Blocks until the ticket is granted or refused. A granted one must be {@link #done}. */
-  AttachAnswer admit(String ticket, Attach wish) throws InterruptedException {
+  AttachAnswer admit(String ticket, Attach attach) throws InterruptedException {
     list();
     synchronized (book) {
-      book.open(ticket, wish, millis());
+      book.open(ticket, attach, millis());
     }
     while (true) {
-      Desired seen = desk.next(Optional.empty(), Duration.ZERO);
-      Optional<Site> site = desk.known();
-      boolean led = seen.told().isPresent() && desk.apart().isZero();
+      Desired seen = coordinator.next(Optional.empty(), Duration.ZERO);
+      Optional<Site> site = coordinator.known();
+      boolean led = seen.told().isPresent() && coordinator.apart().isZero();
       synchronized (book) {
         AttachAnswer admission = book.decide(ticket, site, led, millis());
         publish();
@@ -75,7 +75,7 @@ public final class LeaseKeeper implements AutoCloseable {
           return admission;
         }
       }
-      desk.next(Optional.of(seen), HURRY);
+      coordinator.next(Optional.of(seen), HURRY);
     }
   }
 
@@ -102,10 +102,10 @@ public final class LeaseKeeper implements AutoCloseable {
     long listedMillis = millis();
     long hurryUntilMillis = listedMillis;
     try {
-      Desired wish = desk.next(Optional.empty(), Duration.ZERO);
+      Desired desired = coordinator.next(Optional.empty(), Duration.ZERO);
       while (!Thread.currentThread().isInterrupted()) {
-        List<NetworkRow> rows = desk.known().map(LeaseBook::networksOf).orElse(List.of());
-        List<Object> now = List.of(rows, desk.inEffect().map(Site::busy).orElse(List.of()));
+        List<NetworkRow> rows = coordinator.known().map(LeaseBook::networksOf).orElse(List.of());
+        List<Object> now = List.of(rows, coordinator.inEffect().map(Site::busy).orElse(List.of()));
         if (!rows.equals(seen) && rows.stream().anyMatch(LeaseKeeper::isShort)) {
           hurryUntilMillis = millis() + POLL.toMillis();
         }
@@ -118,8 +118,9 @@ public final class LeaseKeeper implements AutoCloseable {
         }
         publish();
         // Without an attachable network only another table can give it something to do.
-        Duration pause = rows.isEmpty() && wish.told().isPresent() ? POLL : Duration.ofSeconds(1);
-        wish = desk.next(Optional.of(wish), hurries ? HURRY : pause);
+        Duration pause =
+            rows.isEmpty() && desired.told().isPresent() ? POLL : Duration.ofSeconds(1);
+        desired = coordinator.next(Optional.of(desired), hurries ? HURRY : pause);
       }
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the thread of leases stops");
@@ -151,7 +152,7 @@ public final class LeaseKeeper implements AutoCloseable {
         ending = book.ending(millis());
       }
       try {
-        List<NetworkRow> rows = desk.known().map(LeaseBook::networksOf).orElse(List.of());
+        List<NetworkRow> rows = coordinator.known().map(LeaseBook::networksOf).orElse(List.of());
         Map<NetworkId, Tenancy> found = rows.isEmpty() ? Map.of() : tenants.on(rows);
         synchronized (book) {
           book.listed(found, ending);
@@ -168,10 +169,12 @@ public final class LeaseKeeper implements AutoCloseable {
   private void publish() {
     synchronized (book) {
       Set<NetworkId> awaited = book.awaited();
-      desk.lease(
+      coordinator.lease(
           awaited,
-          desk.told()
-              .flatMap(site -> book.wishes(IdleNetworks.marked(site, awaited), desk.kept())));
+          coordinator
+              .told()
+              .flatMap(
+                  site -> book.claims(IdleNetworks.marked(site, awaited), coordinator.kept())));
     }
   }
 

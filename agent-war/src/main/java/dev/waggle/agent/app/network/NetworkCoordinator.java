@@ -30,11 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where the agent's loop, the keeper of networks and the tasks meet: what is wanted, and what is in
- * effect. Thread-safe; only the methods that say so block.
+ * The desired and the applied state of this node's networks, shared by the agent's loop, the {@link
+ * NetworkKeeper} and the tasks. Thread-safe; only the methods that say so block.
  */
 public final class NetworkCoordinator {
-  private Desired wish =
+  private Desired desired =
       new Desired(
           Optional.empty(),
           0,
@@ -56,7 +56,7 @@ public final class NetworkCoordinator {
   private volatile Runnable reported = () -> {};
   private volatile Optional<DataPlane> plane = Optional.empty();
 
-  /** The {@link Desired#hints} of the last wish that the keeper has acted on. */
+  /** The {@link Desired#hints} of the last desired state that the keeper has acted on. */
   private long hintsTaken;
 
   /**
@@ -66,10 +66,10 @@ public final class NetworkCoordinator {
    */
   public record Self(NodeId node, String address) {
     public static Self of(NodeIdentity identity) {
-      NodeIdentity.Listeners doors = identity.listeners();
+      NodeIdentity.Listeners listeners = identity.listeners();
       return new Self(
           identity.nodeId(),
-          doors.dataPath().orElseGet(() -> doors.advertise().replaceFirst(":[0-9]+$", "")));
+          listeners.dataPath().orElseGet(() -> listeners.advertise().replaceFirst(":[0-9]+$", "")));
     }
   }
 
@@ -149,12 +149,13 @@ public final class NetworkCoordinator {
     for (LocalTask task : tasks) {
       if (task.withdrawn() || task.state().isTerminal()) {
         ended.add(task.id().value());
-      } else if (wish.stopping().contains(task.id().value())) {
+      } else if (desired.stopping().contains(task.id().value())) {
         stopping.add(task.id().value());
       }
     }
     want(
-        wish.with()
+        desired
+            .with()
             .self(self)
             .left(self.isEmpty() && tasks.isEmpty())
             .ended(ended)
@@ -164,7 +165,7 @@ public final class NetworkCoordinator {
 
   /** Whether the node cannot tell if its containers still run. */
   public synchronized void blind(boolean blind) {
-    want(wish.withBlind(blind));
+    want(desired.withBlind(blind));
   }
 
   /** The networks that do not work on this node, in the order of their ids. */
@@ -190,10 +191,14 @@ public final class NetworkCoordinator {
     hasWhole |= message.whole();
     if (hasWhole) {
       NetworkTable held =
-          wish.told().filter(site -> !message.whole()).map(Site::table).orElse(NetworkTable.EMPTY);
+          desired
+              .told()
+              .filter(site -> !message.whole())
+              .map(Site::table)
+              .orElse(NetworkTable.EMPTY);
       Site site =
           new Site(message.fence().swarm(), self, held.changed(message.put(), message.removed()));
-      want(wish.with().told(Optional.of(site)).index(message.fence().index()).build());
+      want(desired.with().told(Optional.of(site)).index(message.fence().index()).build());
     }
     return hasWhole;
   }
@@ -210,7 +215,7 @@ public final class NetworkCoordinator {
         () -> {
           synchronized (this) {
             hint();
-            due.set(wish.hints());
+            due.set(desired.hints());
           }
         });
     synchronized (this) {
@@ -247,11 +252,11 @@ public final class NetworkCoordinator {
   }
 
   synchronized void hint() {
-    want(wish.withHints(wish.hints() + 1));
+    want(desired.withHints(desired.hints() + 1));
   }
 
   synchronized void found(Reach reach, List<String> closed) {
-    want(wish.with().reach(reach).closed(closed).build());
+    want(desired.with().reach(reach).closed(closed).build());
   }
 
   /** For how long the node has had no session. */
@@ -261,7 +266,7 @@ public final class NetworkCoordinator {
 
   /** The leader's table; until one comes, the one that the node has kept. */
   synchronized Optional<Site> known() {
-    return wish.told().or(() -> kept).filter(site -> !wish.ends(site.self()));
+    return desired.told().or(() -> kept).filter(site -> !desired.ends(site.self()));
   }
 
   /** The rows of {@link #known}; none if there is no table. */
@@ -271,16 +276,16 @@ public final class NetworkCoordinator {
 
   /** The leader's table, if one has come to this process for this membership. */
   synchronized Optional<Site> told() {
-    return wish.told().filter(site -> !wish.ends(site.self()));
+    return desired.told().filter(site -> !desired.ends(site.self()));
   }
 
-  /** The wishes reach the leader at once, however long the keeper takes. */
-  void lease(Set<NetworkId> awaited, Optional<LeaseClaims> wishes) {
+  /** The claims reach the leader at once, however long the keeper takes. */
+  void lease(Set<NetworkId> awaited, Optional<LeaseClaims> claims) {
     boolean news;
     synchronized (this) {
-      news = !leases.equals(wishes);
-      leases = wishes;
-      want(wish.withAwaited(awaited));
+      news = !leases.equals(claims);
+      leases = claims;
+      want(desired.withAwaited(awaited));
     }
     if (news) {
       reported.run();
@@ -338,8 +343,8 @@ public final class NetworkCoordinator {
 
   /** Blocks until something else is wanted than {@code known}, at most so long. */
   synchronized Desired next(Optional<Desired> known, Duration most) throws InterruptedException {
-    until(() -> !known.equals(Optional.of(wish)), most);
-    return wish;
+    until(() -> !known.equals(Optional.of(desired)), most);
+    return desired;
   }
 
   void stand(Standing now) {
@@ -354,7 +359,7 @@ public final class NetworkCoordinator {
     }
   }
 
-  /** Whether the host can carry networks; blocks until it was looked at, at most so long. */
+  /** Whether the host can carry networks; blocks until it was checked, at most so long. */
   synchronized boolean carries(Duration most) throws InterruptedException {
     until(() -> standing.isPresent(), most);
     return standing.filter(now -> now.lack().isEmpty()).isPresent();
@@ -377,18 +382,18 @@ public final class NetworkCoordinator {
    * @return whether it may have been given connections until now
    */
   synchronized boolean drain(TaskId task, Duration most) throws InterruptedException {
-    if (wish.ended().contains(task.value())
-        || duty(wish.told().or(this::inEffect), task).orElse(Duty.COMING) == Duty.COMING) {
+    if (desired.ended().contains(task.value())
+        || duty(desired.told().or(this::inEffect), task).orElse(Duty.COMING) == Duty.COMING) {
       return false;
     }
-    Set<String> stopping = new HashSet<>(wish.stopping());
+    Set<String> stopping = new HashSet<>(desired.stopping());
     stopping.add(task.value());
-    want(wish.withStopping(stopping));
+    want(desired.withStopping(stopping));
     // In effect, too: local mode takes a task's names away only when it is drained.
     until(
         () ->
             !inSession
-                || Stream.of(wish.told(), inEffect())
+                || Stream.of(desired.told(), inEffect())
                     .allMatch(site -> duty(site, task).orElse(Duty.DRAINED) == Duty.DRAINED),
         most);
     return true;
@@ -431,8 +436,8 @@ public final class NetworkCoordinator {
   }
 
   private void want(Desired next) {
-    if (!next.equals(wish)) {
-      wish = next;
+    if (!next.equals(desired)) {
+      desired = next;
       notifyAll();
     }
   }

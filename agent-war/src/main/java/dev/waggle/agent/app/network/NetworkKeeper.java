@@ -47,7 +47,7 @@ public final class NetworkKeeper implements AutoCloseable {
    */
   private static final int REST = 20;
 
-  private final NetworkCoordinator desk;
+  private final NetworkCoordinator coordinator;
   private final DataPlane plane;
   private final NetworkFile file;
   private final TunnelKey key;
@@ -73,18 +73,21 @@ public final class NetworkKeeper implements AutoCloseable {
 
   /** Nothing happens before {@link #start}. */
   public NetworkKeeper(
-      NetworkCoordinator desk, DataPlane plane, NetworkFile file, Supplier<HostAddresses> survey) {
-    this.desk = desk;
+      NetworkCoordinator coordinator,
+      DataPlane plane,
+      NetworkFile file,
+      Supplier<HostAddresses> survey) {
+    this.coordinator = coordinator;
     this.plane = plane;
     this.file = file;
     this.key = new TunnelKey(plane, file);
     this.host = new HostStatus(plane, survey, key);
-    this.peers = new PeerWatch(desk);
+    this.peers = new PeerWatch(coordinator);
   }
 
   public void start() {
-    plane.watch(desk::hint);
-    desk.servedBy(plane);
+    plane.watch(coordinator::hint);
+    coordinator.servedBy(plane);
     thread.start();
     if (plane.form() == NetworkForm.MESH) {
       peers.start();
@@ -96,7 +99,7 @@ public final class NetworkKeeper implements AutoCloseable {
   public void close() {
     closed = true;
     peers.close();
-    desk.hint();
+    coordinator.hint();
     try {
       thread.join(REPAIR.toMillis());
     } catch (InterruptedException e) {
@@ -113,13 +116,13 @@ public final class NetworkKeeper implements AutoCloseable {
   private void run() {
     written = file.read();
     held = written;
-    desk.keep(written);
+    coordinator.keep(written);
     try {
-      Desired wish = desk.next(Optional.empty(), Duration.ZERO);
+      Desired desired = coordinator.next(Optional.empty(), Duration.ZERO);
       while (!closed) {
-        turn(wish);
-        desk.taken(wish);
-        wish = desk.next(Optional.of(wish), pause());
+        turn(desired);
+        coordinator.taken(desired);
+        desired = coordinator.next(Optional.of(desired), pause());
       }
       write();
       written.ifPresent(file::compact);
@@ -143,22 +146,22 @@ public final class NetworkKeeper implements AutoCloseable {
     return held.isPresent() && applied.isEmpty() && (host.supportsNetworks() || fault.isPresent());
   }
 
-  private void turn(Desired wish) {
+  private void turn(Desired desired) {
     long now = System.nanoTime();
     boolean repair = now - repairAtNanos >= 0;
     try {
-      boolean changed = follow(wish);
+      boolean changed = follow(desired);
       if (repair || changed || awaitsFirstApply()) {
         inspect();
       }
-      boolean trusted = wish.told().isPresent() || now - begunNanos >= FOR_A_LEADER.toNanos();
-      if (held.isPresent() && trusted && host.lack(wish.self()).isEmpty()) {
-        apply(held.get(), wish, repair);
+      boolean trusted = desired.told().isPresent() || now - begunNanos >= FOR_A_LEADER.toNanos();
+      if (held.isPresent() && trusted && host.lack(desired.self()).isEmpty()) {
+        apply(held.get(), desired, repair);
       } else if (held.isEmpty() && repair) {
         former.ifPresent(this::clear); // a guest may have kept a bridge in use
       }
       if (repair || changed) {
-        findLeftovers(wish);
+        findLeftovers(desired);
       }
       fault = Optional.empty();
     } catch (NetworkFailure e) {
@@ -176,9 +179,9 @@ public final class NetworkKeeper implements AutoCloseable {
     }
     Optional<Site> inEffect =
         applied.map(site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
-    List<String> troubles = troubles(wish);
-    Optional<NetworkReport> report = wish.self().map(self -> report(self, wish, troubles));
-    desk.stand(new Standing(host.lack(wish.self()), inEffect, unready, fault, report));
+    List<String> troubles = troubles(desired);
+    Optional<NetworkReport> report = desired.self().map(self -> report(self, desired, troubles));
+    coordinator.stand(new Standing(host.lack(desired.self()), inEffect, unready, fault, report));
     if (now - writeAtNanos >= 0) {
       write();
     }
@@ -189,13 +192,13 @@ public final class NetworkKeeper implements AutoCloseable {
    *
    * @return whether a membership has ended or begun
    */
-  private boolean follow(Desired wish) {
-    Optional<Site> over = held.filter(site -> wish.ends(site.self()));
+  private boolean follow(Desired desired) {
+    Optional<Site> over = held.filter(site -> desired.ends(site.self()));
     if (over.isPresent()) {
       inspect();
       clear(over.get());
     }
-    boolean begins = key.follow(wish, held);
+    boolean begins = key.follow(desired, held);
     if (over.isPresent()) {
       file.forgetTable(); // after the key, whose owner it names
       former = over;
@@ -206,14 +209,14 @@ public final class NetworkKeeper implements AutoCloseable {
       result = DataPlane.Result.NOTHING;
       unready = Map.of();
     }
-    held = wish.told().filter(site -> !wish.ends(site.self())).or(() -> held);
+    held = desired.told().filter(site -> !desired.ends(site.self())).or(() -> held);
     return begins || over.isPresent();
   }
 
   /** A member that has no table yet cannot tell its own rules from those of others. */
-  private void findLeftovers(Desired wish) {
+  private void findLeftovers(Desired desired) {
     leftovers =
-        host.supportsNetworks() && (held.isPresent() || wish.left())
+        host.supportsNetworks() && (held.isPresent() || desired.left())
             ? plane.leftovers(held.map(Site::swarm))
             : Optional.empty();
   }
@@ -228,26 +231,26 @@ public final class NetworkKeeper implements AutoCloseable {
     host.inspect(Stream.concat(held.stream(), applied.stream()).toList());
   }
 
-  private void apply(Site told, Desired wish, boolean repair) {
+  private void apply(Site told, Desired desired, boolean repair) {
     NetworkTable needed = TableCorrections.needed(told.table());
     Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
-    Set<String> gone = new HashSet<>(wish.ended());
-    gone.addAll(wish.stopping());
+    Set<String> gone = new HashSet<>(desired.ended());
+    gone.addAll(desired.stopping());
     Site site =
         told.with(
             TableCorrections.living(
                 told.with(TableCorrections.without(needed, missing.keySet())),
                 gone,
-                wish.blind(),
-                wish.reach()));
+                desired.blind(),
+                desired.reach()));
     if (plane.form() == NetworkForm.MESH) {
-      site = IdleNetworks.marked(site, wish.awaited());
+      site = IdleNetworks.marked(site, desired.awaited());
     }
     if (repair
         || fault.isPresent()
         || !result.unready().isEmpty()
         || result.owesNames()
-        || wish.hints() != appliedHints
+        || desired.hints() != appliedHints
         || !applied.equals(Optional.of(site))) {
       result = plane.apply(site, repair || applied.isEmpty());
     }
@@ -255,25 +258,26 @@ public final class NetworkKeeper implements AutoCloseable {
     unready = missing;
     applied = Optional.of(site);
     if (!result.owesNames()) {
-      appliedIndex = wish.index(); // which lets a task stop that has left the table
+      appliedIndex = desired.index(); // which lets a task stop that has left the table
     }
-    appliedHints = wish.hints();
+    appliedHints = desired.hints();
   }
 
-  private NetworkReport report(NetworkCoordinator.Self self, Desired wish, List<String> troubles) {
+  private NetworkReport report(
+      NetworkCoordinator.Self self, Desired desired, List<String> troubles) {
     // The guests of before the start are still there, and must not leave the others' names.
     List<MemberRow> guests =
         applied.isPresent() ? result.guests() : held.map(Site::guests).orElse(List.of());
     return host.report(self)
         .guests(guests)
-        .stopping(wish.stopping().stream().sorted().toList())
+        .stopping(desired.stopping().stream().sorted().toList())
         .troubles(troubles)
         .applied(appliedIndex)
         .build();
   }
 
   /** Each is written to the log when it begins. */
-  private List<String> troubles(Desired wish) {
+  private List<String> troubles(Desired desired) {
     List<String> troubles = new ArrayList<>(fault.stream().toList());
     for (NetworkRow network : held.map(site -> site.table().networks()).orElse(List.of())) {
       Optional.ofNullable(unready.get(network.id()))
@@ -281,7 +285,7 @@ public final class NetworkKeeper implements AutoCloseable {
           .ifPresent(why -> troubles.add("network " + network.name() + ": " + why));
     }
     troubles.addAll(result.troubles());
-    troubles.addAll(wish.closed());
+    troubles.addAll(desired.closed());
     leftovers.ifPresent(troubles::add);
     troubles.stream()
         .filter(trouble -> !said.contains(trouble))
@@ -293,7 +297,7 @@ public final class NetworkKeeper implements AutoCloseable {
   private void write() {
     if (!held.equals(written)) {
       written = held.filter(file::write);
-      desk.keep(written);
+      coordinator.keep(written);
       writeAtNanos = System.nanoTime() + AGAIN.toNanos();
     }
   }

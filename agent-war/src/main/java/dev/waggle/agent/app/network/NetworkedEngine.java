@@ -37,14 +37,14 @@ public final class NetworkedEngine implements Engine {
   private static final Duration DRAIN = Duration.ofSeconds(5);
 
   private final Engine engine;
-  private final NetworkCoordinator desk;
+  private final NetworkCoordinator coordinator;
 
   /** For the last connections to be accepted. In local mode clients hold a task's own address. */
   private final Duration quiet;
 
-  public NetworkedEngine(Engine engine, NetworkCoordinator desk, NetworkForm form) {
+  public NetworkedEngine(Engine engine, NetworkCoordinator coordinator, NetworkForm form) {
     this.engine = engine;
-    this.desk = desk;
+    this.coordinator = coordinator;
     this.quiet = Duration.ofMillis(form == NetworkForm.LOCAL ? 1_000 : 300);
   }
 
@@ -55,7 +55,7 @@ public final class NetworkedEngine implements Engine {
   public EngineFacts describe() {
     EngineFacts facts = engine.describe();
     try {
-      return desk.carries(ROOM)
+      return coordinator.carries(ROOM)
           ? facts.withPlugin(new PluginDescription("Network", OverlayLabels.DRIVER))
           : facts;
     } catch (InterruptedException e) {
@@ -91,7 +91,7 @@ public final class NetworkedEngine implements Engine {
   @Override
   public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
     try {
-      if (desk.drain(task.task(), DRAIN)) {
+      if (coordinator.drain(task.task(), DRAIN)) {
         Thread.sleep(quiet.toMillis());
       }
     } catch (InterruptedException e) {
@@ -142,7 +142,7 @@ public final class NetworkedEngine implements Engine {
         .map(NetworkAttachment::network)
         .forEach(network -> overlays.put(network.id(), network.name()));
     try {
-      Optional<String> obstacle = desk.awaitRoom(task.id(), overlays, most);
+      Optional<String> obstacle = coordinator.awaitRoom(task.id(), overlays, most);
       if (obstacle.isPresent()) {
         throw EngineFailure.unclear(obstacle.get());
       }

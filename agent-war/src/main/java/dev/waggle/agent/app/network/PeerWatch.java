@@ -22,7 +22,7 @@ final class PeerWatch implements AutoCloseable {
   /** An election is over sooner. */
   private static final Duration LEADERLESS = Duration.ofSeconds(5);
 
-  private final NetworkCoordinator desk;
+  private final NetworkCoordinator coordinator;
   private final PeerChecks checks = new PeerChecks();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -30,8 +30,8 @@ final class PeerWatch implements AutoCloseable {
   private long round;
 
   /** Nothing happens before {@link #start}. */
-  PeerWatch(NetworkCoordinator desk) {
-    this.desk = desk;
+  PeerWatch(NetworkCoordinator coordinator) {
+    this.coordinator = coordinator;
   }
 
   void start() {
@@ -45,17 +45,17 @@ final class PeerWatch implements AutoCloseable {
   }
 
   private void round() {
-    boolean led = desk.apart().compareTo(LEADERLESS) < 0;
+    boolean led = coordinator.apart().compareTo(LEADERLESS) < 0;
     if (led && ++round % ROUNDS_WITH_LEADER != 0) {
       return;
     }
     try {
-      List<Check> due = desk.inEffect().map(site -> checks.due(site, led)).orElse(List.of());
+      List<Check> due = coordinator.inEffect().map(site -> checks.due(site, led)).orElse(List.of());
       if (due.isEmpty()) {
-        desk.found(Reach.UNKNOWN, List.of());
+        coordinator.found(Reach.UNKNOWN, List.of());
       } else {
         checks.answered(due, Connects.answered(due));
-        desk.found(checks.reach(), checks.troubles());
+        coordinator.found(checks.reach(), checks.troubles());
       }
     } catch (RuntimeException e) {
       LOG.log(Level.DEBUG, "cannot probe other machines; will retry: {0}", e.toString());

@@ -28,14 +28,18 @@ final class TunnelKey {
    * @param held the table; it tells whose key an older version has left on disk
    * @return whether a membership begins, which needs a key
    */
-  boolean follow(Desired wish, Optional<Site> held) {
-    Optional<NodeId> self = wish.self().map(Self::node);
+  boolean follow(Desired desired, Optional<Site> held) {
+    Optional<NodeId> self = desired.self().map(Self::node);
     boolean begins = self.isPresent() && !self.equals(owner);
-    if (wish.left()
-        || owner.or(file::keyOwner).or(() -> held.map(Site::self)).filter(wish::ends).isPresent()) {
+    if (desired.left()
+        || owner
+            .or(file::keyOwner)
+            .or(() -> held.map(Site::self))
+            .filter(desired::ends)
+            .isPresent()) {
       file.forgetKey();
     }
-    if (wish.left() || begins) {
+    if (desired.left() || begins) {
       owner = self;
       publicKey = Optional.empty();
       noted = false;

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
  * Which epoch of the swarm this node follows. A later one may have been begun by a manager that was
  * only cut off, while the managers of this one go on. So the node changes over only after it has
  * looked for a leader of its own for a minute, and never back. The minute begins when a manager of
- * the later epoch answers: a node that reaches nobody has not looked. Confined to the thread of its
- * owner.
+ * the later epoch answers: a node that reaches nobody has not searched. Confined to the thread of
+ * its owner.
  */
 public final class FollowedEpoch {
   /** Longer than any change of leaders takes. */
@@ -35,8 +35,10 @@ public final class FollowedEpoch {
    * @param held the highest fence that was taken
    */
   public OptionalLong only(Optional<Fence> held, long nowMillis) {
-    boolean looked =
+    boolean searched =
         refusedAtMillis.isPresent() && nowMillis - refusedAtMillis.getAsLong() >= PATIENCE_MILLIS;
-    return held.isPresent() && !looked ? OptionalLong.of(held.get().epoch()) : OptionalLong.empty();
+    return held.isPresent() && !searched
+        ? OptionalLong.of(held.get().epoch())
+        : OptionalLong.empty();
   }
 }

@@ -45,8 +45,8 @@ public final class LeaseBook {
   /**
    * @param id random
    */
-  public void open(String id, Attach wish, long nowMillis) {
-    tickets.put(id, new Ticket(id, wish, nowMillis));
+  public void open(String id, Attach attach, long nowMillis) {
+    tickets.put(id, new Ticket(id, attach, nowMillis));
   }
 
   /**
@@ -135,7 +135,7 @@ public final class LeaseBook {
    * @param site from a leader, with its idle networks: an older one may lack a network
    * @param stored the site that a restart would begin with
    */
-  public Optional<LeaseClaims> wishes(Site site, Optional<Site> stored) {
+  public Optional<LeaseClaims> claims(Site site, Optional<Site> stored) {
     if (!networksOf(site).stream().map(NetworkRow::id).allMatch(found::containsKey)) {
       return Optional.empty();
     }

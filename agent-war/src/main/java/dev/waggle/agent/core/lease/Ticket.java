@@ -30,7 +30,7 @@ final class Ticket {
   static final int MOST_ABANDONED = 16;
 
   private final String id;
-  private final Attach wish;
+  private final Attach attach;
   private final long openedMillis;
   private OptionalLong refusedMillis = OptionalLong.empty();
   private Optional<Granted> granted = Optional.empty();
@@ -46,9 +46,9 @@ final class Ticket {
    */
   record Circumstances(boolean led, boolean firm, long starting, boolean full, long nowMillis) {}
 
-  Ticket(String id, Attach wish, long nowMillis) {
+  Ticket(String id, Attach attach, long nowMillis) {
     this.id = id;
-    this.wish = wish;
+    this.attach = attach;
     this.openedMillis = nowMillis;
   }
 
@@ -63,10 +63,11 @@ final class Ticket {
             .leases()
             .filter(lease -> lease.answers(id))
             .findFirst()
-            .<AttachAnswer>map(lease -> new Granted(lease.addressOn(wish.network())))
+            .<AttachAnswer>map(lease -> new Granted(lease.addressOn(attach.network())))
             .orElseGet(
                 () ->
-                    wish.ip()
+                    attach
+                        .ip()
                         .map(ip -> chosen(network, ip, now))
                         .orElseGet(() -> any(network, now)));
     granted = admission instanceof Granted yes ? Optional.of(yes) : Optional.empty();
@@ -81,14 +82,14 @@ final class Ticket {
           "invalid config for network %s: invalid endpoint settings:\nno configured subnet or ip-range contain the IP address %s"
               .formatted(network.row().name(), ip));
     }
-    if (wish.step() == Step.START && network.tenancy().isContested(ip)) {
+    if (attach.step() == Step.START && network.tenancy().isContested(ip)) {
       return refused(409, network, "Address already in use: a container of this node has " + ip);
     }
     // A lease that nothing here uses may have ended in a report that is on its way.
     if (network.slice().filter(slice -> slice.contains(Ipv4.number(ip))).isPresent()
         || (now.firm()
             && (network.isInSlice(ip) || network.leases().anyMatch(one -> network.has(one, ip))))) {
-      return new Granted(wish.ip());
+      return new Granted(attach.ip());
     }
     Optional<String> lasting = network.lastingHolder(ip);
     if (mayAsk(network, now) && (lasting.isEmpty() || refusedMillis.isEmpty())) {
@@ -98,14 +99,14 @@ final class Ticket {
         .or(() -> network.otherHolder(ip))
         .or(() -> Optional.of("the swarm").filter(any -> refusedMillis.isPresent()))
         .map(holder -> refused(409, network, "Address already in use: " + holder + " has " + ip))
-        .orElse(new Granted(wish.ip()));
+        .orElse(new Granted(attach.ip()));
   }
 
   /** A container that is only created needs no address yet: its start asks again. */
   private AttachAnswer any(Addresses network, Circumstances now) {
-    boolean fits = wish.step() == Step.CREATE || network.room() > 0;
+    boolean fits = attach.step() == Step.CREATE || network.room() > 0;
     boolean prefersSlice =
-        switch (wish.step()) {
+        switch (attach.step()) {
           case CREATE -> network.tenancy().abandoned() >= MOST_ABANDONED;
           case CONNECT -> false;
           case START -> network.room() > now.starting();
@@ -144,11 +145,11 @@ final class Ticket {
   }
 
   NetworkId network() {
-    return wish.network();
+    return attach.network();
   }
 
   Optional<String> wanted() {
-    return wish.ip();
+    return attach.ip();
   }
 
   long openedMillis() {
@@ -161,10 +162,11 @@ final class Ticket {
   }
 
   boolean startsInSlice() {
-    return wish.step() != Step.CREATE && granted.isPresent() && held().isEmpty();
+    return attach.step() != Step.CREATE && granted.isPresent() && held().isEmpty();
   }
 
   Optional<LeaseClaims.Request> request() {
-    return Optional.of(new LeaseClaims.Request(id, wish.network(), wish.ip())).filter(any -> asks);
+    return Optional.of(new LeaseClaims.Request(id, attach.network(), attach.ip()))
+        .filter(any -> asks);
   }
 }

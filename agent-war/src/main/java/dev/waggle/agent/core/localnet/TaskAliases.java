@@ -26,7 +26,7 @@ public interface TaskAliases {
       MemberRow task, String container, NetworkRow network, String ip, List<String> aliases) {}
 
   /** By the ids of those tasks that run. */
-  Map<String, Connected> look(List<MemberRow> tasks);
+  Map<String, Connected> connections(List<MemberRow> tasks);
 
   /**
    * An engine cannot change aliases in place, so the container is off the network for a moment. Its

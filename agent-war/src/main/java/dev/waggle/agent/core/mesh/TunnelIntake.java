@@ -17,7 +17,7 @@ public final class TunnelIntake {
   private boolean closed;
 
   /**
-   * @param packets by the names of the counters, at a look
+   * @param packets by the names of the counters, at a check
    */
   public void counted(Map<String, Long> packets) {
     if (packets.isEmpty()) {

@@ -56,7 +56,7 @@ public interface DataPlane {
    * Makes the host what the site says. A site without networks takes away all that was made for its
    * swarm, and costs next to nothing where nothing was.
    *
-   * @param repair whether to look at the host and mend it; else what was done before is taken to be
+   * @param repair whether to check the host and mend it; else what was done before is taken to be
    *     there
    * @throws NetworkFailure if the site is not in effect; it is applied again soon
    */

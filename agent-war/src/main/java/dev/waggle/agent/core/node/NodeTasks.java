@@ -40,7 +40,7 @@ public final class NodeTasks {
   public static final long LIST_MILLIS = 60_000;
 
   /** How often it is asked which of them run: nothing is left to what it tells unasked. */
-  public static final long LOOK_MILLIS = 10_000;
+  public static final long POLL_MILLIS = 10_000;
 
   private final SortedMap<TaskId, TaskRunner> runners = new TreeMap<>();
   private final Set<TaskId> strays = new TreeSet<>();
@@ -211,7 +211,7 @@ public final class NodeTasks {
   }
 
   /**
-   * The tasks whose containers are to be looked at closely: those that start, those that do not run
+   * The tasks whose containers are to be checked closely: those that start, those that do not run
    * well, and those that have ended and run all the same.
    *
    * @param running tasks whose containers run, and whether they do so without being known to be ill

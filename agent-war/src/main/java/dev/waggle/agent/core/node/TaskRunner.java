@@ -51,7 +51,7 @@ final class TaskRunner {
     return underWay.isPresent() ? OptionalLong.empty() : notBefore;
   }
 
-  /** Takes a new wish of the managers; what is under way for the old one is broken off. */
+  /** Takes a new desired state, and cancels what is under way for the old one. */
   void assign(AssignedTask assigned, Tick now, List<Effect> effects, StatusOutbox outbox) {
     if (task.withdrawn()) {
       return;
@@ -80,7 +80,7 @@ final class TaskRunner {
     if (container.isPresent()) {
       engine = engine.showing(container);
     } else if (engine.container().isPresent() && underWay.isEmpty()) {
-      engine = engine.toBeLookedAt();
+      engine = engine.unchecked();
       awaited = false;
     }
     step(now, effects, outbox);
@@ -106,7 +106,7 @@ final class TaskRunner {
       if (!(action instanceof TaskAction.Accept)) {
         engine = engine.showing(done.container());
       }
-      // What a start shows at its end is as good as a look; later changes are told by the watch.
+      // What a start shows at its end is as good as a check; later changes are told by the watch.
       awaited |= action instanceof TaskAction.Await || action instanceof TaskAction.Start;
     } else if (!brokenOff) {
       notBefore = OptionalLong.of(now.millis() + RETRY_MILLIS);

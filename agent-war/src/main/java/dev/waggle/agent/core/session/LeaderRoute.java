@@ -5,7 +5,7 @@ import dev.waggle.dispatch.ManagerAddress;
 /**
  * A way to the leader.
  *
- * @param manager the one that is asked
- * @param relay whether it is to hand on to the leader, which cannot be reached from here
+ * @param manager the manager that the agent connects to
+ * @param relay whether that manager must forward to the leader, which cannot be reached from here
  */
 public record LeaderRoute(ManagerAddress manager, boolean relay) {}

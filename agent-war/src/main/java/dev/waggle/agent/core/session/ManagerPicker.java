@@ -80,16 +80,16 @@ final class ManagerPicker {
     }
   }
 
-  /** {@code door} led to a session. */
-  void succeeded(LeaderRoute door) {
+  /** {@code route} led to a session. */
+  void succeeded(LeaderRoute route) {
     waiting.clear();
-    last = door.relay() ? Optional.empty() : Optional.of(door.manager());
-    suspect = suspect.filter(manager -> !manager.equals(door.manager()));
+    last = route.relay() ? Optional.empty() : Optional.of(route.manager());
+    suspect = suspect.filter(manager -> !manager.equals(route.manager()));
   }
 
-  /** The session through {@code door} broke: nothing was heard any more. */
-  void broken(LeaderRoute door) {
+  /** The session through {@code route} broke: nothing was heard any more. */
+  void broken(LeaderRoute route) {
     last = Optional.empty();
-    suspect = door.relay() ? suspect : Optional.of(door.manager());
+    suspect = route.relay() ? suspect : Optional.of(route.manager());
   }
 }

@@ -176,7 +176,7 @@ public final class SessionStepper {
 
   /** The manager that was asked does not lead: the one that does is asked at once. */
   public void redirected(ManagerAddress leader) {
-    asked.ifPresent(door -> picker.redirected(door, leader));
+    asked.ifPresent(route -> picker.redirected(route, leader));
     apart(false, 0);
     connectAtMillis = Long.MIN_VALUE;
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * What is known of the engine's side of one task.
  *
- * @param looked whether the engine was asked since this process started
+ * @param checked whether the engine was asked since this process started
  * @param container what it showed; empty if there is none or it was not asked
  * @param revived whether it runs again though it was seen to have ended: that is no work of the
  *     swarm, which starts no container twice
@@ -19,7 +19,7 @@ import java.util.Optional;
  *     that was removed be created again
  */
 public record EngineView(
-    boolean looked,
+    boolean checked,
     Optional<ContainerView> container,
     boolean revived,
     boolean mayStart,
@@ -76,11 +76,11 @@ public record EngineView(
   }
 
   /** The same, no longer trusted: the engine is to be asked. */
-  public EngineView toBeLookedAt() {
+  public EngineView unchecked() {
     return new EngineView(false, Optional.empty(), false, mayStart, unstarted);
   }
 
   public EngineView allowedToStart(boolean mayStart) {
-    return new EngineView(looked, container, revived, mayStart, unstarted);
+    return new EngineView(checked, container, revived, mayStart, unstarted);
   }
 }

@@ -44,7 +44,7 @@ public sealed interface TaskAction {
   /** Start the container. */
   record Start() implements TaskAction {}
 
-  /** Look at the container, and go on telling when it changes. */
+  /** Check the container, and go on telling when it changes. */
   record Await() implements TaskAction {}
 
   /** Stop the container, by force after the grace period; none, or a stopped one, is fine. */

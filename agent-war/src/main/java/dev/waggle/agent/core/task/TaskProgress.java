@@ -68,7 +68,7 @@ public final class TaskProgress {
       StepOutcome.Failed failed,
       EngineView engine,
       Instant now) {
-    // A task that may still run is never called ended: looking and stopping go on until they
+    // A task that may still run is never called ended: checking and stopping go on until they
     // succeed.
     boolean mayRun =
         action instanceof TaskAction.Await

@@ -15,7 +15,7 @@ import java.util.Optional;
  *                                  terminal, runs   Stop       once more; it stays what it was
  * state after desired                               Nothing
  * PREPARING                                         Prepare    then READY (held until allowed)
- * STARTING   not looked                             Await
+ * STARTING   not checked                            Await
  *            created                                Start      (held until allowed)
  *            runs, healthy or without health check             RUNNING
  *            runs, no verdict                       Await
@@ -23,7 +23,7 @@ import java.util.Optional;
  *            exited                                            RUNNING, or FAILED if never healthy
  *            none, and none has run                 Prepare    (held until allowed)
  *            none                                              FAILED
- * RUNNING    not looked, or runs                    Await
+ * RUNNING    not checked, or runs                   Await
  *            runs, unhealthy or defective           Stop       then as exited
  *            exited                                            COMPLETE or FAILED
  *            none, or never started                            FAILED
@@ -75,7 +75,7 @@ public final class TaskStepper {
   }
 
   private static TaskAction starting(LocalTask task, EngineView engine) {
-    if (!engine.looked()) {
+    if (!engine.checked()) {
       return new TaskAction.Await();
     }
     if (engine.container().isEmpty() && engine.unstarted()) {
@@ -110,7 +110,7 @@ public final class TaskStepper {
   }
 
   private static TaskAction running(EngineView engine) {
-    if (!engine.looked()) {
+    if (!engine.checked()) {
       return new TaskAction.Await();
     }
     if (engine.container().isEmpty()) {

@@ -120,8 +120,8 @@ public abstract class EngineContractTest {
     assertThat(read(new TaskRef(new NodeId("z".repeat(25)), ref.task()), all).lines).isEmpty();
   }
 
-  private ReadLines read(TaskRef task, LogSelection wish) throws IOException {
-    return ReadLines.of(((TaskOutput.Source) engine()).output(task, wish).orElseThrow());
+  private ReadLines read(TaskRef task, LogSelection selection) throws IOException {
+    return ReadLines.of(((TaskOutput.Source) engine()).output(task, selection).orElseThrow());
   }
 
   @Test

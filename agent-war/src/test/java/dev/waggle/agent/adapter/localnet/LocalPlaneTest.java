@@ -120,7 +120,7 @@ class LocalPlaneTest {
     String ended = "";
 
     @Override
-    public Map<String, Connected> look(List<MemberRow> tasks) {
+    public Map<String, Connected> connections(List<MemberRow> tasks) {
       return tasks.stream()
           .map(MemberRow::id)
           .filter(id -> !id.equals(ended))

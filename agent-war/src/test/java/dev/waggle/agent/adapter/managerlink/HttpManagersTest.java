@@ -48,8 +48,8 @@ class HttpManagersTest {
         });
     server.start();
     String address = "127.0.0.1:" + server.getAddress().getPort();
-    LeaderRoute door = new LeaderRoute(new ManagerAddress(TestTasks.NODE, address), false);
-    session = new Session(door, new SessionId("s".repeat(25)));
+    LeaderRoute route = new LeaderRoute(new ManagerAddress(TestTasks.NODE, address), false);
+    session = new Session(route, new SessionId("s".repeat(25)));
   }
 
   @AfterEach

@@ -147,8 +147,8 @@ class ManagerSessionTest {
     private final ManagerClient real = HttpManagers.plain();
 
     @Override
-    public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
-      return real.open(door, hello);
+    public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {
+      return real.open(route, hello);
     }
 
     @Override
@@ -219,9 +219,9 @@ class ManagerSessionTest {
     }
 
     @Override
-    public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {
       call("open");
-      return super.open(door, hello);
+      return super.open(route, hello);
     }
 
     @Override
@@ -331,8 +331,8 @@ class ManagerSessionTest {
     sessionOver(
         new Forwarding() {
           @Override
-          public ManagerMessage.SessionStarted open(LeaderRoute door, AgentMessage.Hello hello) {
-            ManagerMessage.SessionStarted said = super.open(door, hello);
+          public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {
+            ManagerMessage.SessionStarted said = super.open(route, hello);
             return new ManagerMessage.SessionStarted(
                 said.format(),
                 said.sessionId(),
@@ -464,7 +464,7 @@ class ManagerSessionTest {
 
     @Override
     public void report(Session session, AgentMessage.Statuses statuses) {
-      if (!session.door().manager().equals(dead)) {
+      if (!session.route().manager().equals(dead)) {
         super.report(session, statuses);
         return;
       }

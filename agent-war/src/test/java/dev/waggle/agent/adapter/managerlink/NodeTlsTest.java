@@ -65,8 +65,8 @@ class NodeTlsTest {
 
   @Test
   void a_manager_of_the_swarm_is_spoken_to_and_learns_who_speaks() throws Exception {
-    LeaderRoute door = serve(ours, MANAGER);
-    assertThat(opened(door).sessionId()).isEqualTo(new SessionId("1".repeat(25)));
+    LeaderRoute route = serve(ours, MANAGER);
+    assertThat(opened(route).sessionId()).isEqualTo(new SessionId("1".repeat(25)));
     assertThat(new X500Principal(caller.get())).isEqualTo(new X500Principal(WORKER));
   }
 
@@ -104,10 +104,10 @@ class NodeTlsTest {
         .hasMessageStartingWith("this node's certificate is unusable: ");
   }
 
-  private ManagerMessage.SessionStarted opened(LeaderRoute door) {
+  private ManagerMessage.SessionStarted opened(LeaderRoute route) {
     return HttpManagers.over(NodeTls.of(ours.node(WORKER), SWARM))
         .open(
-            door,
+            route,
             new AgentMessage.Hello(
                 AgentMessage.FORMAT,
                 TestTasks.NODE,
@@ -117,8 +117,8 @@ class NodeTlsTest {
                 NodeDescription.EMPTY));
   }
 
-  private void refused(LeaderRoute door, String why) {
-    assertThatThrownBy(() -> opened(door))
+  private void refused(LeaderRoute route, String why) {
+    assertThatThrownBy(() -> opened(route))
         .isInstanceOf(ManagerFailure.Unreachable.class)
         .hasMessageContaining(why);
     assertThat(caller.get()).as("nothing was said").isEmpty();

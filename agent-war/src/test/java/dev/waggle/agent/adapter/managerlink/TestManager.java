@@ -126,7 +126,7 @@ public final class TestManager implements AutoCloseable {
       }
       String path = exchange.getRequestURI().getPath().substring("/waggle/v1/agent/".length());
       Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Waggle-Relay"))
-          .ifPresent(wish -> relayed.add(path));
+          .ifPresent(relay -> relayed.add(path));
       if (path.equals("session")) {
         open(exchange);
       } else if (!path.startsWith("session/" + session() + "/")) {

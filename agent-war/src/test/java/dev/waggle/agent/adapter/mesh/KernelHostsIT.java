@@ -57,7 +57,7 @@ class KernelHostsIT {
     world.sh(
         "host1",
         "iptables -I DOCKER-USER -o wb-+ -m conntrack --ctstate RELATED,ESTABLISHED,DNAT -m comment --comment waggle -j ACCEPT");
-    look(1);
+    repair(1);
     assertThat(world.sh("host1", "iptables -S DOCKER-USER")).doesNotContain("waggle");
     portAnswers("host9", 1);
     portAnswers("host9", 3);
@@ -75,7 +75,7 @@ class KernelHostsIT {
     world.sh(
         "host1",
         recipe.replace("\n    ", "\n").replace("5432", "8080").replace("192.0.2.9", "10.71.0.3"));
-    look(1);
+    repair(1);
 
     assertThat(world.peer("host9", "ask 10.71.0.1 8080")).isEqualTo("silence");
     portAnswers("host3", 1);
@@ -94,7 +94,7 @@ class KernelHostsIT {
         iptables -t nat -A PREROUTING -p tcp -d 10.71.0.1 --dport 8001 -j DNAT --to 172.20.0.2:80
         """
             .formatted(MeshHost.PROJECT));
-    look(1);
+    repair(1);
 
     assertThat(world.peer("web1", "ask 10.71.0.1 8001")).isEqualTo("project sees 172.20.0.1");
   }
@@ -120,7 +120,7 @@ class KernelHostsIT {
   }
 
   @Test
-  void while_the_engine_restarts_the_rules_return_to_its_chains_without_a_look()
+  void while_the_engine_restarts_the_rules_return_to_its_chains_without_a_check()
       throws IOException {
     machines.host(1).engine(MeshHost.Step.STOP_ENGINE, Shop.site(1, Shop.TABLE));
     try {
@@ -171,7 +171,7 @@ class KernelHostsIT {
     machines.host(2).standIn("ip", "ubuntu-ip.sh");
     world.sh("host2", "ip link del wx-ingress00000");
 
-    look(2);
+    repair(2);
 
     portAnswers("host9", 2);
   }
@@ -183,13 +183,13 @@ class KernelHostsIT {
     world.sh("host3", "nft flush ruleset");
 
     machines.start(3);
-    look(3);
+    repair(3);
 
     portAnswers("host9", 3);
     assertThat(world.peer("blogdb", "ask 10.200.1.2 80")).startsWith("web");
 
     machines.host(3).removeStandIn("nft");
-    look(3);
+    repair(3);
 
     assertThat(world.sh("host3", "nft list table ip waggle")).contains("ct timeout set");
   }
@@ -206,8 +206,8 @@ class KernelHostsIT {
         ip rule del pref 5187; ip rule add pref 5187 fwmark 0x80000000/0xffff0000 lookup 187
         """);
 
-    look(1);
-    look(1);
+    repair(1);
+    repair(1);
 
     assertThat(world.sh("host1", devices)).isEqualTo(before);
     // systemd-networkd spares only such rules.
@@ -247,7 +247,7 @@ class KernelHostsIT {
     assertThat(world.sh("host1", "conntrack -L -s 10.200.1.11 -d 10.71.0.9 -p tcp"))
         .contains("mark=" + 0x20000000);
     assertThat(world.peer("web1", "again old")).startsWith("host9");
-    look(1);
+    repair(1);
   }
 
   @ParameterizedTest
@@ -263,7 +263,7 @@ class KernelHostsIT {
     String rules = world.sh("host1", "ip rule");
     world.sh("host1", routing.formatted("add"));
     try {
-      look(1);
+      repair(1);
       world.sh("web1", "ip neigh flush all");
       portAnswers("host9", 1);
       assertThat(world.peer("web1", "ask 10.200.1.3 80")).startsWith("shopdb");
@@ -273,14 +273,14 @@ class KernelHostsIT {
     } finally {
       world.sh("host1", routing.formatted("del"));
     }
-    look(1);
+    repair(1);
     assertThat(world.sh("host1", "ip rule")).isEqualTo(rules);
   }
 
   @Test
   void a_host_that_drops_all_input_still_refuses_for_a_service_without_a_task() {
     world.sh("host1", "iptables -A INPUT -i wb-+ -j DROP");
-    look(1);
+    repair(1);
 
     assertThat(world.peer("web1", "ask 10.200.1.6 80")).isEqualTo("refused");
     assertThat(machines.host(2).checkPeers(Shop.site(2, Shop.TABLE))).isEmpty();
@@ -346,7 +346,7 @@ class KernelHostsIT {
             """);
     assertThat(machines.host(1).sh(owner)).isNotEqualTo("root");
 
-    look(1);
+    repair(1);
 
     assertThat(machines.host(1).sh(owner)).isEqualTo("root");
     await().atMost(BUDGET).until(() -> !world.sh("host1", "ss -lnu").contains(":62000"));
@@ -373,11 +373,11 @@ class KernelHostsIT {
   }
 
   private static void onlyTheStrangerIsKeptOut() {
-    look(1);
+    repair(1);
     assertThat(world.peer("host9", "ask 10.71.0.1 8080")).isEqualTo("silence");
     portAnswers("host3", 1);
     String before = world.sh("host1", "nft -a -s list table ip filter");
-    look(1);
+    repair(1);
     assertThat(world.sh("host1", "nft -a -s list table ip filter")).isEqualTo(before);
   }
 
@@ -388,7 +388,7 @@ class KernelHostsIT {
     }
   }
 
-  private static void look(int machine) {
+  private static void repair(int machine) {
     assertThat(machines.apply(machine, Shop.TABLE, true)).isEmpty();
   }
 }

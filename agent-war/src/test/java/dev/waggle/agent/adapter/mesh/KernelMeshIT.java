@@ -253,7 +253,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   }
 
   @Test
-  void a_look_at_a_sound_host_changes_nothing() {
+  void a_check_of_a_sound_host_changes_nothing() {
     String all =
         "nft -a -s list table ip waggle; ip -o link | cut -d : -f 1,2; ip rule; iptables -S";
     for (int machine : ShopMachines.ALL) {
@@ -280,7 +280,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
         "ip route flush table all proto 187",
         "sysctl -qw net.ipv4.ip_forward=0"
       })
-  void what_somebody_took_away_is_back_after_a_look(String damage) {
+  void what_somebody_took_away_is_back_after_a_check(String damage) {
     world.sh("host1", damage);
 
     machines.apply(1, Shop.TABLE, true);

@@ -31,37 +31,38 @@ class LogSenderTest {
   private static final LogSelection FOLLOW = new LogSelection(true, true, true, 0, 0);
   private static final TaskId LOUD = new TaskId("a".repeat(25));
   private static final TaskId QUIET = new TaskId("b".repeat(25));
-  private static final int LOOKS = 1_000;
+  private static final int POLLS = 1_000;
 
   @TempDir private Path scratch;
-  private int loudLooks;
-  private int quietLooks;
+  private int loudPolls;
+  private int quietPolls;
 
   @Test
-  void a_quiet_task_is_looked_at_but_far_less_often_than_one_that_floods() throws IOException {
-    try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        Socket manager = new Socket(door.getInetAddress(), door.getLocalPort());
-        Socket call = door.accept()) {
+  void a_quiet_task_is_checked_but_far_less_often_than_one_that_floods() throws IOException {
+    try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket manager = new Socket(listener.getInetAddress(), listener.getLocalPort());
+        Socket call = listener.accept()) {
       TaskOutput loud =
           sink -> {
-            if (++loudLooks == LOOKS) {
+            if (++loudPolls == POLLS) {
               manager.shutdownOutput();
             }
-            return loudLooks % 10 == 0 ? Flow.IDLE : Flow.MOVED;
+            return loudPolls % 10 == 0 ? Flow.IDLE : Flow.MOVED;
           };
       TaskOutput quiet =
           sink -> {
-            quietLooks++;
+            quietPolls++;
             return Flow.IDLE;
           };
       manager.getOutputStream().write(new LogQuestion(QUIET, FOLLOW).encoded());
       manager.getOutputStream().write(new LogQuestion(LOUD, FOLLOW).encoded());
 
-      new LogSender((task, wish) -> Optional.of(task.task().equals(LOUD) ? loud : quiet), scratch)
+      new LogSender(
+              (task, selection) -> Optional.of(task.task().equals(LOUD) ? loud : quiet), scratch)
           .answer(new NodeId("n".repeat(25)), call);
     }
 
-    assertThat(quietLooks).isBetween(2, LOOKS / 5);
+    assertThat(quietPolls).isBetween(2, POLLS / 5);
   }
 
   @Test
@@ -70,12 +71,12 @@ class LogSenderTest {
     int tasks = 100;
     List<Long> times = new ArrayList<>();
     long bytes = 0;
-    try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        Socket manager = new Socket(door.getInetAddress(), door.getLocalPort());
-        Socket call = door.accept()) {
+    try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket manager = new Socket(listener.getInetAddress(), listener.getLocalPort());
+        Socket call = listener.accept()) {
       LogSender sender =
           new LogSender(
-              (task, wish) -> Optional.of(threeLines(Integer.parseInt(task.task().value()))),
+              (task, selection) -> Optional.of(threeLines(Integer.parseInt(task.task().value()))),
               scratch);
       FutureTask<Boolean> answered =
           new FutureTask<>(

@@ -45,7 +45,7 @@ class TaskReaderTest {
     return new TaskReader(
         new TaskRef(new NodeId("n".repeat(25)), new TaskId("t".repeat(25))),
         new LogSelection(true, true, follow, 0, LogSelection.ALL),
-        (task, wish) -> output,
+        (task, selection) -> output,
         scratch,
         Outgoing::close,
         () -> now.toNanos());

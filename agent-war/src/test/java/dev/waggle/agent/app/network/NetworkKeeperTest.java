@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keeper and desk with real threads and files, on a host that does what it is told. */
+/** Keeper and coordinator with real threads and files, on a host that does what it is told. */
 class NetworkKeeperTest {
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static final Optional<NetworkCoordinator.Self> SELF =
@@ -57,7 +57,7 @@ class NetworkKeeperTest {
           List.of());
 
   @TempDir Path data;
-  private NetworkCoordinator desk;
+  private NetworkCoordinator coordinator;
   private NetworkKeeper keeper;
   private volatile Optional<NetworkTable> inKernel = Optional.empty();
   private volatile boolean failing;
@@ -68,10 +68,10 @@ class NetworkKeeperTest {
   @BeforeEach
   void start() throws IOException {
     Files.createDirectories(data.resolve("agent"));
-    desk = new NetworkCoordinator();
-    keeper = new NetworkKeeper(desk, new Obedient(), new NetworkFile(data), () -> HOST);
+    coordinator = new NetworkCoordinator();
+    keeper = new NetworkKeeper(coordinator, new Obedient(), new NetworkFile(data), () -> HOST);
     keeper.start();
-    desk.node(SELF, true, List.of(web()));
+    coordinator.node(SELF, true, List.of(web()));
   }
 
   @AfterEach
@@ -81,9 +81,9 @@ class NetworkKeeperTest {
 
   @Test
   void without_a_table_the_host_is_left_alone_and_its_bridges_are_not_taken_for_strangers() {
-    await().atMost(BUDGET).until(() -> desk.report().isPresent());
+    await().atMost(BUDGET).until(() -> coordinator.report().isPresent());
 
-    assertThat(desk.report().orElseThrow().used()).isEmpty();
+    assertThat(coordinator.report().orElseThrow().used()).isEmpty();
     assertThat(inKernel).isEmpty();
   }
 
@@ -95,7 +95,11 @@ class NetworkKeeperTest {
     await()
         .atMost(BUDGET)
         .until(
-            () -> desk.report().filter(r -> r.troubles().contains("run waggle clean")).isPresent());
+            () ->
+                coordinator
+                    .report()
+                    .filter(r -> r.troubles().contains("run waggle clean"))
+                    .isPresent());
   }
 
   @Test
@@ -108,13 +112,13 @@ class NetworkKeeperTest {
         .atMost(BUDGET)
         .untilAsserted(
             () ->
-                assertThat(desk.awaitRoom(WEB, FRONT, Duration.ZERO))
+                assertThat(coordinator.awaitRoom(WEB, FRONT, Duration.ZERO))
                     .contains("network front: nft: no"));
-    assertThat(desk.report().orElseThrow().applied()).isZero();
+    assertThat(coordinator.report().orElseThrow().applied()).isZero();
 
     failing = false;
-    assertThat(desk.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
-    assertThat(desk.report().orElseThrow().applied()).isEqualTo(7);
+    assertThat(coordinator.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
+    assertThat(coordinator.report().orElseThrow().applied()).isEqualTo(7);
   }
 
   @Test
@@ -123,22 +127,23 @@ class NetworkKeeperTest {
     owesNames = true;
     tell(7, Shop.TABLE);
 
-    assertThat(desk.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
-    assertThat(desk.report().orElseThrow().applied()).isZero();
+    assertThat(coordinator.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
+    assertThat(coordinator.report().orElseThrow().applied()).isZero();
 
     owesNames = false;
-    await().atMost(BUDGET).until(() -> desk.report().orElseThrow().applied() == 7);
+    await().atMost(BUDGET).until(() -> coordinator.report().orElseThrow().applied() == 7);
   }
 
   @Test
   void a_task_leaves_its_own_nodes_balancers_at_once_and_waits_for_all_others() throws Exception {
     inEffect();
-    FutureTask<Boolean> drain = new FutureTask<>(() -> desk.drain(WEB, BUDGET.multipliedBy(2)));
+    FutureTask<Boolean> drain =
+        new FutureTask<>(() -> coordinator.drain(WEB, BUDGET.multipliedBy(2)));
     new Thread(drain).start();
 
     await()
         .atMost(BUDGET)
-        .until(() -> desk.report().orElseThrow().stopping().contains(WEB.value()));
+        .until(() -> coordinator.report().orElseThrow().stopping().contains(WEB.value()));
     assertThat(inKernel).contains(Shop.with("web1", Duty.LEAVING));
     assertThat(drain).isNotDone();
 
@@ -162,7 +167,7 @@ class NetworkKeeperTest {
     Path obstacle = Files.createDirectories(data.resolve("agent/network.json.new/full"));
     inEffect();
     tell(8, Shop.TABLE);
-    await().atMost(BUDGET).until(() -> desk.report().orElseThrow().applied() == 8);
+    await().atMost(BUDGET).until(() -> coordinator.report().orElseThrow().applied() == 8);
 
     Files.delete(obstacle);
 
@@ -173,12 +178,12 @@ class NetworkKeeperTest {
   void after_a_leave_the_networks_go_when_the_last_task_is_gone() {
     inEffect();
 
-    desk.node(Optional.empty(), false, List.of(web().asWithdrawn(true)));
+    coordinator.node(Optional.empty(), false, List.of(web().asWithdrawn(true)));
     await()
         .atMost(BUDGET)
         .until(() -> inKernel.equals(Optional.of(Shop.with("web1", Duty.LEAVING))));
 
-    desk.node(Optional.empty(), false, List.of());
+    coordinator.node(Optional.empty(), false, List.of());
     await()
         .atMost(BUDGET)
         .until(
@@ -191,9 +196,11 @@ class NetworkKeeperTest {
   void the_key_of_the_tunnel_goes_with_the_networks_and_no_other_is_made() {
     inEffect();
 
-    desk.node(Optional.empty(), false, List.of());
+    coordinator.node(Optional.empty(), false, List.of());
 
-    await().atMost(BUDGET).until(() -> desk.report().isEmpty() && desk.inEffect().isEmpty());
+    await()
+        .atMost(BUDGET)
+        .until(() -> coordinator.report().isEmpty() && coordinator.inEffect().isEmpty());
     assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
   }
 
@@ -201,9 +208,9 @@ class NetworkKeeperTest {
   void the_key_goes_with_a_membership_that_never_got_a_table() {
     keyOf(SELF);
 
-    desk.node(Optional.empty(), false, List.of());
+    coordinator.node(Optional.empty(), false, List.of());
 
-    await().atMost(BUDGET).until(() -> desk.report().isEmpty());
+    await().atMost(BUDGET).until(() -> coordinator.report().isEmpty());
     assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
   }
 
@@ -234,8 +241,8 @@ class NetworkKeeperTest {
     }
     stop();
 
-    desk = new NetworkCoordinator();
-    keeper = new NetworkKeeper(desk, new Obedient(), new NetworkFile(data), () -> HOST);
+    coordinator = new NetworkCoordinator();
+    keeper = new NetworkKeeper(coordinator, new Obedient(), new NetworkFile(data), () -> HOST);
     keeper.start();
 
     assertThat(keyOf(Optional.of(new NetworkCoordinator.Self(Shop.node(2), "10.71.0.2"))))
@@ -245,10 +252,10 @@ class NetworkKeeperTest {
   @Test
   void a_new_session_cannot_begin_with_a_change() {
     inEffect();
-    desk.expectWhole();
+    coordinator.expectWhole();
 
     assertThat(
-            desk.told(
+            coordinator.told(
                 new ManagerMessage.Networks(
                     new Fence(Shop.SWARM, 0, 2, 9), false, NetworkTable.EMPTY, List.of()),
                 Shop.node(1)))
@@ -257,11 +264,14 @@ class NetworkKeeperTest {
 
   /** Already the first report of a membership has it: the scheduler goes by that. */
   private String keyOf(Optional<NetworkCoordinator.Self> self) {
-    desk.node(self, true, List.of());
+    coordinator.node(self, true, List.of());
     return await()
         .atMost(BUDGET)
         .until(
-            () -> desk.report().filter(now -> now.address().equals(self.orElseThrow().address())),
+            () ->
+                coordinator
+                    .report()
+                    .filter(now -> now.address().equals(self.orElseThrow().address())),
             Optional::isPresent)
         .orElseThrow()
         .tunnelKey()
@@ -270,11 +280,11 @@ class NetworkKeeperTest {
 
   private void inEffect() {
     tell(7, Shop.TABLE);
-    await().atMost(BUDGET).until(() -> desk.inEffect().isPresent());
+    await().atMost(BUDGET).until(() -> coordinator.inEffect().isPresent());
   }
 
   private void tell(long index, NetworkTable table) {
-    desk.told(
+    coordinator.told(
         new ManagerMessage.Networks(new Fence(Shop.SWARM, 0, 1, index), true, table, List.of()),
         Shop.node(1));
   }

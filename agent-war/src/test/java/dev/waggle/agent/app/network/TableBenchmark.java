@@ -51,7 +51,7 @@ public final class TableBenchmark {
   private static final NetworkRow INGRESS = network("ingress", 200).withIngress(true);
   private static final NetworkRow SHARED = network("shared", 201);
 
-  private final NetworkCoordinator desk = new NetworkCoordinator();
+  private final NetworkCoordinator coordinator = new NetworkCoordinator();
   private final int nodes;
   private final int services;
   private long index;
@@ -71,9 +71,9 @@ public final class TableBenchmark {
     Files.createDirectories(data.resolve("agent"));
     NetworkFile file = new NetworkFile(data);
     Bridges bridges = new EngineLike(new ProcessEngine(data, "boot").bridges());
-    desk.node(
+    coordinator.node(
         Optional.of(new NetworkCoordinator.Self(node(0).id(), node(0).address())), true, List.of());
-    new NetworkKeeper(desk, new MeshPlane(bridges, file.tunnelKey()), file, HostSurvey::look)
+    new NetworkKeeper(coordinator, new MeshPlane(bridges, file.tunnelKey()), file, HostSurvey::scan)
         .start();
     Cost begin = Cost.now();
     tell(true, table(), List.of());
@@ -92,7 +92,7 @@ public final class TableBenchmark {
     System.gc();
     long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     System.out.println("heap MB\t" + heap / 1_000_000);
-    List<String> troubles = desk.report().map(NetworkReport::troubles).orElseThrow();
+    List<String> troubles = coordinator.report().map(NetworkReport::troubles).orElseThrow();
     if (!troubles.isEmpty()) {
       throw new AssertionError("the node reports " + troubles);
     }
@@ -116,11 +116,11 @@ public final class TableBenchmark {
   private void tell(boolean whole, NetworkTable put, List<String> removed)
       throws IOException, InterruptedException {
     Fence fence = new Fence(SWARM, 1, 1, ++index);
-    desk.told(new ManagerMessage.Networks(fence, whole, put, removed), node(0).id());
-    while (desk.report().filter(report -> report.applied() == index).isEmpty()
-        || !desk.broken().isEmpty()
-        || desk.inEffect().filter(site -> site.table().networks().size() == 2).isEmpty()
-        || !desk.kept().equals(desk.told())) {
+    coordinator.told(new ManagerMessage.Networks(fence, whole, put, removed), node(0).id());
+    while (coordinator.report().filter(report -> report.applied() == index).isEmpty()
+        || !coordinator.broken().isEmpty()
+        || coordinator.inEffect().filter(site -> site.table().networks().size() == 2).isEmpty()
+        || !coordinator.kept().equals(coordinator.told())) {
       Thread.sleep(100);
     }
     for (long before = -1; before != Cost.resolverNanos(); Thread.sleep(100)) {

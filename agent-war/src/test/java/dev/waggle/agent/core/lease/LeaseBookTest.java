@@ -80,12 +80,12 @@ class LeaseBookTest {
     return book.decide(id, Optional.of(site()), led, millis);
   }
 
-  private LeaseClaims wishes() {
-    return book.wishes(site(), Optional.of(site())).orElseThrow();
+  private LeaseClaims claims() {
+    return book.claims(site(), Optional.of(site())).orElseThrow();
   }
 
   private List<String> kept() {
-    return wishes().kept().stream().flatMap(one -> one.ips().stream()).toList();
+    return claims().kept().stream().flatMap(one -> one.ips().stream()).toList();
   }
 
   private static Tenant at(String ip, State state) {
@@ -109,10 +109,10 @@ class LeaseBookTest {
   @Test
   void an_address_is_held_from_its_grant_until_a_list_that_began_after_the_create() {
     assertThat(open("t", "", Step.CREATE)).isInstanceOf(Waiting.class);
-    assertThat(wishes().requests()).map(LeaseClaims.Request::id).containsExactly("t");
+    assertThat(claims().requests()).map(LeaseClaims.Request::id).containsExactly("t");
     lease(3, IP, "t");
     assertThat(decide("t", 1)).isEqualTo(new Granted(Optional.of(IP)));
-    assertThat(wishes().requests()).isEmpty();
+    assertThat(claims().requests()).isEmpty();
 
     Set<String> beforeTheCreate = book.ending(2);
     book.done("t");
@@ -129,7 +129,7 @@ class LeaseBookTest {
     open("t", "", Step.CREATE);
     assertThat(book.ending(LeaseBook.TICKET_MILLIS - 1)).isEmpty();
     assertThat(book.ending(LeaseBook.TICKET_MILLIS)).containsExactly("t");
-    assertThat(new LeaseBook().wishes(site(), Optional.empty())).isEmpty();
+    assertThat(new LeaseBook().claims(site(), Optional.empty())).isEmpty();
   }
 
   @Test
@@ -247,18 +247,18 @@ class LeaseBookTest {
     base = Shop.TABLE.withMembers(List.of());
     Site beforeTheRecall = site();
     leasing(true, List.of(), List.of());
-    assertThat(wishes().returned()).as("the engine has it").isEmpty();
+    assertThat(claims().returned()).as("the engine has it").isEmpty();
     assertThat(Slices.toBegin(site(), row)).isEmpty();
 
     range = Optional.empty();
     engine(List.of(at("10.200.1.249", State.CREATED)));
-    assertThat(wishes().returned()).as("a container has an address of it").isEmpty();
+    assertThat(claims().returned()).as("a container has an address of it").isEmpty();
     engine(List.of());
-    assertThat(book.wishes(site(), Optional.of(beforeTheRecall)).orElseThrow().returned())
+    assertThat(book.claims(site(), Optional.of(beforeTheRecall)).orElseThrow().returned())
         .isEmpty();
-    assertThat(wishes().returned()).containsExactly(FRONT);
+    assertThat(claims().returned()).containsExactly(FRONT);
     base = Shop.TABLE;
-    assertThat(wishes().returned()).as("the engine may be creating the network").isEmpty();
+    assertThat(claims().returned()).as("the engine may be creating the network").isEmpty();
   }
 
   @Test

@@ -259,7 +259,7 @@ class NodeTasksTest {
   }
 
   @Test
-  void a_wish_to_stop_breaks_off_what_is_under_way() {
+  void an_order_to_stop_breaks_off_what_is_under_way() {
     set(assigned(1, TaskState.RUNNING));
     finish(new TaskAction.Accept(), StepOutcome.done());
     List<Effect> effects = set(assigned(1, TaskState.SHUTDOWN));
@@ -321,9 +321,9 @@ class NodeTasksTest {
     assertThat(begun(effects)).containsExactly(new TaskAction.Await());
     List<Effect> complete = set(running.assigned(), ready.assigned());
     assertThat(begun(complete)).containsExactly(new TaskAction.Await());
-    List<Effect> looked =
+    List<Effect> checked =
         node.finished(id(2), new TaskAction.Await(), StepOutcome.done(CREATED), now());
-    assertThat(begun(looked)).containsExactly(new TaskAction.Start());
+    assertThat(begun(checked)).containsExactly(new TaskAction.Start());
   }
 
   @Test

@@ -34,10 +34,11 @@ class TaskStepperTest {
 
   @ParameterizedTest
   @EnumSource(names = {"COMPLETE", "SHUTDOWN", "FAILED", "REJECTED", "ORPHANED"})
-  void a_final_state_is_left_by_no_wish(TaskState own) {
-    List<TaskState> wishes =
+  void a_final_state_is_left_by_no_desired_state(TaskState own) {
+    List<TaskState> desiredStates =
         List.of(TaskState.READY, TaskState.RUNNING, TaskState.COMPLETE, TaskState.REMOVE);
-    assertThat(wishes).allMatch(wish -> next(wish, own, FREE) instanceof TaskAction.Nothing);
+    assertThat(desiredStates)
+        .allMatch(wanted -> next(wanted, own, FREE) instanceof TaskAction.Nothing);
   }
 
   @ParameterizedTest

@@ -38,12 +38,12 @@ public final class AgentEndpoint extends HttpServlet {
   private static final String NOT_A_NODE =
       "only nodes of the swarm may call this endpoint: present a node certificate";
 
-  private final transient AgentDispatch desk;
+  private final transient AgentDispatch dispatch;
   private final transient Writers writers;
 
   @Inject
-  public AgentEndpoint(AgentDispatch desk) {
-    this.desk = desk;
+  public AgentEndpoint(AgentDispatch dispatch) {
+    this.dispatch = dispatch;
     this.writers = new Writers(System::nanoTime);
   }
 
@@ -81,7 +81,7 @@ public final class AgentEndpoint extends HttpServlet {
     }
     String address = Optional.ofNullable(request.getHeader(Headers.PEER)).orElse("");
     LateAnswer answer = LateAnswer.to(request);
-    desk.open(hello.get(), address, later(answer, this::answerOpened));
+    dispatch.open(hello.get(), address, later(answer, this::answerOpened));
   }
 
   private void answerOpened(HttpServletResponse response, Verdict<ManagerMessage> verdict)
@@ -104,7 +104,7 @@ public final class AgentEndpoint extends HttpServlet {
       Optional<AgentMessage.Statuses> told = body(request, response, AgentMessage.Statuses.class);
       if (told.isPresent()) {
         LateAnswer answer = LateAnswer.to(request);
-        desk.statuses(node, session, told.get(), later(answer, this::answerReported));
+        dispatch.statuses(node, session, told.get(), later(answer, this::answerReported));
       }
     } else {
       Answers.fail(response, 404, "page not found");
@@ -158,7 +158,7 @@ public final class AgentEndpoint extends HttpServlet {
 
   /** Where another manager leads, that is all that the agent has to know. */
   private void refuse(HttpServletResponse response, Rejection rejection) throws IOException {
-    Optional<ManagerAddress> leader = desk.elsewhere();
+    Optional<ManagerAddress> leader = dispatch.elsewhere();
     if (leader.isPresent()) {
       Answers.message(response, MISDIRECTED, new ManagerMessage.NotLeader(leader.get()));
     } else {

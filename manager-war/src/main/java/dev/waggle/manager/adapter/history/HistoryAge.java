@@ -12,7 +12,7 @@ import java.util.Optional;
 final class HistoryAge {
   private final Duration limit;
   private Optional<Instant> reached = Optional.empty();
-  private long lookedNanos;
+  private long checkedNanos;
 
   /**
    * @param limit how old a row may become
@@ -29,11 +29,11 @@ final class HistoryAge {
    * @param nanos by the monotonic clock
    */
   Instant horizon(Instant oldest, Instant now, long nanos) {
-    Instant last = reached.orElse(oldest).plusNanos(reached.isEmpty() ? 0 : nanos - lookedNanos);
+    Instant last = reached.orElse(oldest).plusNanos(reached.isEmpty() ? 0 : nanos - checkedNanos);
     // Nothing is written for so long only by a clock that was wrong, or while the node was off.
     Instant next = Duration.between(last, oldest).compareTo(limit) > 0 ? oldest : last;
     reached = Optional.of(next);
-    lookedNanos = nanos;
+    checkedNanos = nanos;
     Instant tooOld = now.minus(limit);
     return next.isBefore(tooOld) ? next : tooOld;
   }

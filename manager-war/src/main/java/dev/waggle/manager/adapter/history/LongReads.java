@@ -11,10 +11,10 @@ final class LongReads {
   private static final int AT_ONCE = 2;
   private static final int WAITING = 6;
 
-  private final WorkLimiter turns = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
+  private final WorkLimiter limiter = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
 
   <T> Verdict<T> run(Supplier<Verdict<T>> read) {
-    return turns.run(
+    return limiter.run(
         read,
         () ->
             Verdict.refused(

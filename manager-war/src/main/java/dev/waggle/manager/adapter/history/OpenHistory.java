@@ -69,7 +69,7 @@ final class OpenHistory {
     notifyAll();
   }
 
-  /** Reading it has failed; the one who writes looks at it. */
+  /** Reading it has failed; the writer checks it. */
   synchronized void suspect(HistoryDatabase read, RuntimeException why) {
     if (database.filter(open -> open == read).isPresent()) {
       suspicion = Optional.of(why);

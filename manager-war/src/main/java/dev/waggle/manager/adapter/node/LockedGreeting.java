@@ -39,7 +39,7 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   /**
    * Listens to a node; blocks for a second at most.
    *
-   * @param address host and port of its cluster door
+   * @param address host and port of its cluster port
    * @return empty unless it says that it is locked
    */
   public static Optional<LockedGreeting> hear(NodeId node, String address) {

@@ -27,8 +27,8 @@ public final class SystemInterfaces {
 
   private SystemInterfaces() {}
 
-  /** One look at all interfaces; fails if one of them goes meanwhile. */
-  interface Look {
+  /** One scan of all interfaces; fails if one of them goes meanwhile. */
+  interface Scan {
     List<SystemInterface> all() throws IOException;
   }
 
@@ -46,11 +46,11 @@ public final class SystemInterfaces {
                 .toList());
   }
 
-  /** Looks again if a look fails: interfaces of containers come and go at any time. */
-  static List<SystemInterface> read(Look look) {
+  /** Retries if a scan fails: interfaces of containers come and go at any time. */
+  static List<SystemInterface> read(Scan scan) {
     for (int tries = 1; ; tries++) {
       try {
-        return look.all();
+        return scan.all();
       } catch (IOException | UncheckedIOException e) {
         if (tries == TRIES) {
           throw new UncheckedIOException(

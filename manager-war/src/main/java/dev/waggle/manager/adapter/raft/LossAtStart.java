@@ -20,7 +20,7 @@ final class LossAtStart {
    * @param alone whether the others' votes are not to count any more
    * @throws RaftStartException if nobody can bring the record back, with what to type
    */
-  static void look(RaftConfig config, RaftLog log, boolean alone) {
+  static void check(RaftConfig config, RaftLog log, boolean alone) {
     if (log.lost().isEmpty()) {
       return;
     }

@@ -107,7 +107,7 @@ public final class RaftGroup implements AutoCloseable {
     LogFiles files = disk.apply(config.dir());
     ChecksummedLog log = openLog(files, cipher, config.mayBeNew());
     try {
-      LossAtStart.look(config, log, forced);
+      LossAtStart.check(config, log, forced);
       RaftGroup group = new RaftGroup(config, files, log, machine, forced);
       group.begin();
       return group;
@@ -120,8 +120,8 @@ public final class RaftGroup implements AutoCloseable {
   /**
    * This member's log alone becomes a new group (the quorum is lost for good). The configuration's
    * group must be one of a new epoch that is already on disk as pending (R11); its voters are not
-   * looked at. Returns when this member leads, all entries of its log are applied and a snapshot
-   * with itself as the only voter is on disk.
+   * checked. Returns when this member leads, all entries of its log are applied and a snapshot with
+   * itself as the only voter is on disk.
    */
   public static RaftGroup forceNewCluster(
       RaftConfig config, LogCipher cipher, StateMachine machine) {

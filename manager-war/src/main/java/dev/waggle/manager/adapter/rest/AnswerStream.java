@@ -19,14 +19,14 @@ final class AnswerStream extends OutputStream {
 
   private final MultivaluedMap<String, Object> headers;
   private final OutputStream out;
-  private final WorkLimiter turns;
+  private final WorkLimiter limiter;
   private final ByteArrayOutputStream part = new ByteArrayOutputStream(1024);
   private boolean large;
 
-  AnswerStream(MultivaluedMap<String, Object> headers, OutputStream out, WorkLimiter turns) {
+  AnswerStream(MultivaluedMap<String, Object> headers, OutputStream out, WorkLimiter limiter) {
     this.headers = headers;
     this.out = out;
-    this.turns = turns;
+    this.limiter = limiter;
   }
 
   @Override
@@ -50,7 +50,7 @@ final class AnswerStream extends OutputStream {
       return;
     }
     if (!large) {
-      if (!turns.take()) {
+      if (!limiter.take()) {
         throw new RejectedException(
             Rejection.unavailable("too many large responses in progress: try again in a moment"));
       }
@@ -77,7 +77,7 @@ final class AnswerStream extends OutputStream {
   public void close() {
     if (large) {
       large = false;
-      turns.giveBack();
+      limiter.giveBack();
     }
   }
 }

@@ -26,7 +26,7 @@ public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
 
   private static final int WAITING = Hosting.shared() ? 4 : 16;
 
-  private final WorkLimiter turns = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
+  private final WorkLimiter limiter = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
 
   @Override
   public boolean isWriteable(
@@ -44,7 +44,7 @@ public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
       MultivaluedMap<String, Object> headers,
       OutputStream out)
       throws IOException {
-    try (AnswerStream answer = new AnswerStream(headers, out, turns)) {
+    try (AnswerStream answer = new AnswerStream(headers, out, limiter)) {
       if (body.value() instanceof CachedList<?, ?> list) {
         list.writeJson(answer);
       } else {

@@ -75,10 +75,16 @@ final class LogRequestCheck {
             .tty()
             .orElse(false);
     long tail = tail();
-    LogSelection wish =
+    LogSelection selection =
         new LogSelection(flag("stdout"), flag("stderr"), flag("follow"), sinceNanos(), tail);
     return new LogOrder(
-        service, task, wish, flag("timestamps"), flag("details"), terminal, state.appliedIndex());
+        service,
+        task,
+        selection,
+        flag("timestamps"),
+        flag("details"),
+        terminal,
+        state.appliedIndex());
   }
 
   private long tail() {

@@ -47,7 +47,7 @@ public record ClusterPortTls(
    */
   public SSLContext context(InstantSource clock) throws GeneralSecurityException {
     return new ReloadableTls(named(), clock)
-        .doorContext(
+        .clusterPortContext(
             shown ->
                 ClientCertificates.isOne(shown)
                     && ClientCertificates.signer(shown, roots).isPresent());

@@ -28,7 +28,7 @@ public final class NodeCertificate {
    * Puts the three files of a node together.
    *
    * @throws GeneralSecurityException if the certificate is not the key's, names no node, or does
-   *     not lead to the root; its dates are not looked at, because an expired node must still start
+   *     not lead to the root; its dates are not checked, because an expired node must still start
    *     to be renewed
    */
   public static NodeCertificate of(String keyPem, String chainPem, String rootPem)

@@ -70,7 +70,7 @@ public final class ReloadableTls {
   }
 
   /** For the cluster port: any node of the swarm, and the clients that pass the test. */
-  SSLContext doorContext(Predicate<X509Certificate> clients) {
+  SSLContext clusterPortContext(Predicate<X509Certificate> clients) {
     SwarmTrust nodes =
         new SwarmTrust(() -> certificate().root(), ours(PeerRule.MEMBER), EndedRule.ANYBODY, clock);
     return context(new KeyManager[] {key}, new ClusterPortTrust(nodes, clients));

@@ -62,7 +62,7 @@ final class SwarmTrust extends X509ExtendedTrustManager {
     }
   }
 
-  /** When it is looked at: now, or as on its first or last day; who signed it is checked then. */
+  /** The time at which its signer is checked: now, or its first or last valid day. */
   private Instant asOf(List<X509Certificate> chain, Instant now) throws CertificateException {
     Instant valid = chain.isEmpty() ? now : nearest(chain.get(0), now);
     boolean counts =

@@ -68,7 +68,7 @@ public final class Rejoin implements AutoCloseable {
             .distinct()
             .toList();
     long highest = files.rule(self.nodeId()).highestEpoch();
-    return new Followed(highest, managers, look(self, managers, Long.MAX_VALUE).led());
+    return new Followed(highest, managers, pollManagers(self, managers, Long.MAX_VALUE).led());
   }
 
   /** A restored manager calls. */
@@ -97,13 +97,13 @@ public final class Rejoin implements AutoCloseable {
 
   private void consider(NodeIdentity self, RestoredManager restored, Outlived outlived) {
     if (!files.screen(restored, outlived)) {
-      Sighting own = look(self, files.managers(self), restored.epoch());
+      Sighting own = pollManagers(self, files.managers(self), restored.epoch());
       files.apply(self.nodeId(), rule -> rule.decide(restored, outlived, own, Instant.now()));
     }
   }
 
   /** Asks them all at once. */
-  private Sighting look(NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
+  private Sighting pollManagers(NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
     LongPredicate counts = files.rule(self.nodeId()).countsBelow(belowEpoch);
     RestoreClient client = new RestoreClient(owner.tls());
     return Sighting.ofAll(
@@ -203,7 +203,7 @@ public final class Rejoin implements AutoCloseable {
 
   private void check(NodeIdentity self, RestoredManager called) {
     try {
-      Sighting own = look(self, files.managers(self), called.epoch());
+      Sighting own = pollManagers(self, files.managers(self), called.epoch());
       files.apply(self.nodeId(), rule -> rule.check(called, own, Instant.now()));
     } catch (RejectedException e) {
       LOG.log(

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The desk of the manager that serves the console. It makes the secrets of links and sessions, and
+ * Logins at the manager that serves the console. It makes the secrets of links and sessions, and
  * has the leader store their hashes. One for each request.
  */
 public final class Reception implements ConsoleLogins {

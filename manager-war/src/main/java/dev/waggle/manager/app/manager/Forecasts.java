@@ -30,7 +30,7 @@ public final class Forecasts implements Forecaster {
   private static final int MOST_WAITING = 4;
 
   private final CurrentManager manager;
-  private final WorkLimiter turns = new WorkLimiter(1, MOST_WAITING, Duration.ofMinutes(1));
+  private final WorkLimiter limiter = new WorkLimiter(1, MOST_WAITING, Duration.ofMinutes(1));
 
   public Forecasts(CurrentManager manager) {
     this.manager = manager;
@@ -38,12 +38,12 @@ public final class Forecasts implements Forecaster {
 
   @Override
   public Plan plan(Command<?> command) {
-    return turns.run(() -> forecast().plan(command), Forecasts::busy);
+    return limiter.run(() -> forecast().plan(command), Forecasts::busy);
   }
 
   @Override
   public Plan whatIf(WhatIf question) {
-    return turns.run(() -> forecast().whatIf(question, manager.log()), Forecasts::busy);
+    return limiter.run(() -> forecast().whatIf(question, manager.log()), Forecasts::busy);
   }
 
   private static Plan busy() {

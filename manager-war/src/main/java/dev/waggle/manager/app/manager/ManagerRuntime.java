@@ -198,7 +198,7 @@ public final class ManagerRuntime implements AutoCloseable {
 
   /** The voters that the state seats may have changed. */
   void checkRoles() {
-    roles.look();
+    roles.check();
   }
 
   /** Whether this node leads and the first entry of its term is applied. */
@@ -230,7 +230,7 @@ public final class ManagerRuntime implements AutoCloseable {
     return group.status().standing().stream().anyMatch(id -> nodeOf(id).equals(manager));
   }
 
-  /** Host and port of a manager's cluster door. */
+  /** Host and port of a manager's cluster port. */
   Optional<String> clusterAddress(NodeId manager) {
     return state()
         .nodes()

@@ -64,7 +64,7 @@ final class RoleManager implements AutoCloseable {
   }
 
   /** Something changed; does not block. */
-  void look() {
+  void check() {
     try {
       thread.execute(this::work);
     } catch (RejectedExecutionException e) {

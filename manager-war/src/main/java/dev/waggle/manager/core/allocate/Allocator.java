@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 
 /**
  * Gives networks, nodes, services and tasks what they need to be reached, in this order. Who holds
- * what is read from the state. It remembers only who waits, so that a round looks at what has
- * changed and at those who may now get what they lacked; a look at everything finds them again.
+ * what is read from the state. It remembers only who waits, so that a round checks what has changed
+ * and those who may now get what they lacked; a check of everything finds them again.
  */
 public final class Allocator implements Decider {
   /** Message of a task whose addresses are decided and whose node is not. */
@@ -137,7 +137,7 @@ public final class Allocator implements Decider {
 
   private void networks(Draft draft, DecisionContext context, Pools pools, boolean hasFreed) {
     SortedSet<NetworkId> due = draft.changedNetworks();
-    if (lookAtHosts(draft)) {
+    if (checkHosts(draft)) {
       draft.state().networks().keys().forEach(due::add);
     } else if (hasFreed || !due.isEmpty()) {
       due.addAll(unsettledNetworks.keySet());
@@ -160,7 +160,7 @@ public final class Allocator implements Decider {
   }
 
   /** Returns whether the hosts may use other subnets than before. */
-  private boolean lookAtHosts(Draft draft) {
+  private boolean checkHosts(Draft draft) {
     boolean differs = draft.isAboutEverything();
     for (NodeId id : draft.changedNodes()) {
       List<String> now =
@@ -206,7 +206,7 @@ public final class Allocator implements Decider {
     }
   }
 
-  /** The services of which all tasks must be looked at. */
+  /** The services of which all tasks must be checked. */
   private Set<ServiceId> due(Draft draft, Set<String> freed, boolean hasOtherReasons) {
     ClusterState state = draft.state();
     Set<NetworkId> networks = draft.changedNetworks();

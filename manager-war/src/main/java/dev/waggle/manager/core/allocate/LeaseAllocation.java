@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The leases of one node, made equal to its wishes as far as addresses are free. It runs before
+ * The leases of one node, made equal to its claims as far as addresses are free. It runs before
  * anything else takes an address in the round, since a pool looks ahead.
  */
 record LeaseAllocation(Draft draft, Pools pools) {
@@ -47,10 +47,10 @@ record LeaseAllocation(Draft draft, Pools pools) {
       return List.of();
     }
     NodeNetwork part = found.get();
-    LeaseClaims wishes = part.reported().leases().orElse(LeaseClaims.NONE);
+    LeaseClaims claims = part.reported().leases().orElse(LeaseClaims.NONE);
     Map<Wanted, Lease> leases = new LinkedHashMap<>();
-    Map<Wanted, String> chosen = chosen(wishes);
-    Set<String> requests = new HashSet<>(wishes.requests().stream().map(Request::id).toList());
+    Map<Wanted, String> chosen = chosen(claims);
+    Set<String> requests = new HashSet<>(claims.requests().stream().map(Request::id).toList());
     for (Lease lease : part.leases()) {
       Wanted address = Wanted.of(lease.network(), lease.ip());
       if (overlay(address).isEmpty()) {
@@ -80,7 +80,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
         });
     put(id, leases);
     leases.values().forEach(lease -> requests.remove(lease.request()));
-    for (Request request : wishes.requests()) {
+    for (Request request : claims.requests()) {
       if (request.ip().isEmpty() && requests.contains(request.id())) {
         overlay(Wanted.by(request))
             .ifPresent(
@@ -99,16 +99,16 @@ record LeaseAllocation(Draft draft, Pools pools) {
   }
 
   /** The addresses that the node names, each with the first request for it, if there is one. */
-  private static Map<Wanted, String> chosen(LeaseClaims wishes) {
+  private static Map<Wanted, String> chosen(LeaseClaims claims) {
     Map<Wanted, String> requests = new HashMap<>();
     Map<Wanted, String> chosen = new LinkedHashMap<>();
-    wishes.requests().forEach(request -> requests.putIfAbsent(Wanted.by(request), request.id()));
-    for (LeaseClaims.Kept kept : wishes.kept()) {
+    claims.requests().forEach(request -> requests.putIfAbsent(Wanted.by(request), request.id()));
+    for (LeaseClaims.Kept kept : claims.kept()) {
       kept.ips().stream()
           .map(ip -> Wanted.of(kept.network(), ip))
           .forEach(address -> chosen.put(address, requests.getOrDefault(address, "")));
     }
-    wishes.requests().stream()
+    claims.requests().stream()
         .filter(request -> request.ip().isPresent())
         .forEach(request -> chosen.putIfAbsent(Wanted.by(request), request.id()));
     return chosen;

@@ -92,7 +92,7 @@ record NodeAllocation(Draft draft, Pools pools) {
   }
 
   private static boolean isReturned(NodeNetwork part, NetworkId id) {
-    return part.reported().leases().filter(wishes -> wishes.returned().contains(id)).isPresent();
+    return part.reported().leases().filter(claims -> claims.returned().contains(id)).isPresent();
   }
 
   /**

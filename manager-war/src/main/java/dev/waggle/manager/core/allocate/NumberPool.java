@@ -14,7 +14,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
- * The free numbers of one space, for one round, which looks at each at most once. Those that rest
+ * The free numbers of one space, for one round, which checks each at most once. Those that rest
  * come last, the oldest first: nobody waits while something is free and not {@linkplain Pins
  * pinned}.
  */

@@ -44,7 +44,7 @@ public interface Admission {
   /**
    * A manager is reached elsewhere from now on; refused if nobody answers there as that manager.
    */
-  void moved(NodeId manager, AddressChange doors);
+  void moved(NodeId manager, AddressChange change);
 
   /**
    * The epoch that this manager is in; asked of each manager, not of the leader.

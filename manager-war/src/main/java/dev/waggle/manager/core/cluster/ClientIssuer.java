@@ -7,7 +7,10 @@ import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
 import java.util.List;
 
-/** Port: what needs keys or the date about clients. Both calls block, as those of the proposals. */
+/**
+ * Port: the operations on remote clients that need the CA's key or the clock. Both calls block, as
+ * those of the proposals.
+ */
 public interface ClientIssuer {
   /**
    * Adds the client and signs its certificate.

@@ -10,7 +10,7 @@ import java.util.Optional;
  * A machine that becomes a node.
  *
  * @param id the one in its certificate
- * @param clusterAddr host and port of its cluster door
+ * @param clusterAddr host and port of its cluster port
  * @param raftAddr host and port of its part of the log; only of managers
  */
 public record NewNode(

@@ -116,7 +116,7 @@ public final class RoleCommands {
   /**
    * A manager is reached at other addresses than before; its seat in the log stays.
    *
-   * @param host that of the cluster door
+   * @param host that of the cluster port
    */
   public static Command<NodeId> moved(
       NodeId manager, String host, String clusterAddr, String raftAddr) {

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A client's wish, decided on the leader's control thread against the draft of the running round.
+ * A client's request, decided on the leader's control thread against the draft of the running
+ * round.
  *
  * @param <R> what the client is answered once the round has committed
  */
@@ -39,7 +40,7 @@ public interface Command<R> {
     };
   }
 
-  /** The same wish, with its effects noted as those of {@code who}. */
+  /** The same command, with its effects noted as those of {@code who}. */
   default Command<R> by(String who) {
     Command<R> asked = this;
     return new Command<>() {

@@ -288,13 +288,13 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return liveness.unanswering();
   }
 
-  Impairments lapses() {
-    return halfAlive.lapses();
+  Impairments impairments() {
+    return halfAlive.impairments();
   }
 
   /** What was freed last, and whether the nodes know. */
   public Releases releases() {
-    return lapses().releases();
+    return impairments().releases();
   }
 
   NodeReports reports() {
@@ -343,7 +343,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     nowMillis = clusterMillis;
     if (liveness.tick(state, me, clusterMillis)) {
       sessions.forgive(clusterMillis);
-      lapses().forgive(clusterMillis);
+      impairments().forgive(clusterMillis);
     }
     sessions.expire(clusterMillis - sessionMillis());
     if (liveness.isLarge()) {

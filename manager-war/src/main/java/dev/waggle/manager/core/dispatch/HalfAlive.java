@@ -38,7 +38,7 @@ final class HalfAlive implements Impairments.Presence {
 
   private final Sessions sessions;
   private final NodeLiveness liveness;
-  private final Impairments lapses = new Impairments(this);
+  private final Impairments impairments = new Impairments(this);
   private final Map<NodeId, NodeFaults> faults = new HashMap<>();
   private final Map<NodeId, Long> changedMillis = new HashMap<>();
   private final Map<NodeId, Long> engineAwaySince = new HashMap<>();
@@ -52,8 +52,8 @@ final class HalfAlive implements Impairments.Presence {
     this.liveness = liveness;
   }
 
-  Impairments lapses() {
-    return lapses;
+  Impairments impairments() {
+    return impairments;
   }
 
   static boolean lacksEngine(Node node) {
@@ -68,14 +68,14 @@ final class HalfAlive implements Impairments.Presence {
     lost.clear();
     back.clear();
     settling = true;
-    lapses.newTerm(state, clusterMillis);
+    impairments.newTerm(state, clusterMillis);
   }
 
   void opened(ClusterState state, Node node, long atMillis) {
     faults.remove(node.id());
     engineAwaySince.remove(node.id());
     lost.remove(node.id());
-    lapses.opened(state, node, atMillis);
+    impairments.opened(state, node, atMillis);
   }
 
   /** Takes a heartbeat of the node's session. */
@@ -89,7 +89,7 @@ final class HalfAlive implements Impairments.Presence {
       }
       faults.put(node, said);
       changedMillis.put(node, atMillis);
-      lapses.reported(node);
+      impairments.reported(node);
       if (!said.engineAway()) {
         engineAwaySince.remove(node);
         lost.remove(node);
@@ -112,8 +112,8 @@ final class HalfAlive implements Impairments.Presence {
   void tick(ClusterState state, boolean isSettling, long clusterMillis) {
     settling = isSettling;
     nowMillis = clusterMillis;
-    lapses.tick(state, clusterMillis);
-    lapses.missed().forEach(this::bound);
+    impairments.tick(state, clusterMillis);
+    impairments.missed().forEach(this::bound);
     lost.keySet().removeIf(id -> NodeStanding.isLost(state, id));
     back.removeIf(id -> state.nodes().get(id).filter(HalfAlive::lacksEngine).isEmpty());
   }
@@ -134,11 +134,11 @@ final class HalfAlive implements Impairments.Presence {
             : "; they are replaced after "
                 + liveness.timeouts().stoppedMillis() / 1_000
                 + " s at most, unless the node is back";
-    return Optional.ofNullable(lapses.missed().get(node)).map(missed -> missed.text() + end);
+    return Optional.ofNullable(impairments.missed().get(node)).map(missed -> missed.text() + end);
   }
 
   boolean wantsRound() {
-    return !lost.isEmpty() || !back.isEmpty() || lapses.wantsRound();
+    return !lost.isEmpty() || !back.isEmpty() || impairments.wantsRound();
   }
 
   void write(Draft draft, DecisionContext context) {
@@ -149,7 +149,7 @@ final class HalfAlive implements Impairments.Presence {
         .filter(HalfAlive::lacksEngine)
         .forEach(node -> draft.put(ready(node).withUpdatedAt(context.wallClock())));
     back.clear();
-    lapses.write(draft, context.clusterMillis());
+    impairments.write(draft, context.clusterMillis());
   }
 
   private static Node ready(Node node) {

@@ -12,20 +12,23 @@ import java.util.TreeMap;
  * since the cluster's jumps; confined to one thread.
  */
 public final class HeardByLog {
-  /** How often it is looked, at least. */
+  /** The longest time between two polls. */
   public static final long EVERY_MILLIS = 1_000;
 
   private final SortedMap<NodeId, Long> heard = new TreeMap<>();
   private List<NodeId> answering = List.of();
-  private long lookedMillis = Long.MIN_VALUE;
+  private long polledMillis = Long.MIN_VALUE;
   private boolean newLeader;
 
-  /** These answer now. Who looks too late was paused itself, and blames nobody for that. */
-  public void looked(Collection<NodeId> answer, long nowMillis) {
-    if (nowMillis - EVERY_MILLIS - HeartbeatTimeouts.OWN_PAUSE > lookedMillis) {
+  /**
+   * Records who answers now. A late poll means that this process was paused, and counts against
+   * nobody.
+   */
+  public void polled(Collection<NodeId> answer, long nowMillis) {
+    if (nowMillis - EVERY_MILLIS - HeartbeatTimeouts.OWN_PAUSE > polledMillis) {
       heard.replaceAll((manager, before) -> nowMillis);
     }
-    lookedMillis = nowMillis;
+    polledMillis = nowMillis;
     answering = List.copyOf(answer);
     answering.forEach(manager -> heard.put(manager, nowMillis));
   }
@@ -35,7 +38,10 @@ public final class HeardByLog {
     newLeader = true;
   }
 
-  /** Tells the leader's judge what was looked at last; after each look while this one leads. */
+  /**
+   * Tells the leader's judge the last poll's result; called after each poll while this manager
+   * leads.
+   */
   public void tell(Dispatcher judge, long nowMillis, long clusterMillis) {
     if (newLeader) {
       newLeader = false;

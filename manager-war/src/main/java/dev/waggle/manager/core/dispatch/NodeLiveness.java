@@ -90,7 +90,7 @@ final class NodeLiveness {
         .ifPresent(watch -> watch.result(result, me.filter(result.judge()::equals).isPresent()));
   }
 
-  /** Looks at the clock; returns whether this process was paused since the last look. */
+  /** Checks the clock; returns whether this process was paused since the last check. */
   boolean tick(ClusterState state, NodeId leader, long nowMillis) {
     if (!heardOfProbe
         && judgedMillis.isPresent()
@@ -362,7 +362,7 @@ final class NodeLiveness {
     return due;
   }
 
-  /** When to look again: every beat while there is anybody to look at. */
+  /** When to check again: every beat while there is anybody to check. */
   long nextTickMillis() {
     return watches.isEmpty()
         ? Long.MAX_VALUE

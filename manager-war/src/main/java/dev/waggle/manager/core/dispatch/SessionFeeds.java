@@ -74,7 +74,7 @@ public final class SessionFeeds {
   /** Without any stream yet. */
   public SessionFeeds(Dispatcher dispatcher) {
     this.dispatcher = dispatcher;
-    this.tables = new TableFeeds(dispatcher.reports(), dispatcher.lapses(), dispatcher);
+    this.tables = new TableFeeds(dispatcher.reports(), dispatcher.impairments(), dispatcher);
   }
 
   /** Streams of another term are over. */

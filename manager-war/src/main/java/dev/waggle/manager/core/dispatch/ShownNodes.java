@@ -39,7 +39,7 @@ record ShownNodes(
     state.nodes().stream()
         .filter(node -> liveness.isLocked(node, nowMillis))
         .forEach(node -> shown.put(node.id(), LOCKED));
-    for (NodeId id : halfAlive.lapses().missed().keySet()) {
+    for (NodeId id : halfAlive.impairments().missed().keySet()) {
       Optional<NodeStatus> stored = state.nodes().get(id).map(Node::status);
       if (stored.filter(status -> status.state() != NodeState.DOWN).isPresent()) {
         ShownStatus before =

@@ -9,7 +9,7 @@ import java.util.List;
  * The objects at which the next round has to look: those that changed since the last one, or all.
  */
 final class ChangedObjects {
-  // Beyond this a look at everything costs no more than remembering.
+  // Beyond this a check of everything costs no more than remembering.
   private static final int REMEMBERED = 20_000;
 
   private final List<ClusterEvent> events = new ArrayList<>();

@@ -189,7 +189,7 @@ public final class ControlPlane {
   }
 
   /**
-   * Looks whether something is to be decided.
+   * Checks whether something is to be decided.
    *
    * @param context whose cluster time is not below that of the newest applied entry
    * @return what to propose now; empty if there is nothing, or if it has to wait
@@ -303,7 +303,7 @@ public final class ControlPlane {
     inFlight.removeIf(round -> round.applied(state.appliedIndex()));
   }
 
-  // Deciding again is safe: nothing of it happened, and the deciders look at the state alone.
+  // Deciding again is safe: nothing of it happened, and the deciders check the state alone.
   private void drop(InFlightRound round, Rejection rejection) {
     inFlight.remove(round);
     changed.addEverything();

@@ -26,7 +26,7 @@ import java.util.stream.LongStream;
 
 /**
  * The instants, kept in the state, at which a decision could differ without any event: when one has
- * passed, what it concerns is looked at as if it had changed. Follows the state entry by entry, so
+ * passed, what it concerns is checked as if it had changed. Follows the state entry by entry, so
  * that it costs what changes. All are cluster time in milliseconds. Confined to one thread.
  */
 public final class Deadlines {

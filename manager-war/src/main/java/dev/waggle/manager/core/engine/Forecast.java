@@ -113,8 +113,8 @@ public final class Forecast {
   private Effects effects(Playback future, boolean goesOnUnasked) {
     Playback anyway = new Playback(state, around);
     if (goesOnUnasked) {
-      anyway.playOnly(future.course().inPlay());
+      anyway.playOnly(future.trace().inPlay());
     }
-    return new Effects(future.course(), anyway.course());
+    return new Effects(future.trace(), anyway.trace());
   }
 }

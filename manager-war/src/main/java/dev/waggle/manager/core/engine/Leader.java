@@ -156,7 +156,7 @@ public final class Leader {
    * @param processMillis a clock of the process, which unlike cluster time never jumps
    */
   public void heardByLog(Collection<NodeId> managers, long processMillis, long nowMillis) {
-    heardByLog.looked(managers, processMillis);
+    heardByLog.polled(managers, processMillis);
     if (plane.isLeading()) {
       heardByLog.tell(dispatcher, processMillis, nowMillis);
     }

@@ -39,7 +39,7 @@ final class Playback {
   private final Forecast.Surroundings around;
   private final ClusterState first;
   private final VirtualContext context;
-  private final ForecastTrace course;
+  private final ForecastTrace trace;
   private final IdealAgents agents;
   private final List<ClusterEvent> events = new ArrayList<>();
   private final Deadlines deadlines = new Deadlines();
@@ -56,7 +56,7 @@ final class Playback {
         new VirtualContext(
             around.now(), Math.max(around.now().clusterMillis(), first.clusterMillis()));
     lastRoundMillis = context.clusterMillis();
-    course = new ForecastTrace(first, lastRoundMillis);
+    trace = new ForecastTrace(first, lastRoundMillis);
     agents = new IdealAgents(this::answers);
     deciders = newDeciders();
   }
@@ -79,18 +79,18 @@ final class Playback {
     return context;
   }
 
-  ForecastTrace course() {
-    return course;
+  ForecastTrace trace() {
+    return trace;
   }
 
   /** Whether something was under way when the play began, so that it may go on unasked. */
   boolean wasBusy() {
-    return foundWork || !course.beganAtRest();
+    return foundWork || !trace.beganAtRest();
   }
 
   /** Only notes what the draft does: nobody decides after it. */
   void withoutLeader(Draft asked) {
-    course.asked(asked);
+    trace.asked(asked);
     apply(asked);
   }
 
@@ -100,7 +100,7 @@ final class Playback {
    * @param share of the budget after which no round begins
    */
   void play(Draft asked, double share) {
-    course.asked(asked);
+    trace.asked(asked);
     warmUp();
     Optional<Ending> ending = Optional.empty();
     if (!decide(asked.fork())) {
@@ -110,14 +110,14 @@ final class Playback {
     for (int round = 1; ending.isEmpty(); round++) {
       ending = step(round < MOST_ROUNDS && around.spent().getAsDouble() < share);
     }
-    course.end(ending.get(), context.clusterMillis());
+    trace.end(ending.get(), context.clusterMillis());
   }
 
   /** Plays what these services do unasked. */
   void playOnly(Set<ServiceId> services) {
     Draft draft = new Draft(first);
     for (ServiceId id : services) {
-      if (course.enter(id)) {
+      if (trace.enter(id)) {
         draft.markDirty(id);
         bringIntoPlay(id);
       }
@@ -159,22 +159,22 @@ final class Playback {
       next = context.clusterMillis();
     }
     if (!mayGoOn) {
-      return Optional.of(course.cutShort());
+      return Optional.of(trace.cutShort());
     }
     context.advanceTo(next);
     if (agents.nextMillis() <= next) {
       Draft reports = new Draft(state);
       agents.report(reports, context);
       apply(reports);
-      if (course.isRepeating()) {
+      if (trace.isRepeating()) {
         return Optional.of(Ending.REPEATING);
       }
     }
-    return decide(new Draft(state)) ? Optional.empty() : Optional.of(course.cutShort());
+    return decide(new Draft(state)) ? Optional.empty() : Optional.of(trace.cutShort());
   }
 
   /**
-   * The leader looks at its own changes in a round of their own. If they are few and only bind or
+   * The leader checks its own changes in a round of their own. If they are few and only bind or
    * stop tasks, it decides nothing there: that round is saved, and the next one sees them.
    */
   private boolean mayWait() {
@@ -219,14 +219,14 @@ final class Playback {
     Applied entry =
         StateReducer.apply(state, state.appliedIndex() + 1, term, draft.toTransaction(term, now));
     state = entry.state();
-    course.saw(entry, now).forEach(this::bringIntoPlay);
+    trace.saw(entry, now).forEach(this::bringIntoPlay);
     for (ClusterEvent event : entry.events()) {
       StoredObject object = event.after().or(event::before).orElseThrow();
       if (!(object instanceof Task task)) {
         events.add(event);
         // Not a lost node's: that its tasks are orphaned a day later is no news for a plan.
         deadlines.applied(object instanceof Service ? List.of(event) : List.of());
-      } else if (task.serviceId().filter(course::isInPlay).isPresent()) {
+      } else if (task.serviceId().filter(trace::isInPlay).isPresent()) {
         events.add(event);
         deadlines.applied(List.of(event));
         event.after().ifPresent(exists -> agents.assigned(state, task, now));

@@ -46,18 +46,18 @@ public final class Effects {
     this.services =
         asked.services().stream()
             .map(
-                course ->
+                trace ->
                     ServiceEffect.of(
-                        course,
+                        trace,
                         asked,
                         anyway,
-                        waiting.getOrDefault(course.service().id(), List.of()),
-                        waitingAnyway.getOrDefault(course.service().id(), List.of())))
+                        waiting.getOrDefault(trace.service().id(), List.of()),
+                        waitingAnyway.getOrDefault(trace.service().id(), List.of())))
             .filter(effect -> effect.touchesTasks() || asked.names(effect.service().id()))
             .sorted(
                 Comparator.comparingInt((ServiceEffect effect) -> -effect.waiting().size())
                     .thenComparingInt(effect -> -effect.lost(asked.last()))
-                    .thenComparingInt(effect -> effect.course().fewest())
+                    .thenComparingInt(effect -> effect.trace().fewest())
                     .thenComparing(effect -> effect.service().name()))
             .toList();
   }
@@ -99,7 +99,7 @@ public final class Effects {
         cut(services.stream().flatMap(this::waits).toList()),
         waiting(),
         isExact(),
-        isExact() && asked.races().leaveNodesAlone(),
+        isExact() && asked.determinism().leaveNodesAlone(),
         fewest(),
         takes(),
         ending() == ForecastTrace.Ending.SETTLED,
@@ -113,8 +113,8 @@ public final class Effects {
   }
 
   private List<PlannedNode> nodes() {
-    Map<NodeId, Long> before = count(effect -> effect.course().ranAtFirst().stream());
-    Map<NodeId, Long> after = count(effect -> effect.course().running().stream());
+    Map<NodeId, Long> before = count(effect -> effect.trace().ranAtFirst().stream());
+    Map<NodeId, Long> after = count(effect -> effect.trace().running().stream());
     Map<NodeId, Long> start = count(effect -> effect.starts().map(Move::node));
     Map<NodeId, Long> stop = count(effect -> effect.stops().map(Move::node));
     ClusterState first = asked.first();
@@ -223,7 +223,7 @@ public final class Effects {
 
   /** Each service may have its worst moment when the others have theirs. */
   int fewest() {
-    return services.stream().mapToInt(effect -> effect.course().fewest()).sum();
+    return services.stream().mapToInt(effect -> effect.trace().fewest()).sum();
   }
 
   Duration takes() {
@@ -242,12 +242,12 @@ public final class Effects {
   }
 
   boolean isBusy() {
-    return anyway.services().stream().anyMatch(course -> !course.moves().isEmpty());
+    return anyway.services().stream().anyMatch(trace -> !trace.moves().isEmpty());
   }
 
   private boolean isExact() {
     return ending() == ForecastTrace.Ending.SETTLED
         && !isBusy()
-        && asked.races().leaveCountsAlone();
+        && asked.determinism().leaveCountsAlone();
   }
 }

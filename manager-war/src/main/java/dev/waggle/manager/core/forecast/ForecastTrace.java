@@ -50,7 +50,7 @@ public final class ForecastTrace {
   private final SortedMap<ServiceId, ServiceTrace> services = new TreeMap<>();
   private final SortedSet<NodeId> namedNodes = new TreeSet<>();
   private final Set<ServiceId> namedServices = new HashSet<>();
-  private final DeterminismCheck races;
+  private final DeterminismCheck determinism;
   private ClusterState last;
   private Ending ending = Ending.SETTLED;
 
@@ -68,7 +68,7 @@ public final class ForecastTrace {
     this.first = first;
     this.last = first;
     this.beginMillis = beginMillis;
-    this.races =
+    this.determinism =
         new DeterminismCheck(
             first, beginMillis, id -> of(id).filter(ServiceTrace::hasFailedLately).isPresent());
   }
@@ -94,7 +94,7 @@ public final class ForecastTrace {
       StoredObject object = event.after().or(event::before).orElseThrow();
       if (object instanceof Service service) {
         enter(service.id(), entered);
-        of(service.id()).ifPresent(course -> course.changed(service));
+        of(service.id()).ifPresent(trace -> trace.changed(service));
       } else if (object instanceof Node node && NodeStanding.isLost(last, node.id())) {
         for (Task task : last.tasksOn(node.id())) {
           if (ServiceTrace.runs(first, task)) {
@@ -111,12 +111,12 @@ public final class ForecastTrace {
       }
     }
     for (Task task : seen) {
-      Optional<ServiceTrace> course = task.serviceId().flatMap(this::of);
-      course.ifPresent(found -> found.saw(last, task, nowMillis));
-      course.ifPresent(touched::add);
+      Optional<ServiceTrace> trace = task.serviceId().flatMap(this::of);
+      trace.ifPresent(found -> found.saw(last, task, nowMillis));
+      trace.ifPresent(touched::add);
     }
     touched.forEach(ServiceTrace::settled);
-    races.saw(entry, this::isInPlay, nowMillis);
+    determinism.saw(entry, this::isInPlay, nowMillis);
     return entered;
   }
 
@@ -168,9 +168,8 @@ public final class ForecastTrace {
 
   /** How the play ends if its budget does now. */
   public Ending cutShort() {
-    boolean hasShownPace =
-        services.values().stream().anyMatch(course -> course.stepsToRepeat(1) > 0);
-    boolean hasJob = services.values().stream().anyMatch(course -> course.service().spec().isJob());
+    boolean hasShownPace = services.values().stream().anyMatch(trace -> trace.stepsToRepeat(1) > 0);
+    boolean hasJob = services.values().stream().anyMatch(trace -> trace.service().spec().isJob());
     return hasShownPace && !hasJob ? Ending.REPEATING : Ending.OUT_OF_BUDGET;
   }
 
@@ -180,7 +179,7 @@ public final class ForecastTrace {
     for (Task task : last.unassignedTasks()) {
       task.serviceId()
           .filter(id -> ServiceTrace.waits(task))
-          .filter(id -> of(id).filter(course -> course.countsAsRunning(task)).isEmpty())
+          .filter(id -> of(id).filter(trace -> trace.countsAsRunning(task)).isEmpty())
           .ifPresent(id -> waiting.computeIfAbsent(id, first -> new ArrayList<>()).add(task));
     }
     return waiting;
@@ -190,7 +189,7 @@ public final class ForecastTrace {
   public void end(Ending how, long nowMillis) {
     ending = how;
     if (how != Ending.SETTLED) {
-      services.values().forEach(course -> course.extrapolate(last, nowMillis));
+      services.values().forEach(trace -> trace.extrapolate(last, nowMillis));
     }
   }
 
@@ -226,7 +225,7 @@ public final class ForecastTrace {
     return ending;
   }
 
-  DeterminismCheck races() {
-    return races;
+  DeterminismCheck determinism() {
+    return determinism;
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param isBusy whether tasks of it start or stop also without the request
  */
 record ServiceEffect(
-    ServiceTrace course, List<Moves> moves, List<Task> waiting, int waitingAnyway, boolean isBusy) {
+    ServiceTrace trace, List<Moves> moves, List<Task> waiting, int waitingAnyway, boolean isBusy) {
 
   /**
    * The difference of two futures.
@@ -34,15 +34,15 @@ record ServiceEffect(
    * @param waitingAnyway those that do without the request
    */
   static ServiceEffect of(
-      ServiceTrace course,
+      ServiceTrace trace,
       ForecastTrace asked,
       ForecastTrace anyway,
       List<Task> waiting,
       List<Task> waitingAnyway) {
-    Optional<ServiceTrace> other = anyway.of(course.service().id());
+    Optional<ServiceTrace> other = anyway.of(trace.service().id());
     Map<Place, Moves> otherMoves = other.map(ServiceTrace::moves).orElse(Map.of());
     List<Moves> moves = new ArrayList<>();
-    course
+    trace
         .moves()
         .forEach(
             (place, own) -> {
@@ -57,15 +57,15 @@ record ServiceEffect(
                 moves.add(own);
               }
             });
-    SortedMap<Place, List<Task>> places = Place.group(course.service(), waiting);
-    waitingAnyway.forEach(task -> places.remove(Place.of(course.service(), task)));
+    SortedMap<Place, List<Task>> places = Place.group(trace.service(), waiting);
+    waitingAnyway.forEach(task -> places.remove(Place.of(trace.service(), task)));
     List<Task> caused = places.values().stream().flatMap(List::stream).toList();
     return new ServiceEffect(
-        course, moves, caused, waiting.size() - caused.size(), !otherMoves.isEmpty());
+        trace, moves, caused, waiting.size() - caused.size(), !otherMoves.isEmpty());
   }
 
   Service service() {
-    return course.service();
+    return trace.service();
   }
 
   Stream<Move> starts() {
@@ -81,11 +81,11 @@ record ServiceEffect(
   }
 
   int before() {
-    return course.ranAtFirst().size();
+    return trace.ranAtFirst().size();
   }
 
   int after() {
-    return course.running().size();
+    return trace.running().size();
   }
 
   /** How many tasks that ran, and that the service still wants, do not run in the end. */
@@ -107,6 +107,6 @@ record ServiceEffect(
         (int) starts().count(),
         (int) stops().count(),
         waiting.size(),
-        course.fewest());
+        trace.fewest());
   }
 }

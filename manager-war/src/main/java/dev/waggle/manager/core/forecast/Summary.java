@@ -100,7 +100,7 @@ final class Summary {
     if (replaced == 1 || rolling.size() != 1 || rolling.get(0).service().spec().isJob()) {
       return "";
     }
-    long atOnce = rolling.get(0).course().atOnce();
+    long atOnce = rolling.get(0).trace().atOnce();
     if (atOnce >= replaced) {
       return ", all at once";
     }

@@ -47,7 +47,7 @@ final class Warnings {
               "The plan is incomplete: there was time for the first steps only. More tasks may"
                   + " start, stop or wait than it says.");
       case SETTLED ->
-          effects.asked().races().leaveCountsAlone()
+          effects.asked().determinism().leaveCountsAlone()
               ? Optional.empty()
               : Optional.of(
                   "Room is scarce. How many tasks find a node may depend on the order in which"
@@ -93,7 +93,7 @@ final class Warnings {
                     Words.count(effect.after(), "task"),
                     name + (effect.after() == 1 ? " runs" : " run"),
                     effect.after() + lost));
-      } else if (effect.course().fewest() == 0) {
+      } else if (effect.trace().fewest() == 0) {
         all.add("No task of " + name + " runs for a while.");
       }
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param token a secret
  * @param key PKCS #8 PEM text; a secret
  * @param certificateRequest PEM text, of that key
- * @param listen host and port for the cluster door
+ * @param listen host and port for the cluster port
  * @param advertise host and port for others; empty to be told by where the request comes from
  */
 public record PendingJoin(

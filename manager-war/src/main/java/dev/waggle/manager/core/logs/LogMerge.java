@@ -64,8 +64,8 @@ public final class LogMerge {
   private final Set<TaskId> asked = new HashSet<>();
   private final Set<NodeId> missed = new HashSet<>();
   private final Deque<ByteBuffer> warnings = new ArrayDeque<>();
-  private long lookedAt = -1;
-  private long nextLookMillis;
+  private long checkedAt = -1;
+  private long nextCheckMillis;
   private long nowMillis;
   private int padding;
 
@@ -94,9 +94,9 @@ public final class LogMerge {
     if (state.appliedIndex() < order.index() && millis < CATCH_UP_MILLIS) {
       return false;
     }
-    boolean changed = order.selection().follow() && state.appliedIndex() != lookedAt;
-    if (lookedAt < 0 || (changed && millis >= nextLookMillis && out.hasRoom())) {
-      look(state);
+    boolean changed = order.selection().follow() && state.appliedIndex() != checkedAt;
+    if (checkedAt < 0 || (changed && millis >= nextCheckMillis && out.hasRoom())) {
+      check(state);
     }
     serveAll(state);
     while (nodes.isEmpty() && !heads.isEmpty() && writeOwn()) {
@@ -143,21 +143,21 @@ public final class LogMerge {
     heads.clear();
   }
 
-  private void look(ClusterState state) {
-    boolean first = lookedAt < 0;
+  private void check(ClusterState state) {
+    boolean first = checkedAt < 0;
     // A node that cannot open all logs at once begins with those that it is asked for first.
     List<Task> tasks =
         order.tasksIn(state).stream().sorted(Comparator.comparing(Task::createdAt)).toList();
-    lookedAt = state.appliedIndex();
-    nextLookMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
+    checkedAt = state.appliedIndex();
+    nextCheckMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
     asked.removeIf(task -> !state.tasks().contains(task));
     missed.removeIf(node -> !state.nodes().contains(node));
     // Of a task that starts later all lines are new, however late it is seen.
-    LogSelection wish = first ? order.selection() : order.selection().allSince(0);
+    LogSelection selection = first ? order.selection() : order.selection().allSince(0);
     for (Task task : tasks) {
       if (mayHaveOutput(task) && asked.add(task.id())) {
         logsOf(task.nodeId().orElseThrow())
-            .want(task.id(), task.state().isTerminal() ? wish.withoutFollow() : wish);
+            .want(task.id(), task.state().isTerminal() ? selection.withoutFollow() : selection);
       }
     }
     if (first) {

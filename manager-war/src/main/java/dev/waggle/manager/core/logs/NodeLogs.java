@@ -57,9 +57,9 @@ final class NodeLogs implements Calls.Hearer {
     return wanted.keySet();
   }
 
-  void want(TaskId task, LogSelection wish) {
-    wanted.put(task, wish);
-    call.ifPresent(open -> open.send(new LogQuestion(task, wish).encoded()));
+  void want(TaskId task, LogSelection selection) {
+    wanted.put(task, selection);
+    call.ifPresent(open -> open.send(new LogQuestion(task, selection).encoded()));
   }
 
   /**
@@ -73,7 +73,10 @@ final class NodeLogs implements Calls.Hearer {
     }
     if (nowMillis >= REDIAL_MILLIS) {
       wanted.replaceAll(
-          (task, wish) -> wish.follow() && wish.tail() == 0 ? wish.allSince(beganNanos) : wish);
+          (task, selection) ->
+              selection.follow() && selection.tail() == 0
+                  ? selection.allSince(beganNanos)
+                  : selection);
     }
     call = calls.call(id, this);
     if (call.isPresent() || (calls.isRedialing(id) && !calls.isFull(id))) {
@@ -84,9 +87,9 @@ final class NodeLogs implements Calls.Hearer {
           ByteBuffer all =
               ByteBuffer.allocate(1 + wanted.size() * LogQuestion.BYTES).put(LogQuestion.PURPOSE);
           wanted.forEach(
-              (task, wish) -> {
+              (task, selection) -> {
                 boolean last = all.remaining() == LogQuestion.BYTES;
-                all.put(new LogQuestion(task, wish, order(last)).encoded());
+                all.put(new LogQuestion(task, selection, order(last)).encoded());
               });
           open.send(all.array());
           failed.endPauses();
@@ -109,7 +112,7 @@ final class NodeLogs implements Calls.Hearer {
       }
     }
     for (TaskId task : failed.takeDue(nowMillis)) {
-      Optional.ofNullable(wanted.get(task)).ifPresent(wish -> want(task, wish));
+      Optional.ofNullable(wanted.get(task)).ifPresent(selection -> want(task, selection));
     }
   }
 
@@ -145,15 +148,16 @@ final class NodeLogs implements Calls.Hearer {
     }
     owed = piece.rest();
     if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && owed == 0) {
-      wanted.computeIfPresent(piece.task(), (task, wish) -> wish.allSince(piece.nanos() + 1));
+      wanted.computeIfPresent(
+          piece.task(), (task, selection) -> selection.allSince(piece.nanos() + 1));
       failed.forget(piece.task());
     }
   }
 
   /** The end as the reader hears of it: without a fault of which it was warned already. */
   private LogPiece end(LogPiece end, long nowMillis) {
-    LogSelection wish = wanted.get(end.task());
-    if (end.text().hasRemaining() && wish != null && wish.follow()) {
+    LogSelection selection = wanted.get(end.task());
+    if (end.text().hasRemaining() && selection != null && selection.follow()) {
       return failed.add(end.task(), nowMillis) ? end : LogPiece.end(end.task(), "");
     }
     wanted.remove(end.task());

@@ -60,7 +60,7 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
                 .sorted()
                 .toList(),
             said.stopping().stream().filter(Ids::isWellFormed).map(TaskId::new).sorted().toList(),
-            said.leases().map(CheckedReport::wishes),
+            said.leases().map(CheckedReport::claims),
             subnets(said.shared()));
 
     return new CheckedReport(kept, said.troubles());
@@ -76,7 +76,7 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
         .toList();
   }
 
-  private static LeaseClaims wishes(LeaseClaims said) {
+  private static LeaseClaims claims(LeaseClaims said) {
     List<LeaseClaims.Kept> kept = new ArrayList<>();
     int room = LeaseClaims.MOST;
     for (LeaseClaims.Kept one : said.kept()) {

@@ -23,22 +23,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The judge of how far each node follows the network table, and the writer of its {@link
- * Impairment}. Confined to the control thread.
+ * Tracks how far each node follows the network table, and writes its {@link Impairment}. Confined
+ * to the control thread.
  *
  * <ul>
  *   <li>follows → sealed: it is away, or has applied nothing for 15 s that it was sent
  *   <li>sealed → unsealed: it opens a session
  *   <li>unsealed → sealed: as from follows; the numbers of both times count
  *   <li>sealed, unsealed → follows: it has applied the whole table of this session
- *   <li>any → no lapse: it has left the swarm, or has been Down for a day
+ *   <li>any → no impairment: it has left the swarm, or has been Down for a day
  * </ul>
  *
  * What is freed goes to another service only when each node that is not sealed has confirmed it.
  *
- * <p>A crowd that is behind in a large swarm waits for the leader. To seal it would cost the leader
- * more, and keep it behind. So its nodes have five minutes, unless something is freed: the next
- * leader knows of that only by the seal.
+ * <p>When many nodes of a large swarm lag, the leader is the bottleneck. Sealing them would add to
+ * its load. So these nodes get five minutes, unless something is freed: the next leader knows of
+ * that only by the seal.
  */
 public final class Impairments {
   private static final long LAG_MILLIS = 15_000;
@@ -116,9 +116,9 @@ public final class Impairments {
 
   /** Whether the node's tasks get traffic only where their service has no better ones. */
   static boolean isDoubted(Node node) {
-    Impairment lapse = Impairment.of(node);
-    return lapse.blind()
-        || lapse.lastTable().isPresent()
+    Impairment impairment = Impairment.of(node);
+    return impairment.blind()
+        || impairment.lastTable().isPresent()
         || node.status().state() == NodeState.DISCONNECTED;
   }
 
@@ -234,15 +234,15 @@ public final class Impairments {
 
   /** Writes what differs from the state; the allocator comes after it in the round. */
   public void write(Draft draft, long nowMillis) {
-    // A lapse changes nothing of what these read.
+    // An impairment changes nothing of what these read.
     Optional<LastTables> tables = Optional.of(new LastTables(draft.state(), releases));
     for (NodeId id : due) {
       Optional<Node> node = draft.state().nodes().get(id);
       if (node.isPresent()) {
-        Optional<Impairment> lapse =
+        Optional<Impairment> impairment =
             Optional.of(wanted(draft.state(), node.get(), nowMillis, tables))
                 .filter(found -> !found.equals(Impairment.NONE));
-        draft.put(node.get().withBookkeeping(node.get().bookkeeping().withImpairment(lapse)));
+        draft.put(node.get().withBookkeeping(node.get().bookkeeping().withImpairment(impairment)));
       }
     }
     due.clear();

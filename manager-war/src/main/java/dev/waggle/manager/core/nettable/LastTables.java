@@ -47,7 +47,7 @@ final class LastTables {
 
   /**
    * All that is in use on the node's networks, what was freed without its knowledge, and what its
-   * lapse has already.
+   * impairment has already.
    *
    * @param knownIndex up to which it is known to have applied all changes
    */

@@ -140,7 +140,7 @@ public final class NodeReports {
     }
   }
 
-  /** Wishes stay until the node tells others, and wait for the format that can store leases. */
+  /** Claims stay until the node reports new ones, and wait for the format that can store leases. */
   private static NodeNetwork.Reported withLeases(
       Draft draft, DecisionContext context, Node node, NodeNetwork.Reported now) {
     return now.withLeases(

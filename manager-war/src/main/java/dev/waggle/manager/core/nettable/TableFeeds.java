@@ -43,7 +43,7 @@ public final class TableFeeds {
 
   private final Pace pace = new Pace();
   private final NodeReports reports;
-  private final Impairments lapses;
+  private final Impairments impairments;
   private final Audience audience;
   private final SortedMap<NodeId, TableFeed> feeds = new TreeMap<>();
 
@@ -77,9 +77,9 @@ public final class TableFeeds {
     }
   }
 
-  public TableFeeds(NodeReports reports, Impairments lapses, Audience audience) {
+  public TableFeeds(NodeReports reports, Impairments impairments, Audience audience) {
     this.reports = reports;
-    this.lapses = lapses;
+    this.impairments = impairments;
     this.audience = audience;
   }
 
@@ -104,7 +104,7 @@ public final class TableFeeds {
 
   /** Anything may differ in the next state: every stream gets the whole again. */
   public void restored() {
-    lapses.releases().restored();
+    impairments.releases().restored();
     beginAnew();
   }
 
@@ -115,7 +115,7 @@ public final class TableFeeds {
   }
 
   public void applied(Applied entry) {
-    lapses.releases().applied(entry);
+    impairments.releases().applied(entry);
     table.ifPresent(rows -> entry.events().forEach(event -> rows.applied(event, entry.state())));
   }
 
@@ -152,7 +152,7 @@ public final class TableFeeds {
     fresh.forEach(
         node -> feeds.put(node, new TableFeed(unfed.getOrDefault(node, Optional.empty()))));
     fresh.forEach(unfed::remove);
-    fresh.forEach(node -> lapses.sentWhole(node, nowMillis));
+    fresh.forEach(node -> impairments.sentWhole(node, nowMillis));
     List<Delivery> news = new ArrayList<>();
     if (feeds.isEmpty()) {
       return news;
@@ -164,7 +164,7 @@ public final class TableFeeds {
       rows.told();
     }
     feeds.forEach((node, feed) -> confirm(node, feed, fence, nowMillis));
-    lapses.confirmedAll(state, nowMillis);
+    impairments.confirmedAll(state, nowMillis);
     if (!rows.leaving().isEmpty() && audience.isSettled(state)) {
       droppedUpTo(state).ifPresent(dropped -> tellDrained(state, rows, dropped, fence, news));
     }
@@ -175,7 +175,7 @@ public final class TableFeeds {
     long applied = reports.applied(node).orElse(0L);
     if (feed.hasSent(applied)) {
       boolean isAll = feed.isNewest(applied);
-      lapses.confirmed(node, isAll ? fence.index() : applied, isAll, nowMillis);
+      impairments.confirmed(node, isAll ? fence.index() : applied, isAll, nowMillis);
     }
   }
 

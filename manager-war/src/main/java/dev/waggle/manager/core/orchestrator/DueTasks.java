@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds and replaces the tasks of numbered slots that are wanted and cannot go on: those that ended
- * and those whose node loses its tasks. Looks at services and nodes that changed.
+ * and those whose node loses its tasks. Checks services and nodes that changed.
  */
 final class DueTasks {
   private final Replacement replacement;

@@ -27,8 +27,7 @@ import java.util.TreeSet;
 /**
  * Which tasks global services and global jobs should have: one on every node that meets the
  * constraints and is neither drained nor Down, in a job one that completes in each iteration. A
- * paused node keeps the task that it has and gets no other. Looks at services and nodes that
- * changed.
+ * paused node keeps the task that it has and gets no other. Checks services and nodes that changed.
  */
 public final class GlobalOrchestrator implements Decider {
   private final RestartRule rule = new RestartRule();

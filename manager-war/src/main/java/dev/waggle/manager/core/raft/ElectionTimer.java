@@ -91,7 +91,8 @@ final class ElectionTimer {
   }
 
   /**
-   * The pre-vote is won: the real votes have a round's time, even if other members come in sight.
+   * The pre-vote is won: the real votes have a round's time, even if other members become
+   * reachable.
    */
   void votesAsked(long now, int place) {
     votesUntil = now + timeout.scaled(ROUND + place * STAGGER);

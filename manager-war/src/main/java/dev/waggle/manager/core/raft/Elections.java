@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The elections of one member: its leader, the members in sight and its votes (R3, R4, R12, R14,
+ * The elections of one member: its leader, the reachable members and its votes (R3, R4, R12, R14,
  * R15, R17 to R22). Confined to the node's thread; "now" is the time of its {@link AwakeClock}.
  */
 final class Elections {
@@ -88,7 +88,8 @@ final class Elections {
   }
 
   /**
-   * All others in sight, in the same order everywhere, so that a seed fixes the order of messages.
+   * All other reachable members, in the same order everywhere, so that a seed fixes the order of
+   * messages.
    */
   SortedSet<String> others() {
     return others;
@@ -100,54 +101,54 @@ final class Elections {
     inView = Set.copyOf(reachable);
     hasView = true;
     duplicateInView = rules.forbidsLeaders(duplicate);
-    look(now);
+    updateReachable(now);
   }
 
   /**
    * Something came from that member.
    *
-   * @return whether others are in sight now
+   * @return whether others are reachable now
    */
   boolean heard(long now, String from) {
     heardAt.put(from, now);
-    return !others.contains(from) && look(now);
+    return !others.contains(from) && updateReachable(now);
   }
 
   /**
-   * In sight are the members of the view and each voter that was heard lately (R17).
+   * Reachable are the members of the view and each voter that was heard lately (R17).
    *
-   * @return whether others are in sight now
+   * @return whether others are reachable now
    */
-  boolean look(long now) {
-    SortedSet<String> sight = new TreeSet<>(inView);
-    heardAt.values().removeIf(at -> !rules.inSight(now, at, timeout.limit()));
+  boolean updateReachable(long now) {
+    SortedSet<String> reachable = new TreeSet<>(inView);
+    heardAt.values().removeIf(at -> !rules.reachable(now, at, timeout.limit()));
     replica.voters().stream()
         .filter(v -> !v.equals(me) && heardAt.containsKey(v))
-        .forEach(sight::add);
-    if (sight.equals(others)) {
+        .forEach(reachable::add);
+    if (reachable.equals(others)) {
       return false;
     }
-    boolean found = !others.containsAll(sight);
-    others = Collections.unmodifiableSortedSet(sight);
+    boolean found = !others.containsAll(reachable);
+    others = Collections.unmodifiableSortedSet(reachable);
     if (found) {
       timer.othersFound(now, place(others));
     }
     return true;
   }
 
-  /** All in sight, this member included. */
+  /** All reachable members, this one included. */
   Set<String> present() {
     Set<String> present = new TreeSet<>(others);
     present.add(me);
     return present;
   }
 
-  /** Whether the members in sight are enough for a leader. */
-  boolean sightBearsLeader() {
+  /** Whether the reachable members are enough for a leader. */
+  boolean quorumIsReachable() {
     return !duplicateInView && rules.isQuorum(replica.voters(), present());
   }
 
-  /** Whether the members in sight could elect and keep a leader without that one. */
+  /** Whether the reachable members could elect and keep a leader without that one. */
   boolean hasQuorumWithout(String raftId) {
     Set<String> rest = present();
     rest.remove(raftId);
@@ -221,7 +222,7 @@ final class Elections {
     timer.standAt(time);
   }
 
-  /** The leader is out of sight, fell silent or resigned. */
+  /** The leader is unreachable, fell silent or resigned. */
   void loseLeader(long now) {
     Set<String> left = new TreeSet<>(others);
     leader.ifPresent(left::remove);
@@ -394,7 +395,7 @@ final class Elections {
         });
   }
 
-  /** This member's place among the voters in sight: the first one stands first. */
+  /** This member's place among the reachable voters: the first one stands first. */
   private int place(Set<String> among) {
     return (int)
         replica.voters().stream().filter(among::contains).filter(v -> v.compareTo(me) < 0).count();

@@ -33,7 +33,7 @@ final class Heartbeats {
   private final long interval;
   private final long began;
 
-  /** For each member in sight, the newest read round that it answered. */
+  /** For each reachable member, the newest read round that it answered. */
   private final TreeMap<String, Long> answeredRound = new TreeMap<>();
 
   private final Map<String, Long> answeredAt = new HashMap<>();
@@ -57,7 +57,7 @@ final class Heartbeats {
     return now - began >= AdaptiveTimeout.MOST * replica.member().tuning().silence().toMillis();
   }
 
-  void sight(long now, Set<String> others) {
+  void setReachable(long now, Set<String> others) {
     answeredRound.keySet().retainAll(others);
     for (String id : others) {
       answeredRound.putIfAbsent(id, 0L);
@@ -65,7 +65,7 @@ final class Heartbeats {
     }
   }
 
-  boolean isInSight(String raftId) {
+  boolean isReachable(String raftId) {
     return answeredRound.containsKey(raftId);
   }
 
@@ -89,7 +89,7 @@ final class Heartbeats {
    * (R17).
    */
   private void callUnseen() {
-    replica.voters().stream().filter(v -> !isMe(v) && !isInSight(v)).forEach(this::send);
+    replica.voters().stream().filter(v -> !isMe(v) && !isReachable(v)).forEach(this::send);
   }
 
   /** An empty append at what the member is known to hold: it fits whatever is on its way. */
@@ -103,7 +103,7 @@ final class Heartbeats {
             log.currentTerm(), prev, log.termAt(prev), List.of(), log.commitIndex(), round));
   }
 
-  /** Of a member in sight. */
+  /** Of a reachable member. */
   void answered(long now, String from, long ofRound) {
     answeredAt.put(from, now);
     answeredRound.merge(from, ofRound, Math::max);

@@ -12,7 +12,7 @@ import java.util.Set;
  * <pre>
  * follower  --no leader, may stand, time is up-->  pre-vote  --majority-->  candidate (term + 1)
  * candidate --majority-->  leader  --its first entry applied-->  answers proposals and reads
- * any       --higher term-->  follower        leader --majority silent, not in sight-->  follower
+ * any       --higher term-->  follower        leader --majority silent, not reachable-->  follower
  * </pre>
  */
 final class Mandate {
@@ -76,28 +76,28 @@ final class Mandate {
   void view(long time, Set<String> reachable, boolean duplicate) {
     at(time);
     elections.view(now, reachable, duplicate);
-    sightChanged();
+    reachabilityChanged();
     awaited.view(time, reachable);
   }
 
-  private void sightChanged() {
-    if (leads() && !elections.sightBearsLeader()) {
+  private void reachabilityChanged() {
+    if (leads() && !elections.quorumIsReachable()) {
       loseQuorum();
     }
-    heartbeats.ifPresent(this::tellSight);
+    heartbeats.ifPresent(this::tellReachable);
     elections.loseUnseenLeader(now);
   }
 
-  private void tellSight(Heartbeats mine) {
-    mine.sight(now, elections.others());
-    replicator.sight(time, elections.others());
+  private void tellReachable(Heartbeats mine) {
+    mine.setReachable(now, elections.others());
+    replicator.setReachable(time, elections.others());
   }
 
   void receive(long time, String from, RaftMessage message) {
     at(time);
     awaited.heard(time, from);
     if (elections.heard(now, from)) {
-      sightChanged();
+      reachabilityChanged();
     }
     if (message instanceof RaftMessage.VoteRequest m) {
       elections.requested(now, from, m);
@@ -121,7 +121,7 @@ final class Mandate {
       heardLeader(from, m.snapshot().index());
       replicator.install(from, m.snapshot());
     } else if (message instanceof RaftMessage.AppendAnswer m) {
-      heartbeats.filter(mine -> mine.isInSight(from)).ifPresent(mine -> answered(mine, from, m));
+      heartbeats.filter(mine -> mine.isReachable(from)).ifPresent(mine -> answered(mine, from, m));
     } else if (message instanceof RaftMessage.Unreached m) {
       heartbeats.ifPresent(mine -> mine.reported(new Heartbeats.CutOff(m.voter(), from, now)));
     } else if (message instanceof RaftMessage.Resigned
@@ -164,8 +164,8 @@ final class Mandate {
     timeout.stood(time, sinceTick);
     informed.stood(time, sinceTick);
     clock.tick(time);
-    if (elections.look(now)) {
-      sightChanged();
+    if (elections.updateReachable(now)) {
+      reachabilityChanged();
     }
     heartbeats.ifPresentOrElse(this::tickAsLeader, () -> tickAsFollower(sinceTick));
   }
@@ -240,7 +240,7 @@ final class Mandate {
     firstOfTerm = log.lastAppended() + 1;
     replicator.lead();
     append(time, List.of(VoterHistory.entry(log.currentTerm(), replica.voters())));
-    tellSight(mine);
+    tellReachable(mine);
   }
 
   /** The library counts the leader before it appends, so a new list must count already (R9). */

@@ -62,7 +62,7 @@ public sealed interface RaftMessage {
   record Resigned(long term) implements RaftMessage {}
 
   /**
-   * Member to leader: that voter asks for votes, and all members are in my sight (R18).
+   * Member to leader: that voter asks for votes, and I reach all members (R18).
    *
    * @param voter the one that the leader may not reach
    */

@@ -186,10 +186,10 @@ public class RaftRules {
   }
 
   /**
-   * R19: whether a candidate asks that voter: it asks each one, in sight or not. Two that are well
-   * may not see each other yet when the leader between them fails; the answer brings them in sight.
+   * R19: whether a candidate asks that voter: it asks each one, reachable or not. Two that are well
+   * may not see each other yet when the leader between them fails; the answer makes them reachable.
    */
-  boolean asks(String voter, Collection<String> inSight) {
+  boolean asks(String voter, Collection<String> reachable) {
     return true;
   }
 
@@ -294,16 +294,16 @@ public class RaftRules {
   }
 
   /**
-   * R17: a member that was heard within the time of silence is in sight, also if no view shows it:
+   * R17: a member that was heard within the time of silence is reachable, also if no view shows it:
    * the views come from a coordinator that may be cut off from one of two who hear each other.
    */
-  boolean inSight(long now, long heardAt, long silence) {
+  boolean reachable(long now, long heardAt, long silence) {
     return isRecent(heardAt, now, silence);
   }
 
   /**
-   * R18: a leader that does not hear a voter steps down for a member that has all others in sight:
-   * then every voter has a leader.
+   * R18: a leader that does not hear a voter steps down for a member that reaches all others: then
+   * every voter has a leader.
    *
    * @param answeredAt when the voter last answered this leader, if it ever did
    */

@@ -12,19 +12,19 @@ public interface Replicator {
   /** Applies what the log knows to be committed; before any other call. */
   void load();
 
-  /** This member has won the log's present term. Nobody is in sight yet. */
+  /** This member has won the log's present term. Nobody is reachable yet. */
   void lead();
 
   /** This member does not lead; also after a failure. */
   void stepDown();
 
   /** On the leader: these members, voters and learners, get the log. */
-  void sight(long now, Set<String> others);
+  void setReachable(long now, Set<String> others);
 
   /** On the leader: sends, appends and fsyncs entries of its own term. */
   void append(long now, List<LogEntry> own);
 
-  /** On the leader: a member in sight has answered an append, a heartbeat or a snapshot. */
+  /** On the leader: a reachable member has answered an append, a heartbeat or a snapshot. */
   void answered(long now, String from, RaftMessage.AppendAnswer answer);
 
   /** On the leader: sends again what was not acknowledged in time. */

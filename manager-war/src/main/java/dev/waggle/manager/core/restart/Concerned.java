@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import java.util.SortedSet;
 
-/** What a round has to look at. */
+/** What a round has to check. */
 public final class Concerned {
   private Concerned() {}
 

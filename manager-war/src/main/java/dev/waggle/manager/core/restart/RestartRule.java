@@ -144,7 +144,8 @@ public final class RestartRule {
 
   /**
    * Whether the task was evicted and told to stop, and its node has yet to say that it has. It
-   * keeps its state when that comes; that its status is newer than the wish is how it is known.
+   * keeps its state when that comes; that its status is newer than the desired state is how it is
+   * known.
    */
   public static boolean isEndAwaited(Task task) {
     Task.Bookkeeping b = task.bookkeeping();

@@ -42,7 +42,8 @@ final class Arrivals {
    * @param isSettled whether the agents have had the time to find this leader: before that none of
    *     them arrives
    */
-  void look(ClusterState state, Predicate<NodeId> hasSession, boolean isSettled, long nowMillis) {
+  void observe(
+      ClusterState state, Predicate<NodeId> hasSession, boolean isSettled, long nowMillis) {
     heldBack.clear();
     Set<NodeId> now = new HashSet<>();
     for (Node node : state.nodes()) {

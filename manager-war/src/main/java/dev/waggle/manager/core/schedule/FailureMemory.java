@@ -43,7 +43,7 @@ final class FailureMemory {
   }
 
   /** Takes in what has changed since the last round. */
-  void look(Draft draft, long nowMillis) {
+  void observe(Draft draft, long nowMillis) {
     if (nowMillis - sweptAtMillis > WINDOW) {
       sweptAtMillis = nowMillis;
       failures.values().forEach(nodes -> forgetOld(nodes, nowMillis));

@@ -18,7 +18,7 @@ interface PlacementFilter {
     return false;
   }
 
-  /** What the filter looks at, in one or two words. */
+  /** What the filter checks, in one or two words. */
   String name();
 
   /** What was asked for and what there is, of a node that the filter has refused. */

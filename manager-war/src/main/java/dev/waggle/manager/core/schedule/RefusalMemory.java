@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /**
  * Which nodes have refused tasks that still wait, so that a node is asked again only after
- * something there has changed that it refused for, and a waiting task is looked at only when an
+ * something there has changed that it refused for, and a waiting task is checked only when an
  * answer is another one. What is remembered never differs from what asking would give; forgetting
  * it costs time and nothing else. Confined to the control thread.
  */
@@ -28,7 +28,7 @@ final class RefusalMemory {
   /** Beyond so many, groups are asked for anew in each round. */
   private static final int MOST = 500_000;
 
-  /** After so many rounds all tasks are looked at, to forget of what none waits any more. */
+  /** After so many rounds all tasks are checked, to forget of what none waits any more. */
   private static final int MOST_ROUNDS = 1_000;
 
   private final Map<NodeId, Seen> seen = new HashMap<>();
@@ -215,17 +215,17 @@ final class RefusalMemory {
   }
 
   /**
-   * The round is over: of the specs that it has looked at, only what those were refused is
-   * remembered of which tasks still wait.
+   * The round is over: of the specs that it has checked, only what those were refused is remembered
+   * of which tasks still wait.
    *
-   * @param lookedAt specs; empty for all there are
-   * @param isComplete whether the round has left no task to be looked at again
+   * @param checkedAt specs; empty for all there are
+   * @param isComplete whether the round has left no task to be checked again
    */
-  void end(Optional<Set<String>> lookedAt, Collection<String> waiting, boolean isComplete) {
-    lookedAt.orElseGet(() -> Set.copyOf(groups.keySet())).stream()
+  void end(Optional<Set<String>> checkedAt, Collection<String> waiting, boolean isComplete) {
+    checkedAt.orElseGet(() -> Set.copyOf(groups.keySet())).stream()
         .filter(spec -> !waiting.contains(spec))
         .forEach(groups::remove);
-    roundsSinceAll = lookedAt.isEmpty() ? 0 : roundsSinceAll + 1;
+    roundsSinceAll = checkedAt.isEmpty() ? 0 : roundsSinceAll + 1;
     complete = isComplete && roundsSinceAll < MOST_ROUNDS;
     if ((long) groups.size() * seen.size() > most) {
       forgetBeyondTheMost();

@@ -59,9 +59,9 @@ public final class Scheduler implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
-    failures.look(draft, context.clusterMillis());
+    failures.observe(draft, context.clusterMillis());
     boolean settled = isSettled.test(state);
-    arrivals.look(state, hasSession, settled, context.clusterMillis());
+    arrivals.observe(state, hasSession, settled, context.clusterMillis());
     if (!state.hasUnassignedTasks()) {
       memory.clear();
       return;

@@ -114,7 +114,7 @@ final class SchedulingRound {
   /**
    * Nothing more is placed in this round.
    *
-   * @param all whether it has looked at all tasks that wait
+   * @param all whether it has checked all tasks that wait
    * @param hasPlaced whether it was let place tasks
    */
   void end(boolean all, boolean hasPlaced) {

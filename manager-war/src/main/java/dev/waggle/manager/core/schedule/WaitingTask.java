@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * A task that no agent was told of yet, with all that its turn depends on at hand: of 100,000 tasks
- * none is in a cache, so each is looked at once for it.
+ * none is in a cache, so each is checked once for it.
  *
  * @param position among all that wait, in the order of their ids
  * @param origin the same for all tasks of one spec

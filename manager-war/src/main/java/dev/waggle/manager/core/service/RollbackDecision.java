@@ -14,7 +14,7 @@ import dev.waggle.model.object.Service;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides a client's wish to go back to the previous spec. */
+/** Decides a client's request to go back to the previous spec. */
 record RollbackDecision(String reference, ServiceUpdate update) implements Command<ServiceId> {
 
   @Override

@@ -4,8 +4,8 @@ import dev.waggle.model.object.StoredObject;
 import java.util.Optional;
 
 /**
- * What an applied entry did to one object. An event says <em>look again</em>; decisions are made on
- * the state, never on the event.
+ * What an applied entry did to one object. An event says <em>check again</em>; decisions are made
+ * on the state, never on the event.
  *
  * @param index log index of the entry
  * @param before the object as it was, empty when created

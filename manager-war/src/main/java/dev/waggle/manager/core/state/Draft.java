@@ -174,12 +174,12 @@ public final class Draft {
     return Change.versionOf(base.find(ref));
   }
 
-  /** Say that the service must be looked at in this round. */
+  /** Say that the service must be checked in this round. */
   public void markDirty(ServiceId service) {
     dirtyServices.add(service);
   }
 
-  /** Say that the node must be looked at in this round. */
+  /** Say that the node must be checked in this round. */
   public void markDirty(NodeId node) {
     dirtyNodes.add(node);
     changedNodes.add(node);
@@ -191,12 +191,12 @@ public final class Draft {
     events.add(event);
   }
 
-  /** Say that what the object concerns must be looked at in this round, as if it had changed. */
+  /** Say that what the object concerns must be checked in this round, as if it had changed. */
   public void markDirty(StoredObject object) {
     touch(Optional.of(object));
   }
 
-  /** Say that all there is must be looked at: nobody can tell what has changed. */
+  /** Say that all there is must be checked: nobody can tell what has changed. */
   public void markEverything() {
     everything = true;
     working.services().keys().forEach(this::markDirty);
@@ -204,7 +204,7 @@ public final class Draft {
     working.nodes().keys().forEach(this::markDirty);
   }
 
-  /** Whether a service or a node must be looked at in this round. */
+  /** Whether a service or a node must be checked in this round. */
   public boolean concernsDeciders() {
     return !dirtyServices.isEmpty() || !dirtyNodes.isEmpty();
   }

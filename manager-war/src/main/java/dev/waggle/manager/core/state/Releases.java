@@ -80,7 +80,7 @@ public final class Releases {
     newestIndex = 0;
   }
 
-  /** The index up to which a new leader may assume that nodes without a lapse know all. */
+  /** The index up to which a new leader may assume that nodes without an impairment know all. */
   public long assumedIndex(ClusterState state) {
     return freed.values().stream()
         .filter(release -> release.millis() > lastEventMillis - RECENT_MILLIS)

@@ -51,7 +51,7 @@ final class UpdateStatuses {
         .orElse(moved);
   }
 
-  /** Who looks only afterwards must still learn why the service went back by itself. */
+  /** A user who inspects it later must still learn why the service went back by itself. */
   private static String cause(Service rollingBack) {
     return rollingBack
         .updateStatus()

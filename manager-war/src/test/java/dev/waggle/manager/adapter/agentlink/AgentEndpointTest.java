@@ -38,8 +38,8 @@ class AgentEndpointTest {
       new Heartbeat(1, Optional.empty(), Optional.empty(), List.of());
   private static final Statuses STATUSES = new Statuses(true, List.of());
 
-  private final Desk desk = new Desk();
-  private final AgentEndpoint endpoint = new AgentEndpoint(desk);
+  private final FakeDispatch dispatch = new FakeDispatch();
+  private final AgentEndpoint endpoint = new AgentEndpoint(dispatch);
   private final FakeExchange exchange = new FakeExchange();
 
   @AfterEach
@@ -75,7 +75,7 @@ class AgentEndpointTest {
   @Test
   void a_session_is_opened_for_the_node_of_the_certificate() throws Exception {
     SessionStarted started = new SessionStarted(1, SESSION, Duration.ofSeconds(1), List.of(LEADER));
-    desk.opened = now(Verdict.accepted(started));
+    dispatch.opened = now(Verdict.accepted(started));
 
     assertThat(post("/session", hello(NODE))).isEqualTo(200);
     exchange.completed().get(30, TimeUnit.SECONDS);
@@ -94,7 +94,7 @@ class AgentEndpointTest {
 
   @Test
   void a_manager_that_does_not_lead_says_who_does() throws Exception {
-    desk.elsewhere = Optional.of(LEADER);
+    dispatch.elsewhere = Optional.of(LEADER);
 
     assertThat(post("/session", hello(NODE))).isEqualTo(421);
     exchange.completed().get(30, TimeUnit.SECONDS);
@@ -108,7 +108,7 @@ class AgentEndpointTest {
 
   @Test
   void a_second_process_of_a_node_is_told_that_there_is_a_conflict() throws Exception {
-    desk.opened =
+    dispatch.opened =
         now(Verdict.refused(Rejection.failedPrecondition("another process has the session")));
 
     assertThat(post("/session", hello(NODE))).isEqualTo(409);
@@ -117,7 +117,7 @@ class AgentEndpointTest {
   @Test
   void statuses_are_answered_when_they_are_applied_and_not_before() throws Exception {
     CompletableFuture<Verdict<Integer>> applied = new CompletableFuture<>();
-    desk.reported = applied;
+    dispatch.reported = applied;
     byte[] body = EngineJson.log().toJsonBytes(STATUSES, AgentMessage.class);
     endpoint.doPost(
         exchange.request("/session/" + SESSION + "/statuses", CALLER, body), exchange.response());
@@ -140,11 +140,11 @@ class AgentEndpointTest {
 
   @Test
   void statuses_out_of_session_and_of_foreign_tasks_are_told_apart() throws Exception {
-    desk.reported = now(Verdict.refused(Rejection.invalidArgument("session invalid")));
+    dispatch.reported = now(Verdict.refused(Rejection.invalidArgument("session invalid")));
     assertThat(post("/session/" + SESSION + "/statuses", STATUSES)).isEqualTo(404);
 
     FakeExchange second = new FakeExchange();
-    desk.reported =
+    dispatch.reported =
         now(Verdict.refused(new Rejection.ByStore(StoreCode.PERMISSION_DENIED, "not yours")));
     byte[] body = EngineJson.log().toJsonBytes(STATUSES, AgentMessage.class);
     endpoint.doPost(
@@ -171,8 +171,8 @@ class AgentEndpointTest {
     assertThat(post("/session", CALLER, new byte[(8 << 20) + 1])).isEqualTo(413);
   }
 
-  /** A desk that answers what it is told to; at first nobody leads. */
-  private static final class Desk implements AgentDispatch {
+  /** A dispatcher that answers what it is told to; at first nobody leads. */
+  private static final class FakeDispatch implements AgentDispatch {
     private static final Rejection NO_LEADER =
         new Rejection.ByStore(StoreCode.UNKNOWN, "no leader");
 

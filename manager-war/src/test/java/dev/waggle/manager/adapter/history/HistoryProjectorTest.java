@@ -312,7 +312,7 @@ class HistoryProjectorTest {
         .atMost(PATIENCE)
         .until(
             () -> {
-              // Its first look, whenever that is, only says from when on time counts.
+              // Its first check, whenever that is, only says from when on time counts.
               running.addAndGet(Duration.ofHours(1).toNanos());
               later.feed(LINE).applied(log.nothing());
               return rows(later).isEmpty();

@@ -42,28 +42,28 @@ class LossAtStartTest {
   void only_the_name_of_the_very_record_gives_it_up_and_once() {
     ChecksummedLog log = damaged(THREE);
     for (String other : List.of("", RaftConfig.ANY_CUT, "k7q2x")) {
-      LossAtStart.look(given(other), log, false);
+      LossAtStart.check(given(other), log, false);
       assertThat(log.lost()).as("with %s", other).isPresent();
     }
     String name = name(log);
-    LossAtStart.look(given(name), log, false);
+    LossAtStart.check(given(name), log, false);
     assertThat(log.lost()).isEmpty();
 
     log.append(2, List.of(new LogEntry(1, new byte[9])));
     disk.flip("entries", -2);
     ChecksummedLog again = ChecksummedLog.open(disk, SimulatedDisk.CIPHER);
     assertThat(name(again)).isNotEqualTo(name);
-    LossAtStart.look(given(name), again, false);
+    LossAtStart.check(given(name), again, false);
     assertThat(again.lost()).as("the next one").isPresent();
   }
 
   @Test
   void the_only_voter_does_not_start_without_it_and_needs_no_name() {
     ChecksummedLog log = damaged(List.of("a.1"));
-    assertThatThrownBy(() -> LossAtStart.look(given(""), log, false))
+    assertThatThrownBy(() -> LossAtStart.check(given(""), log, false))
         .isExactlyInstanceOf(RaftStartException.class)
         .hasMessageContaining("--accept-cut=" + name(log));
-    LossAtStart.look(given(RaftConfig.ANY_CUT), log, false);
+    LossAtStart.check(given(RaftConfig.ANY_CUT), log, false);
     assertThat(log.lost()).isEmpty();
   }
 
@@ -72,11 +72,11 @@ class LossAtStartTest {
   void whoever_makes_the_swarm_anew_gives_it_up_by_name() {
     ChecksummedLog log = damaged(THREE);
     for (String other : List.of("", RaftConfig.ANY_CUT)) {
-      assertThatThrownBy(() -> LossAtStart.look(given(other), log, true))
+      assertThatThrownBy(() -> LossAtStart.check(given(other), log, true))
           .isExactlyInstanceOf(RaftStartException.class)
           .hasMessageContaining("--accept-cut=" + name(log));
     }
-    LossAtStart.look(given(name(log)), log, true);
+    LossAtStart.check(given(name(log)), log, true);
     assertThat(log.lost()).isEmpty();
   }
 }

@@ -93,10 +93,10 @@ class JsonBodyWriterTest {
 
   @Test
   void who_comes_when_all_turns_are_taken_is_refused_and_the_next_one_is_not() throws IOException {
-    WorkLimiter turns = new WorkLimiter(1, 1, Duration.ofMillis(1));
+    WorkLimiter limiter = new WorkLimiter(1, 1, Duration.ofMillis(1));
     byte[] large = new byte[AnswerStream.PART_BYTES + 1];
-    AnswerStream first = new AnswerStream(headers, OutputStream.nullOutputStream(), turns);
-    AnswerStream second = new AnswerStream(headers, OutputStream.nullOutputStream(), turns);
+    AnswerStream first = new AnswerStream(headers, OutputStream.nullOutputStream(), limiter);
+    AnswerStream second = new AnswerStream(headers, OutputStream.nullOutputStream(), limiter);
     first.write(large);
 
     assertThatThrownBy(() -> second.write(large))

@@ -28,10 +28,11 @@ class LogRequestCheckTest {
   void the_query_becomes_an_order_whose_type_goes_by_the_version() {
     LogRequestCheck request = request("stderr=yes&follow=1&tail=3&since=12.5&details=1", "1.42");
     LogOrder order = request.ofTask(STATE, taskId("t").value());
-    LogSelection wish = new LogSelection(false, true, true, 12_500_000_000L, 3);
+    LogSelection selection = new LogSelection(false, true, true, 12_500_000_000L, 3);
     assertThat(order)
         .isEqualTo(
-            new LogOrder(serviceId("web"), Optional.of(taskId("t")), wish, false, true, false, 1));
+            new LogOrder(
+                serviceId("web"), Optional.of(taskId("t")), selection, false, true, false, 1));
     assertThat(request.type(order)).isEqualTo("application/vnd.docker.multiplexed-stream");
     assertThat(request("stdout=1", "1.41").type(order))
         .isEqualTo("application/vnd.docker.raw-stream");

@@ -25,29 +25,29 @@ class SwarmResourceTest {
     private static final long serialVersionUID = 1L;
   }
 
-  private final CommandRunner desk = new CommandRunner(cluster());
+  private final CommandRunner runner = new CommandRunner(cluster());
 
   private final Proposals proposals =
       new Proposals() {
         @Override
         public <R> R submit(Command<R> command) {
-          desk.done(command);
+          runner.done(command);
           throw new Decided();
         }
 
         @Override
         public ClusterState read() {
-          return desk.state();
+          return runner.state();
         }
 
         @Override
         public ClusterState stale() {
-          return desk.state();
+          return runner.state();
         }
       };
 
   private Cluster swarm() {
-    return desk.state().cluster().orElseThrow();
+    return runner.state().cluster().orElseThrow();
   }
 
   /** As the server calls it: each parameter by its name in the query. */

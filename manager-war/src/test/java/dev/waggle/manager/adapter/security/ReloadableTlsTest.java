@@ -210,7 +210,7 @@ class ReloadableTlsTest {
     }
   }
 
-  /** In TLS 1.3 the client has finished before the server looks at its certificate. */
+  /** In TLS 1.3 the client has finished before the server checks its certificate. */
   private static void readAByte(SSLContext client, SSLServerSocket listener) throws IOException {
     try (SSLSocket socket = connect(client, listener)) {
       socket.startHandshake();

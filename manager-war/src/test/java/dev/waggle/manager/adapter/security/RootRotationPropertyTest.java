@@ -86,7 +86,7 @@ class RootRotationPropertyTest {
       case 0 -> rotate();
       case 1 -> {
         Cluster.Bookkeeping back = earlier.get(random.nextInt(earlier.size())).bookkeeping();
-        swarm.desk.done(swarm.update(swarm.bringing(back.signerCertPem(), back.signerKeyPem())));
+        swarm.runner.done(swarm.update(swarm.bringing(back.signerCertPem(), back.signerKeyPem())));
       }
       case 2 -> {
         dispatcher = new Dispatcher(RotatingSwarm.FOUNDER);
@@ -124,7 +124,7 @@ class RootRotationPropertyTest {
     Member fresh = new Member(Clusters.nodeId("n" + members.size() + "x"));
     betweenSigningAndAdmission.run();
     try {
-      swarm.desk.done(
+      swarm.runner.done(
           RootCommands.signedBy(signer, ClusterCommands.admit(RotatingSwarm.joining(fresh.id))));
       members.add(fresh);
       fresh.meetAll();
@@ -134,14 +134,14 @@ class RootRotationPropertyTest {
   }
 
   private void rotate() {
-    swarm.desk.done(swarm.update(swarm.forced()));
+    swarm.runner.done(swarm.update(swarm.forced()));
     earlier.add(swarm.cluster());
   }
 
   private void lead() {
     swarm.decide();
     feeds.restored();
-    feeds.send(swarm.desk.state(), false, 0);
+    feeds.send(swarm.runner.state(), false, 0);
   }
 
   private void settle() throws GeneralSecurityException {
@@ -184,9 +184,9 @@ class RootRotationPropertyTest {
     void report() {
       ManagerMessage.SessionStarted started =
           (ManagerMessage.SessionStarted)
-              swarm.desk.done(
+              swarm.runner.done(
                   dispatcher.open(RotatingSwarm.hello(id, Optional.of(held.trust())), "a"));
-      feeds.open(id, started.sessionId(), this, swarm.desk.state(), 0);
+      feeds.open(id, started.sessionId(), this, swarm.runner.state(), 0);
     }
 
     void meetAll() throws CertificateException {

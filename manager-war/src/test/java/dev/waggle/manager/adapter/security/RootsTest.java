@@ -61,11 +61,11 @@ class RootsTest {
   }
 
   private String refused(CaConfig asked) {
-    return swarm.desk.refused(() -> swarm.update(asked));
+    return swarm.runner.refused(() -> swarm.update(asked));
   }
 
   private void report(Optional<String> trust) {
-    swarm.desk.done(
+    swarm.runner.done(
         new Dispatcher(RotatingSwarm.FOUNDER)
             .open(RotatingSwarm.hello(RotatingSwarm.FOUNDER, trust), "a"));
     swarm.decide();
@@ -83,7 +83,7 @@ class RootsTest {
       throws Exception {
     Cluster before = swarm.cluster();
     CaConfig asked = own(pair(algorithm, bits), "CN=ours", true, 30);
-    swarm.desk.done(swarm.update(asked));
+    swarm.runner.done(swarm.update(asked));
     assertThat(swarm.cluster().rootRotationInProgress()).isTrue();
     assertThat(swarm.cluster().joinTokens()).isEqualTo(before.joinTokens());
     assertThat(swarm.cluster().tlsInfo().trustRoot()).isEqualTo(before.tlsInfo().trustRoot());
@@ -91,7 +91,7 @@ class RootsTest {
         .doesNotContain("PRIVATE");
 
     follow();
-    swarm.desk.done(swarm.update(asked));
+    swarm.runner.done(swarm.update(asked));
 
     assertThat(swarm.cluster().rootRotationInProgress()).isFalse();
     assertThat(swarm.cluster().tlsInfo().trustRoot()).isEqualTo(asked.signingCaCert());
@@ -132,8 +132,8 @@ class RootsTest {
   @Test
   void the_present_root_without_its_key_takes_a_rotation_back() throws Exception {
     Cluster before = swarm.cluster();
-    swarm.desk.done(swarm.update(swarm.forced()));
-    swarm.desk.done(swarm.update(swarm.bringing(before.bookkeeping().caCertPem(), "")));
+    swarm.runner.done(swarm.update(swarm.forced()));
+    swarm.runner.done(swarm.update(swarm.bringing(before.bookkeeping().caCertPem(), "")));
     follow();
 
     assertThat(swarm.cluster().rootRotationInProgress()).isFalse();
@@ -144,13 +144,13 @@ class RootsTest {
   @Test
   void a_node_that_is_away_is_named_and_waited_for_until_it_is_removed() throws Exception {
     NodeId away = Clusters.nodeId("away");
-    swarm.desk.done(ClusterCommands.admit(RotatingSwarm.joining(away)));
-    swarm.desk.done(swarm.update(swarm.forced()));
+    swarm.runner.done(ClusterCommands.admit(RotatingSwarm.joining(away)));
+    swarm.runner.done(swarm.update(swarm.forced()));
     follow();
-    assertThat(RootRotator.warning(swarm.desk.state(), swarm.cluster().updatedAt()).orElseThrow())
+    assertThat(RootRotator.warning(swarm.runner.state(), swarm.cluster().updatedAt()).orElseThrow())
         .contains("waits for " + away.value() + ".");
 
-    swarm.desk.done(
+    swarm.runner.done(
         (draft, context) -> {
           draft.remove(draft.state().nodes().get(away).orElseThrow());
           return Verdict.accepted(away);
@@ -162,17 +162,17 @@ class RootsTest {
   @Test
   void a_node_that_seems_ready_is_named_when_a_step_takes_long() {
     report(Optional.of(swarm.cluster().bookkeeping().trust()));
-    swarm.desk.done(swarm.update(swarm.forced()));
+    swarm.runner.done(swarm.update(swarm.forced()));
     Instant begun = swarm.cluster().updatedAt();
 
-    assertThat(RootRotator.warning(swarm.desk.state(), begun)).isEmpty();
-    assertThat(RootRotator.warning(swarm.desk.state(), begun.plusSeconds(31))).isPresent();
+    assertThat(RootRotator.warning(swarm.runner.state(), begun)).isEmpty();
+    assertThat(RootRotator.warning(swarm.runner.state(), begun.plusSeconds(31))).isPresent();
   }
 
   @Test
   void no_rotation_begins_beside_a_manager_whose_version_is_unknown() {
     NodeId id = Clusters.nodeId("silent");
-    swarm.desk.done(
+    swarm.runner.done(
         ClusterCommands.admit(
             new NewNode(
                 id,

@@ -30,7 +30,7 @@ final class RotatingSwarm {
   static final Roots ROOTS = new Roots(Swarm.CLOCK);
   static final NodeId FOUNDER = Clusters.nodeId("founder");
 
-  final CommandRunner desk = new CommandRunner();
+  final CommandRunner runner = new CommandRunner();
 
   RotatingSwarm() {
     CertificateAuthority first = ROOTS.first(CaConfig.DEFAULT);
@@ -41,7 +41,7 @@ final class RotatingSwarm {
             root.pem(),
             root.tlsInfo(),
             JoinToken.createPair(root, new SecureRandom()));
-    desk.done(
+    runner.done(
         ClusterCommands.found(
             new NewCluster(
                 Swarm.CLUSTER,
@@ -62,7 +62,7 @@ final class RotatingSwarm {
   }
 
   Cluster cluster() {
-    return desk.state().cluster().orElseThrow();
+    return runner.state().cluster().orElseThrow();
   }
 
   CaConfig settings() {
@@ -87,7 +87,7 @@ final class RotatingSwarm {
   }
 
   void decide() {
-    desk.done(
+    runner.done(
         (draft, context) -> {
           new RootRotator().decide(draft, context);
           return Verdict.accepted(true);

@@ -84,7 +84,7 @@ class ConsoleCertificateTest {
             Clusters.clusterWith(ofFormat(2)), options(port), dir, TestNode.PATIENT)) {
       LinkGrant link = manager.link(ConsoleRole.VIEWER);
       assertThat(link.link()).startsWith("https://127.0.0.1:" + port + "/ui/#");
-      assertThat(manager.desk(ROOT).open(new SignIn(link.code(), false, false)).setCookie())
+      assertThat(manager.logins(ROOT).open(new SignIn(link.code(), false, false)).setCookie())
           .startsWith("__Host-");
       assertThatThrownBy(() -> status(port, first, "TLSv1.2")).isInstanceOf(IOException.class);
 
@@ -112,7 +112,7 @@ class ConsoleCertificateTest {
                 TestNode.PATIENT)) {
       assertThatThrownBy(() -> manager.link(ConsoleRole.VIEWER))
           .hasMessageContainingAll("already in use", "--console ADDR:PORT");
-      assertThat(manager.desk(ROOT).list()).isEmpty();
+      assertThat(manager.logins(ROOT).list()).isEmpty();
     }
   }
 

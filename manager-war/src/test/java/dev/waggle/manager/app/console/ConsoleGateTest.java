@@ -116,7 +116,7 @@ class ConsoleGateTest {
     ConsoleManager.Browser expired = manager.signIn(ConsoleRole.VIEWER);
     try (Wire first = stream(ended);
         Wire second = stream(expired)) {
-      manager.desk(ROOT).end(ended.id(), false);
+      manager.logins(ROOT).end(ended.id(), false);
       assertThatThrownBy(first.in::read).hasMessageContaining("reset");
       assertThat(manager.get("/waggle/v1/history", ended.with()).status()).isEqualTo(401);
       assertThat(manager.get("/waggle/v1/history", expired.with()).status()).isEqualTo(200);
@@ -140,7 +140,7 @@ class ConsoleGateTest {
       wire.request(
           "POST", "/waggle/v1/apply", anna.with("Content-Length: 2", "Expect: 100-continue"));
       assertThat(Answer.readHead(wire.in).status()).isEqualTo(100);
-      manager.desk(ROOT).end(anna.id(), false);
+      manager.logins(ROOT).end(anna.id(), false);
       assertThat(wire.send("{}").answer().status()).isEqualTo(401);
     }
   }
@@ -151,7 +151,7 @@ class ConsoleGateTest {
     manager.node.server.on(
         "/waggle/v1/console/session",
         asked -> {
-          manager.desk(ROOT).end(anna.id(), false);
+          manager.logins(ROOT).end(anna.id(), false);
           FakeServer.answer(asked, 200, "ended");
         });
     try (Wire wire = manager.connect()) {
@@ -249,7 +249,7 @@ class ConsoleGateTest {
         assertThat(peer.get("/services", person.formatted("administrator", "local")).status())
             .isEqualTo(401);
 
-        leader.desk(ROOT).endAll();
+        leader.logins(ROOT).endAll();
         assertThat(peer.get("/waggle/v1/settings", person.formatted("viewer", "local")).status())
             .isEqualTo(200);
         assertThat(browser.get("/waggle/v1/settings", anna.with()).status()).isEqualTo(401);

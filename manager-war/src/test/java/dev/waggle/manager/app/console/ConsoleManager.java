@@ -67,7 +67,7 @@ final class ConsoleManager implements AutoCloseable {
             new ConsoleCertificate(options, directory, names -> Optional.empty()));
   }
 
-  ConsoleLogins desk(Asker asker) {
+  ConsoleLogins logins(Asker asker) {
     LocalSwarm self =
         new LocalSwarm(
             LocalSwarm.State.ACTIVE,
@@ -103,7 +103,7 @@ final class ConsoleManager implements AutoCloseable {
   }
 
   LinkGrant link(ConsoleRole role) {
-    return desk(ROOT)
+    return logins(ROOT)
         .link(new LinkRequest(Optional.of("anna"), Optional.of(role.apiName()), Optional.empty()));
   }
 
@@ -112,7 +112,7 @@ final class ConsoleManager implements AutoCloseable {
   }
 
   Browser signIn(ConsoleRole role, boolean loopback) {
-    ConsoleLogins.Opened opened = desk(ROOT).open(new SignIn(link(role).code(), false, loopback));
+    ConsoleLogins.Opened opened = logins(ROOT).open(new SignIn(link(role).code(), false, loopback));
     return new Browser(
         opened.session().id().value(),
         "Cookie: other=1; " + opened.setCookie().substring(0, opened.setCookie().indexOf(';')),

@@ -55,13 +55,14 @@ class EndedSessionsTest {
 
   private String link(String name, Asker by) {
     return manager
-        .desk(by)
+        .logins(by)
         .link(new LinkRequest(Optional.of(name), Optional.empty(), Optional.empty()))
         .code();
   }
 
   private void session(String name, Asker by) {
-    ids.put(name, manager.desk(ROOT).open(new SignIn(link(name, by), false, false)).session().id());
+    ids.put(
+        name, manager.logins(ROOT).open(new SignIn(link(name, by), false, false)).session().id());
   }
 
   private Asker as(String name) {
@@ -69,15 +70,15 @@ class EndedSessionsTest {
   }
 
   private void end(String name, Asker by) {
-    manager.desk(by).end(ids.get(name).value(), false);
+    manager.logins(by).end(ids.get(name).value(), false);
   }
 
   private void signOut(String name) {
-    manager.desk(as(name)).end(ids.get(name).value(), true);
+    manager.logins(as(name)).end(ids.get(name).value(), true);
   }
 
   private List<String> names() {
-    return manager.desk(ROOT).list().stream().map(SessionSummary::name).sorted().toList();
+    return manager.logins(ROOT).list().stream().map(SessionSummary::name).sorted().toList();
   }
 
   private void annaInvitesBobWhoInvitesCarl() {
@@ -171,7 +172,7 @@ class EndedSessionsTest {
   @Test
   void the_list_says_what_will_end_and_a_request_may_keep_it() {
     annaInvitesBobWhoInvitesCarl();
-    assertThat(manager.desk(ROOT).list())
+    assertThat(manager.logins(ROOT).list())
         .extracting(
             one ->
                 one.name() + " " + one.made().size() + " " + one.createdBy().replaceAll(" @.*", ""))
@@ -182,7 +183,7 @@ class EndedSessionsTest {
             "carl 1 bob (by anna)",
             "unopened 0 carl (by anna via bob)");
 
-    manager.desk(ROOT).end(ids.get("bob").value(), true);
+    manager.logins(ROOT).end(ids.get("bob").value(), true);
     assertThat(names()).containsExactly("anna", "ben", "carl", "unopened");
 
     end("anna", as("anna"));
@@ -200,7 +201,7 @@ class EndedSessionsTest {
     Asker deepest = as(last);
 
     assertThatThrownBy(() -> link("more", deepest)).hasMessageContaining("chain of 16");
-    assertThat(manager.desk(ROOT).list())
+    assertThat(manager.logins(ROOT).list())
         .extracting(SessionSummary::createdBy)
         .allMatch(by -> by.length() <= 200 && by.matches("uid 0.*|anna @.*|.*\\(by anna.*"));
   }

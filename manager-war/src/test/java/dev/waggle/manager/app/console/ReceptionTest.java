@@ -88,7 +88,7 @@ class ReceptionTest {
     IntStream.range(0, 2 * ConsolePort.POLLS_TO_CLOSE).forEach(i -> manager.port.poll());
     assertThat(isBound(cluster + 5)).isTrue();
 
-    manager.desk(ROOT).endAll();
+    manager.logins(ROOT).endAll();
     manager.port.poll();
     assertThat(isBound(cluster + 5)).as("the page still gets its 401").isTrue();
     IntStream.range(0, ConsolePort.POLLS_TO_CLOSE).forEach(i -> manager.port.poll());
@@ -141,14 +141,16 @@ class ReceptionTest {
     manager.link(ConsoleRole.VIEWER);
     manager.hasLeader = false;
     manager.link(ConsoleRole.VIEWER);
-    assertThatThrownBy(manager.desk(ROOT)::endAll).hasMessageContaining("does not have a leader");
-    assertThat(manager.desk(ROOT).list()).extracting(SessionSummary::local).containsExactly(false);
+    assertThatThrownBy(manager.logins(ROOT)::endAll).hasMessageContaining("does not have a leader");
+    assertThat(manager.logins(ROOT).list())
+        .extracting(SessionSummary::local)
+        .containsExactly(false);
   }
 
   @Test
   void a_link_opens_once_and_no_secret_leaves_this_manager() {
     LinkGrant link = manager.link(ConsoleRole.OPERATOR);
-    ConsoleLogins.Opened opened = manager.desk(ROOT).open(new SignIn(link.code(), true, false));
+    ConsoleLogins.Opened opened = manager.logins(ROOT).open(new SignIn(link.code(), true, false));
 
     assertThat(opened.setCookie())
         .matches(
@@ -157,14 +159,14 @@ class ReceptionTest {
                 + "=[0-9a-f]{64}; Max-Age=86401; Path=/; HttpOnly; SameSite=Strict; Secure");
     assertThat(opened.session().createdBy()).isEqualTo("uid 0 @ leader");
     for (String code : List.of(link.code(), "guess", "")) {
-      assertThatThrownBy(() -> manager.desk(ROOT).open(new SignIn(code, false, false)))
+      assertThatThrownBy(() -> manager.logins(ROOT).open(new SignIn(code, false, false)))
           .hasMessageContaining("has been used");
     }
     assertThat(manager.sent).as("guesses do not reach the leader").hasSize(2);
     assertThat(
             EngineJson.log().toJson(manager.state.snapshot())
                 + manager.sent
-                + manager.desk(ROOT).list())
+                + manager.logins(ROOT).list())
         .doesNotContain(
             link.code(),
             opened.session().key().orElseThrow(),
@@ -185,15 +187,15 @@ class ReceptionTest {
     assertThat(link.role()).isEqualTo(ConsoleRole.VIEWER);
     assertThat(link.expiresAt()).isEqualTo(manager.now.plus(Duration.ofHours(1)));
     assertThat(link.warning().orElseThrow()).contains("no leader answers");
-    assertThat(manager.desk(ROOT).open(new SignIn(link.code(), false, false)).session().local())
+    assertThat(manager.logins(ROOT).open(new SignIn(link.code(), false, false)).session().local())
         .isTrue();
-    assertThatThrownBy(() -> manager.desk(ROOT).open(new SignIn(link.code(), false, false)))
+    assertThatThrownBy(() -> manager.logins(ROOT).open(new SignIn(link.code(), false, false)))
         .hasMessageContaining("has been used");
 
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.ADMINISTRATOR);
     assertThat(manager.get("/waggle/v1/history", anna.with()).text())
         .contains("viewer " + anna.id() + " host1 local");
-    manager.desk(ROOT).end(anna.id(), false);
+    manager.logins(ROOT).end(anna.id(), false);
     assertThat(manager.get("/waggle/v1/history", anna.with()).status()).isEqualTo(401);
   }
 
@@ -202,27 +204,28 @@ class ReceptionTest {
     manager.state =
         Clusters.clusterWith(ofFormat(2), Swarms.member("m2", Role.MANAGER, Swarms.OLDER));
     LinkGrant link = manager.link(ConsoleRole.ADMINISTRATOR);
-    manager.desk(ROOT).open(new SignIn(link.code(), false, false));
-    manager.desk(ROOT).endAll();
+    manager.logins(ROOT).open(new SignIn(link.code(), false, false));
+    manager.logins(ROOT).endAll();
 
     assertThat(link.local()).isTrue();
     assertThat(link.warning().orElseThrow()).contains("view-only", "such a version: m2; upgrade");
     assertThat(manager.sent).isEmpty();
-    assertThat(manager.desk(ROOT).list()).isEmpty();
+    assertThat(manager.logins(ROOT).list()).isEmpty();
   }
 
   @Test
   void a_session_gets_no_link_that_the_leader_has_not_checked() {
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.ADMINISTRATOR);
     manager.hasLeader = false;
-    ConsoleLogins desk =
-        manager.desk(new Asker("anna @ host1", Optional.of(new ConsoleSessionId(anna.id()))));
+    ConsoleLogins logins =
+        manager.logins(new Asker("anna @ host1", Optional.of(new ConsoleSessionId(anna.id()))));
 
-    assertThat(desk.own().role()).isEqualTo(ConsoleRole.ADMINISTRATOR);
+    assertThat(logins.own().role()).isEqualTo(ConsoleRole.ADMINISTRATOR);
     assertThatThrownBy(
-            () -> desk.link(new LinkRequest(Optional.empty(), Optional.empty(), Optional.empty())))
+            () ->
+                logins.link(new LinkRequest(Optional.empty(), Optional.empty(), Optional.empty())))
         .hasMessageContaining("does not have a leader");
-    assertThatThrownBy(() -> desk.end("nobody", false)).hasMessage("session nobody not found");
+    assertThatThrownBy(() -> logins.end("nobody", false)).hasMessage("session nobody not found");
   }
 
   @Test

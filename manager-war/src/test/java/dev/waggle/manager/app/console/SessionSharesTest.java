@@ -70,7 +70,7 @@ class SessionSharesTest {
   private final TestCa ca = new TestCa();
   private final List<Wire> held = new ArrayList<>();
   private ConsoleManager manager;
-  private InetSocketAddress door;
+  private InetSocketAddress clusterPort;
 
   @BeforeEach
   void open() throws IOException {
@@ -81,7 +81,7 @@ class SessionSharesTest {
             dir,
             LIMITS);
     manager.node.tls = Optional.of(ca.manager("node1"));
-    door = manager.node.openLocal().openCluster();
+    clusterPort = manager.node.openLocal().openCluster();
   }
 
   @AfterEach
@@ -135,7 +135,7 @@ class SessionSharesTest {
     ConsoleManager.Browser vera = manager.signIn(VIEWER);
     String forwarded = Headers.FORWARDED_FOR + ": person anna viewer " + vera.id() + " h stored";
     for (int i = 0; i < 10; i++) {
-      hold(Wire.tls(door, ca.manager("node2")))
+      hold(Wire.tls(clusterPort, ca.manager("node2")))
           .request("POST", PLAN, forwarded, "Content-Length: " + (LARGE.length() + 1))
           .send(LARGE);
     }
@@ -230,9 +230,9 @@ class SessionSharesTest {
     ClusterState state =
         Clusters.clusterWith(service("web"), node("w"), task("web", 1).named("t").on("w"));
     manager.node.gate.callNodesOf(() -> Optional.of(state));
-    LogSelection wish = new LogSelection(true, true, true, 0, LogSelection.ALL);
+    LogSelection selection = new LogSelection(true, true, true, 0, LogSelection.ALL);
     LogOrder order =
-        new LogOrder(Clusters.serviceId("web"), Optional.empty(), wish, false, false, true, 1);
+        new LogOrder(Clusters.serviceId("web"), Optional.empty(), selection, false, false, true, 1);
     manager.node.server.on(
         "/services/web/logs",
         asked -> {

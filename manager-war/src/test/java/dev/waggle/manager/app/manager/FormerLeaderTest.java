@@ -38,7 +38,7 @@ class FormerLeaderTest {
 
   private final AtomicLong clock = new AtomicLong(TimeUnit.HOURS.toNanos(1));
   private final BlockingQueue<ProbeRequest> probes = new LinkedBlockingQueue<>();
-  private volatile long lookedAt;
+  private volatile long checkedAt;
   private volatile Set<NodeId> answering = Set.of(M1, M2);
   private volatile ClusterState state =
       clusterWith(cluster(), node("m1"), () -> Stream.of(answeringProbes(node("m2").build())));
@@ -55,7 +55,7 @@ class FormerLeaderTest {
   private final class Peers implements ControlLoop.Peers {
     @Override
     public Set<NodeId> heardByLog() {
-      lookedAt = clock.get();
+      checkedAt = clock.get();
       return answering;
     }
 
@@ -86,7 +86,7 @@ class FormerLeaderTest {
   private void second() {
     long then = clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
     control.post(() -> {});
-    await().atMost(BUDGET).until(() -> lookedAt >= then);
+    await().atMost(BUDGET).until(() -> checkedAt >= then);
   }
 
   private void leads() {

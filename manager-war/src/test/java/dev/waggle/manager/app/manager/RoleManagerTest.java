@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 class RoleManagerTest {
   /** Fails as a class does that cannot be loaded. */
   private static final class Broken implements RoleManager.Seats {
-    private final CountDownLatch looks = new CountDownLatch(2);
+    private final CountDownLatch checks = new CountDownLatch(2);
 
     @Override
     public boolean leads() {
-      looks.countDown();
+      checks.countDown();
       throw new NoClassDefFoundError("zip file closed");
     }
 
@@ -49,11 +49,11 @@ class RoleManagerTest {
   }
 
   @Test
-  void an_error_does_not_end_the_looking() throws InterruptedException {
+  void an_error_does_not_end_the_checks() throws InterruptedException {
     Broken seats = new Broken();
     try (RoleManager keeper = new RoleManager("a.1", seats)) {
       keeper.start();
-      assertThat(seats.looks.await(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(seats.checks.await(30, TimeUnit.SECONDS)).isTrue();
     }
   }
 }

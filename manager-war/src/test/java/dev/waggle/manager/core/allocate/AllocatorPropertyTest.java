@@ -151,14 +151,14 @@ class AllocatorPropertyTest {
                                       Ipv4.text(overlay.gateway() + random.nextInt(30))))
                           .toList()));
       case 12, 13, 14 ->
-          swarm.reports(node, old -> old.withLeases(wishes(swarm.state(), node, random)));
+          swarm.reports(node, old -> old.withLeases(claims(swarm.state(), node, random)));
       case 10 -> swarm.pass(random.nextInt(30));
       default -> swarm.work();
     }
   }
 
   /** Keeps most of its leases, asks for more, and may return any slice. */
-  private static Optional<LeaseClaims> wishes(ClusterState state, String node, Random random) {
+  private static Optional<LeaseClaims> claims(ClusterState state, String node, Random random) {
     List<LeaseClaims.Kept> kept =
         state
             .nodes()

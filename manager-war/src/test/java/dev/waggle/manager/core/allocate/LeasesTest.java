@@ -38,10 +38,10 @@ class LeasesTest {
     ov = swarm.create(attachable(subnet.isEmpty() ? overlay("ov") : overlay("ov", subnet)));
   }
 
-  private void wishes(String node, List<String> kept, List<Request> asked, NetworkId... returned) {
-    LeaseClaims wishes =
+  private void claims(String node, List<String> kept, List<Request> asked, NetworkId... returned) {
+    LeaseClaims claims =
         new LeaseClaims(List.of(new LeaseClaims.Kept(ov, kept)), asked, List.of(returned));
-    swarm.reports(node, report -> report.withLeases(Optional.of(wishes)));
+    swarm.reports(node, report -> report.withLeases(Optional.of(claims)));
     swarm.beat();
   }
 
@@ -81,7 +81,7 @@ class LeasesTest {
     begin("10.5.0.0/24", 3);
     assertThat(Features.isEnabled(swarm.state(), Feature.LEASES)).isFalse();
     for (int round = 0; round < 4; round++) {
-      wishes("n1", leased("n1"), any("r" + round, 64));
+      claims("n1", leased("n1"), any("r" + round, 64));
     }
     assertThat(Features.isEnabled(swarm.state(), Feature.LEASES)).isTrue();
     assertThat(leased("n1")).hasSize(253 - 3 * 8);
@@ -89,13 +89,13 @@ class LeasesTest {
     swarm.pass(5);
     assertThat(row().slices()).as("a silent node may be using its slice").hasSize(3);
 
-    wishes("n2", List.of(), List.of(), ov);
-    wishes("n3", List.of(), List.of(), ov);
+    claims("n2", List.of(), List.of(), ov);
+    claims("n3", List.of(), List.of(), ov);
     assertThat(leased("n1")).hasSize(253 - 8).doesNotHaveDuplicates();
 
-    wishes("n1", List.of(), List.of());
+    claims("n1", List.of(), List.of());
     assertThat(row().slices()).as("until they have seen their slices go").hasSize(1);
-    wishes("n2", List.of(), List.of());
+    claims("n2", List.of(), List.of());
     assertThat(row().slices()).hasSize(2);
   }
 
@@ -114,25 +114,25 @@ class LeasesTest {
   @Test
   void nodes_beyond_the_slices_get_leases_and_no_remark() {
     begin("10.5.0.0/24", 9);
-    wishes("n9", List.of(), any("r", 2));
+    claims("n9", List.of(), any("r", 2));
     assertThat(row().slices()).hasSize(8).doesNotContainKey(Clusters.id("n9"));
     assertThat(leased("n9")).hasSize(2);
     assertThat(swarm.remark("n9")).isEmpty();
   }
 
   @Test
-  void a_lease_outlives_leaders_and_restarts_and_ends_with_its_wish_its_node_or_its_network() {
+  void a_lease_outlives_leaders_and_restarts_and_ends_with_its_claim_its_node_or_its_network() {
     begin("10.5.0.0/29", 2);
-    wishes("n2", List.of(), any("r", 5));
+    claims("n2", List.of(), any("r", 5));
     List<String> first = leased("n2");
     swarm.reports("n2", report -> report.withLeases(Optional.empty()));
     swarm.newLeader();
     swarm.beat();
     assertThat(leased("n2")).isEqualTo(first).hasSize(5);
 
-    wishes("n1", List.of(), any("s", 5));
+    claims("n1", List.of(), any("s", 5));
     assertThat(refused()).hasSize(5);
-    wishes("n2", first.subList(0, 4), List.of());
+    claims("n2", first.subList(0, 4), List.of());
     assertThat(leased("n1")).containsExactly(first.get(4));
     swarm.agent("n2").runs = false;
     swarm.done(NodeCommands.remove("n2", true));
@@ -146,16 +146,16 @@ class LeasesTest {
   @Test
   void a_full_network_asks_for_the_addresses_of_containers_that_do_not_run() {
     begin("10.5.0.0/29", 2);
-    wishes("n2", List.of(), any("r", 5));
+    claims("n2", List.of(), any("r", 5));
     List<String> all = leased("n2");
-    wishes("n2", all, List.of());
+    claims("n2", all, List.of());
     swarm.reports("n2", report -> report.withGuests(List.of(guest(1, ov, all.get(0)))));
     assertThat(row().leasing().orElseThrow().wanted()).isEmpty();
 
-    wishes("n1", List.of(), any("s", 1));
+    claims("n1", List.of(), any("s", 1));
     assertThat(row().leasing().orElseThrow().wanted()).isEqualTo(all.subList(1, 5));
 
-    wishes("n2", all.subList(0, 1), List.of());
+    claims("n2", all.subList(0, 1), List.of());
     assertThat(leased("n1")).hasSize(1);
     assertThat(row().leasing().orElseThrow().wanted()).isEmpty();
   }
@@ -164,7 +164,7 @@ class LeasesTest {
   void a_chosen_address_is_refused_if_anything_else_has_it() {
     begin("10.5.0.0/24", 2);
     swarm.create(on("web", 1, "ov"));
-    wishes("n2", List.of("10.5.0.50"), List.of());
+    claims("n2", List.of("10.5.0.50"), List.of());
     swarm.reports(
         "n2",
         report ->
@@ -172,12 +172,12 @@ class LeasesTest {
                 .withGuests(List.of(guest(1, ov, "10.5.0.51")))
                 .withOtherAddresses(List.of("10.5.0.52")));
     for (int last : List.of(0, 1, 2, 3, 50, 51, 52, 185, 255)) {
-      wishes("n1", List.of(), at("r", "10.5.0." + last));
+      claims("n1", List.of(), at("r", "10.5.0." + last));
       assertThat(refused()).as("." + last).containsExactly("r");
     }
     assertThat(row().leasing().orElseThrow().recalled()).containsExactly(Clusters.nodeId("n2"));
-    wishes("n1", List.of(), at("r", "10.5.0.185"));
-    wishes("n2", List.of(), List.of(), ov);
+    claims("n1", List.of(), at("r", "10.5.0.185"));
+    claims("n2", List.of(), List.of(), ov);
     assertThat(leased("n1")).containsExactly("10.5.0.185");
   }
 
@@ -185,9 +185,9 @@ class LeasesTest {
   void a_lease_answers_a_new_request_for_its_address_and_tells_when_all_nodes_have_it() {
     begin("10.5.0.0/24", 2);
     swarm.pass(30);
-    wishes("n1", List.of("10.5.0.50"), List.of());
+    claims("n1", List.of("10.5.0.50"), List.of());
     swarm.agent("n2").applies = false;
-    wishes("n1", List.of(), at("again", "10.5.0.50"));
+    claims("n1", List.of(), at("again", "10.5.0.50"));
     assertThat(rows("n1")).singleElement().matches(row -> row.answers("again"));
     assertThat(rows("n1")).map(MemberRow::duty).containsExactly(MemberRow.Duty.LEAVING);
     swarm.agent("n2").applies = true;
@@ -198,7 +198,7 @@ class LeasesTest {
   @Test
   void a_container_is_a_member_at_an_address_of_its_own_machine_only() {
     begin("10.5.0.0/24", 2);
-    wishes("n2", List.of("10.5.0.50"), List.of());
+    claims("n2", List.of("10.5.0.50"), List.of());
     swarm.reports("n1", report -> report.withGuests(List.of(guest(1, ov, "10.5.0.50"))));
     swarm.reports("n2", report -> report.withGuests(List.of(guest(2, ov, "10.5.0.50"))));
     assertThat(swarm.agent("n1").table.members())
@@ -212,14 +212,14 @@ class LeasesTest {
     swarm.with("n2");
     swarm.create(on("web", 20, "ov"));
     assertThat(row().leasing().orElseThrow().recalled()).containsExactly(Clusters.nodeId("n1"));
-    wishes("n1", List.of(), List.of(), ov);
+    claims("n1", List.of(), List.of(), ov);
     assertThat(swarm.tasks("web")).allMatch(task -> task.nodeId().isPresent());
   }
 
   @Test
   void a_task_that_waits_for_leased_addresses_names_the_way_to_free_them() {
     begin("10.5.0.0/29", 1);
-    wishes("n1", List.of(), any("r", 4));
+    claims("n1", List.of(), any("r", 4));
     swarm.create(on("web", 1, "ov"));
     assertThat(swarm.tasks("web").get(0).status().err().orElse("")).contains("container prune");
   }
@@ -234,7 +234,7 @@ class LeasesTest {
               node.withSpec(node.spec().withRole(Role.MANAGER))
                   .withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty())));
         });
-    wishes("n1", List.of(), any("r", 1));
+    claims("n1", List.of(), any("r", 1));
     assertThat(row().leasing()).isEmpty();
     assertThat(row().slices()).hasSize(2);
     assertThat(leased("n1")).isEmpty();
@@ -244,7 +244,7 @@ class LeasesTest {
   void no_gateway_service_task_or_lease_gets_the_address_of_a_machine() {
     begin("192.0.2.0/29", 2);
     swarm.create(on("web", 1, "ov"));
-    wishes("n1", List.of(), any("r", 5));
+    claims("n1", List.of(), any("r", 5));
     assertThat(row().gateway()).isEqualTo("192.0.2.3");
     assertThat(leased("n1")).containsExactly("192.0.2.6");
   }

@@ -73,7 +73,7 @@ public class DecidersBenchmark {
   private ClusterState state = ClusterState.empty();
   private Task ended = Clusters.task("none", 1).build();
 
-  /** All that there is has been decided; from now on only changes are looked at. */
+  /** All that there is has been decided; from now on only changes are checked. */
   @Setup
   public void build() {
     measured =

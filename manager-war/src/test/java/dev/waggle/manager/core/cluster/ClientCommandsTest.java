@@ -21,14 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientCommandsTest {
-  private final CommandRunner desk = ClusterCommandsTest.founded();
+  private final CommandRunner runner = ClusterCommandsTest.founded();
 
   private static Command<String> add(String name, String key, String... hosts) {
     return ClientCommands.add(new ClientRequest(name, "", Optional.empty(), List.of(hosts)), key);
   }
 
   private Cluster cluster() {
-    return desk.state().cluster().orElseThrow();
+    return runner.state().cluster().orElseThrow();
   }
 
   private String refusal(String name, String key, int daysLater) {
@@ -37,7 +37,7 @@ class ClientCommandsTest {
   }
 
   private void change(UnaryOperator<Cluster.Bookkeeping> how) {
-    desk.done(
+    runner.done(
         (draft, context) -> {
           draft.put(cluster().withBookkeeping(how.apply(cluster().bookkeeping())));
           return Verdict.accepted("");
@@ -50,9 +50,9 @@ class ClientCommandsTest {
   }
 
   private Node managerReports(Optional<String> trust) {
-    Node was = desk.state().nodes().stream().findFirst().orElseThrow();
+    Node was = runner.state().nodes().stream().findFirst().orElseThrow();
     Node now = was.withBookkeeping(was.bookkeeping().withTrust(trust));
-    return desk.done(
+    return runner.done(
         (draft, context) -> {
           draft.put(now);
           return Verdict.accepted(now);
@@ -61,19 +61,19 @@ class ClientCommandsTest {
 
   @Test
   void clients_and_older_managers_never_meet() {
-    desk.done(add("anna", "k"));
+    runner.done(add("anna", "k"));
     Node older = managerReports(Optional.empty());
-    assertThat(desk.refused(() -> add("bob", "k")))
+    assertThat(runner.refused(() -> add("bob", "k")))
         .contains("have not reported such a version: " + older.hostname());
     Node worker = older.withSpec(older.spec().withRole(Role.WORKER));
-    assertThat(OlderNodes.refusal(desk.state(), worker, Role.MANAGER)).isPresent();
-    desk.done(ClientCommands.revoke("anna"));
-    assertThat(OlderNodes.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
+    assertThat(OlderNodes.refusal(runner.state(), worker, Role.MANAGER)).isPresent();
+    runner.done(ClientCommands.revoke("anna"));
+    assertThat(OlderNodes.refusal(runner.state(), worker, Role.MANAGER)).isEmpty();
   }
 
   @Test
   void a_client_counts_with_its_key_until_its_date() {
-    desk.done(add("anna", "k"));
+    runner.done(add("anna", "k"));
     assertThat(refusal("anna", "k", 89)).isEmpty();
     assertThat(refusal("anna", "k", 91)).contains("expired at");
     assertThat(refusal("anna", "other", 0)).contains("is not known");
@@ -82,30 +82,31 @@ class ClientCommandsTest {
 
   @Test
   void a_name_that_is_given_again_does_not_bring_the_revoked_key_back() {
-    desk.done(add("anna", "old"));
-    assertThat(desk.refused(() -> add("anna", "new"))).contains("has a valid certificate");
-    desk.done(ClientCommands.revoke("anna"));
+    runner.done(add("anna", "old"));
+    assertThat(runner.refused(() -> add("anna", "new"))).contains("has a valid certificate");
+    runner.done(ClientCommands.revoke("anna"));
     assertThat(refusal("anna", "old", 0)).contains("was revoked");
-    desk.done(add("anna", "new"));
+    runner.done(add("anna", "new"));
     assertThat(refusal("anna", "old", 0)).contains("is not known");
     assertThat(refusal("anna", "new", 0)).isEmpty();
-    assertThat(desk.refused(() -> ClientCommands.revoke("bob"))).isEqualTo("client bob not found");
+    assertThat(runner.refused(() -> ClientCommands.revoke("bob")))
+        .isEqualTo("client bob not found");
   }
 
   @Test
   void a_rotation_ends_the_clients_from_before_it_only() {
-    desk.done(add("before", "k"));
+    runner.done(add("before", "k"));
     change(
         kept ->
             kept.withRootRotation(
                 Optional.of(
                     new Cluster.RootRotation(
                         "key B", "B", "crossed", "", cluster().joinTokens().orElseThrow()))));
-    desk.done(add("during", "k"));
+    runner.done(add("during", "k"));
     assertThat(refusal("before", "k", 0)).isEmpty();
     String first = cluster().bookkeeping().caCertPem();
     managerReports(Optional.of(cluster().bookkeeping().trust()));
-    desk.done(
+    runner.done(
         (draft, context) -> {
           new RootRotator().decide(draft, context);
           return Verdict.accepted("");
@@ -119,11 +120,11 @@ class ClientCommandsTest {
   @Test
   void ended_clients_make_room_and_valid_ones_do_not() {
     IntStream.range(0, ClientCommands.MOST_CLIENTS)
-        .forEach(i -> desk.done(add("c" + i, "k", "h" + i % ClientCommands.MOST_HOSTS)));
-    assertThat(desk.refused(() -> add("more", "k"))).contains("at most 200 clients");
-    desk.done(ClientCommands.revoke("c7"));
-    assertThat(desk.refused(() -> add("more", "k", "new-host"))).contains("32 different hosts");
-    desk.done(add("more", "k"));
+        .forEach(i -> runner.done(add("c" + i, "k", "h" + i % ClientCommands.MOST_HOSTS)));
+    assertThat(runner.refused(() -> add("more", "k"))).contains("at most 200 clients");
+    runner.done(ClientCommands.revoke("c7"));
+    assertThat(runner.refused(() -> add("more", "k", "new-host"))).contains("32 different hosts");
+    runner.done(add("more", "k"));
     assertThat(refusal("c7", "k", 0)).contains("is not known");
   }
 
@@ -139,6 +140,6 @@ class ClientCommandsTest {
   void what_cannot_be_is_refused(String name, int days, String host, String why) {
     ClientRequest request =
         new ClientRequest(name, "", Optional.of(Duration.ofDays(days)), List.of(host));
-    assertThat(desk.refused(() -> ClientCommands.add(request, "k"))).startsWith(why);
+    assertThat(runner.refused(() -> ClientCommands.add(request, "k"))).startsWith(why);
   }
 }

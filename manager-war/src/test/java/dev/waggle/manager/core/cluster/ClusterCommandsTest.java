@@ -66,21 +66,21 @@ class ClusterCommandsTest {
   }
 
   static CommandRunner founded() {
-    CommandRunner desk = new CommandRunner();
-    desk.done(ClusterCommands.found(founding(Optional.empty())));
-    return desk;
+    CommandRunner runner = new CommandRunner();
+    runner.done(ClusterCommands.found(founding(Optional.empty())));
+    return runner;
   }
 
-  private static Cluster cluster(CommandRunner desk) {
-    return desk.state().cluster().orElseThrow();
+  private static Cluster cluster(CommandRunner runner) {
+    return runner.state().cluster().orElseThrow();
   }
 
-  private static Node node(CommandRunner desk, String name) {
-    return desk.state().nodes().get(nodeId(name)).orElseThrow();
+  private static Node node(CommandRunner runner, String name) {
+    return runner.state().nodes().get(nodeId(name)).orElseThrow();
   }
 
-  private static void update(CommandRunner desk, ClusterSpec spec, TokenRotation rotation) {
-    desk.done(ClusterCommands.update(cluster(desk).version().index(), spec, rotation));
+  private static void update(CommandRunner runner, ClusterSpec spec, TokenRotation rotation) {
+    runner.done(ClusterCommands.update(cluster(runner).version().index(), spec, rotation));
   }
 
   @Test
@@ -109,11 +109,11 @@ class ClusterCommandsTest {
 
   @Test
   void a_swarm_begins_with_the_networks_that_every_host_has() {
-    CommandRunner desk = founded();
-    assertThat(desk.state().networks())
+    CommandRunner runner = founded();
+    assertThat(runner.state().networks())
         .extracting(Network::name)
         .containsExactlyInAnyOrder("bridge", "host", "ingress");
-    assertThat(desk.state().networks())
+    assertThat(runner.state().networks())
         .filteredOn(network -> !network.spec().isIngress())
         .allSatisfy(
             network -> {
@@ -125,21 +125,21 @@ class ClusterCommandsTest {
 
   @Test
   void a_swarm_begins_with_docker_s_defaults_and_its_founder_as_member_of_the_log() {
-    CommandRunner desk = founded();
+    CommandRunner runner = founded();
 
-    assertThat(cluster(desk).spec()).isEqualTo(ClusterSpec.DEFAULT);
-    assertThat(cluster(desk).defaultAddrPool()).contains(List.of("10.0.0.0/8"));
-    assertThat(cluster(desk).subnetSize()).isEqualTo(24);
-    assertThat(cluster(desk).dataPathPort()).isEqualTo(4789);
-    assertThat(cluster(desk).joinTokens().orElseThrow().manager()).isEqualTo("SWMTKN-1-x-m");
-    assertThat(node(desk, "m1").role()).isEqualTo(Role.MANAGER);
-    assertThat(node(desk, "m1").bookkeeping().raftId()).contains(RaftIds.ofFounder(nodeId("m1")));
-    assertThat(node(desk, "m1").status().state()).isEqualTo(NodeState.UNKNOWN);
+    assertThat(cluster(runner).spec()).isEqualTo(ClusterSpec.DEFAULT);
+    assertThat(cluster(runner).defaultAddrPool()).contains(List.of("10.0.0.0/8"));
+    assertThat(cluster(runner).subnetSize()).isEqualTo(24);
+    assertThat(cluster(runner).dataPathPort()).isEqualTo(4789);
+    assertThat(cluster(runner).joinTokens().orElseThrow().manager()).isEqualTo("SWMTKN-1-x-m");
+    assertThat(node(runner, "m1").role()).isEqualTo(Role.MANAGER);
+    assertThat(node(runner, "m1").bookkeeping().raftId()).contains(RaftIds.ofFounder(nodeId("m1")));
+    assertThat(node(runner, "m1").status().state()).isEqualTo(NodeState.UNKNOWN);
   }
 
   @Test
   void at_init_what_is_left_out_or_zero_gets_the_default() {
-    CommandRunner desk = new CommandRunner();
+    CommandRunner runner = new CommandRunner();
     ClusterSpec sent =
         new ClusterSpec(
             Optional.empty(),
@@ -158,9 +158,9 @@ class ClusterCommandsTest {
             Optional.empty(),
             Optional.empty(),
             Extra.NONE);
-    desk.done(ClusterCommands.found(founding(Optional.of(sent))));
+    runner.done(ClusterCommands.found(founding(Optional.of(sent))));
 
-    ClusterSpec spec = cluster(desk).spec();
+    ClusterSpec spec = cluster(runner).spec();
     assertThat(spec.name()).contains("default");
     assertThat(spec.labels()).contains(Map.of("a", "b"));
     assertThat(spec.taskHistoryRetentionLimit()).as("0 is a value").isZero();
@@ -171,10 +171,10 @@ class ClusterCommandsTest {
 
   @Test
   void founding_again_changes_nothing_and_another_swarm_is_refused() {
-    CommandRunner desk = founded();
-    Cluster before = cluster(desk);
-    desk.done(ClusterCommands.found(founding(Optional.empty())));
-    assertThat(cluster(desk)).isEqualTo(before);
+    CommandRunner runner = founded();
+    Cluster before = cluster(runner);
+    runner.done(ClusterCommands.found(founding(Optional.empty())));
+    assertThat(cluster(runner)).isEqualTo(before);
 
     NewCluster other =
         new NewCluster(
@@ -183,33 +183,33 @@ class ClusterCommandsTest {
             Addresses.DEFAULT,
             founding(Optional.empty()).authority(),
             joining("m1", Role.MANAGER));
-    assertThat(desk.refused(() -> ClusterCommands.found(other))).contains(id("c1"));
+    assertThat(runner.refused(() -> ClusterCommands.found(other))).contains(id("c1"));
   }
 
   @Test
   void managers_get_ids_in_the_log_that_are_never_used_twice_workers_none() {
-    CommandRunner desk = founded();
-    Admitted second = desk.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
-    Admitted worker = desk.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
-    Admitted third = desk.done(ClusterCommands.admit(joining("m3", Role.MANAGER)));
-    Admitted again = desk.done(RoleCommands.readmit(nodeId("m2")));
+    CommandRunner runner = founded();
+    Admitted second = runner.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
+    Admitted worker = runner.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
+    Admitted third = runner.done(ClusterCommands.admit(joining("m3", Role.MANAGER)));
+    Admitted again = runner.done(RoleCommands.readmit(nodeId("m2")));
 
     assertThat(second.raftId()).contains(id("m2") + ".2");
     assertThat(worker.raftId()).isEmpty();
     assertThat(third.raftId()).contains(id("m3") + ".3");
     assertThat(again.raftId()).contains(id("m2") + ".4");
-    assertThat(node(desk, "m2").bookkeeping().raftId()).contains(id("m2") + ".4");
-    assertThat(node(desk, "w1").bookkeeping().certificatePem()).contains("pem of w1");
+    assertThat(node(runner, "m2").bookkeeping().raftId()).contains(id("m2") + ".4");
+    assertThat(node(runner, "w1").bookkeeping().certificatePem()).contains("pem of w1");
   }
 
   @Test
   void admitting_a_node_that_is_there_answers_the_same() {
-    CommandRunner desk = founded();
-    Admitted first = desk.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
-    long index = node(desk, "m2").version().index();
+    CommandRunner runner = founded();
+    Admitted first = runner.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
+    long index = node(runner, "m2").version().index();
 
-    assertThat(desk.done(ClusterCommands.admit(joining("m2", Role.MANAGER)))).isEqualTo(first);
-    assertThat(node(desk, "m2").version().index()).isEqualTo(index);
+    assertThat(runner.done(ClusterCommands.admit(joining("m2", Role.MANAGER)))).isEqualTo(first);
+    assertThat(node(runner, "m2").version().index()).isEqualTo(index);
   }
 
   @Test
@@ -220,33 +220,34 @@ class ClusterCommandsTest {
 
   @Test
   void only_a_manager_that_is_known_gets_another_id() {
-    CommandRunner desk = founded();
-    desk.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
+    CommandRunner runner = founded();
+    runner.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
 
-    assertThat(desk.refused(() -> RoleCommands.readmit(nodeId("w1")))).contains("is not a manager");
-    assertThat(desk.refused(() -> RoleCommands.readmit(nodeId("x")))).contains("NotFound");
+    assertThat(runner.refused(() -> RoleCommands.readmit(nodeId("w1"))))
+        .contains("is not a manager");
+    assertThat(runner.refused(() -> RoleCommands.readmit(nodeId("x")))).contains("NotFound");
   }
 
   @Test
   void a_renewed_certificate_is_kept_and_of_a_manager_where_its_log_is_reached() {
-    CommandRunner desk = founded();
-    desk.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
-    desk.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
-    desk.done(ClusterCommands.renewed(nodeId("m2"), "newer", Optional.of("a:2")));
-    desk.done(ClusterCommands.renewed(nodeId("w1"), "newest", Optional.of("b:2")));
+    CommandRunner runner = founded();
+    runner.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
+    runner.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
+    runner.done(ClusterCommands.renewed(nodeId("m2"), "newer", Optional.of("a:2")));
+    runner.done(ClusterCommands.renewed(nodeId("w1"), "newest", Optional.of("b:2")));
 
-    assertThat(node(desk, "m2").bookkeeping().certificatePem()).contains("newer");
-    assertThat(node(desk, "m2").bookkeeping().raftAddr()).contains("a:2");
-    assertThat(node(desk, "w1").bookkeeping().certificatePem()).contains("newest");
-    assertThat(node(desk, "w1").bookkeeping().raftAddr()).isEmpty();
+    assertThat(node(runner, "m2").bookkeeping().certificatePem()).contains("newer");
+    assertThat(node(runner, "m2").bookkeeping().raftAddr()).contains("a:2");
+    assertThat(node(runner, "w1").bookkeeping().certificatePem()).contains("newest");
+    assertThat(node(runner, "w1").bookkeeping().raftAddr()).isEmpty();
   }
 
   @Test
   void at_update_what_is_left_out_goes_back_to_zero() {
-    CommandRunner desk = founded();
-    update(desk, EMPTY, TokenRotation.NONE);
+    CommandRunner runner = founded();
+    update(runner, EMPTY, TokenRotation.NONE);
 
-    ClusterSpec spec = cluster(desk).spec();
+    ClusterSpec spec = cluster(runner).spec();
     assertThat(spec.orchestration().orElseThrow().taskHistoryRetentionLimit()).contains(0L);
     assertThat(spec.dispatcher().orElseThrow().heartbeatPeriod()).isEmpty();
     assertThat(spec.labels()).contains(Map.of());
@@ -254,30 +255,31 @@ class ClusterCommandsTest {
 
   @Test
   void a_rotated_token_has_another_secret_part_and_the_other_stays() {
-    CommandRunner desk = founded();
-    update(desk, ClusterSpec.DEFAULT, new TokenRotation(true, false, false));
-    JoinTokens tokens = cluster(desk).joinTokens().orElseThrow();
+    CommandRunner runner = founded();
+    update(runner, ClusterSpec.DEFAULT, new TokenRotation(true, false, false));
+    JoinTokens tokens = cluster(runner).joinTokens().orElseThrow();
 
     assertThat(tokens.worker()).matches("SWMTKN-1-x-[0-9a-z]{25}");
     assertThat(tokens.manager()).isEqualTo("SWMTKN-1-x-m");
-    assertThat(cluster(desk).bookkeeping().workerToken()).isEqualTo(tokens.worker());
+    assertThat(cluster(runner).bookkeeping().workerToken()).isEqualTo(tokens.worker());
   }
 
   @Test
   void an_old_version_is_out_of_sequence() {
-    CommandRunner desk = founded();
+    CommandRunner runner = founded();
 
     assertThat(
-            desk.refused(() -> ClusterCommands.update(99, ClusterSpec.DEFAULT, TokenRotation.NONE)))
+            runner.refused(
+                () -> ClusterCommands.update(99, ClusterSpec.DEFAULT, TokenRotation.NONE)))
         .contains("update out of sequence");
   }
 
   @Test
   void faults_are_refused_by_name() {
-    CommandRunner desk = founded();
+    CommandRunner runner = founded();
     ClusterSpec named = ClusterSpec.DEFAULT.withName("other");
 
-    assertThat(desk.refused(() -> ClusterCommands.update(1, named, TokenRotation.NONE)))
+    assertThat(runner.refused(() -> ClusterCommands.update(1, named, TokenRotation.NONE)))
         .isEqualTo("swarm spec must be named \"default\"");
   }
 

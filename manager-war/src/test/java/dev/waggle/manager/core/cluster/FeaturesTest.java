@@ -35,12 +35,12 @@ class FeaturesTest {
             .orElse(Verdict.accepted(true));
   }
 
-  private static long format(CommandRunner desk) {
-    return desk.state().cluster().orElseThrow().bookkeeping().format();
+  private static long format(CommandRunner runner) {
+    return runner.state().cluster().orElseThrow().bookkeeping().format();
   }
 
-  private static Node node(CommandRunner desk, String name) {
-    return desk.state().nodes().get(Clusters.nodeId(name)).orElseThrow();
+  private static Node node(CommandRunner runner, String name) {
+    return runner.state().nodes().get(Clusters.nodeId(name)).orElseThrow();
   }
 
   private static Command<Admitted> join(String name, Role role, OptionalLong reads) {
@@ -95,29 +95,30 @@ class FeaturesTest {
 
   @Test
   void format_2_is_raised_once_every_manager_reads_the_next_whatever_the_workers_run() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(
             ofFormat(2),
             member("leader", Role.MANAGER, OLDER),
             member("m2", Role.MANAGER, UPGRADED),
             member("w", Role.WORKER, OLDER));
-    desk.done(STORE);
-    assertThat(format(desk)).isEqualTo(3);
+    runner.done(STORE);
+    assertThat(format(runner)).isEqualTo(3);
   }
 
   @Test
   void an_older_manager_is_named_and_so_is_an_older_worker_that_is_to_become_one() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(
             ofFormat(2), member("m2", Role.MANAGER, OLDER), member("w", Role.WORKER, OLDER));
-    Node worker = node(desk, "w");
-    assertThat(OlderNodes.refusal(desk.state(), worker, Role.MANAGER)).isEmpty();
-    desk.done(
+    Node worker = node(runner, "w");
+    assertThat(OlderNodes.refusal(runner.state(), worker, Role.MANAGER)).isEmpty();
+    runner.done(
         (draft, context) -> {
           draft.put(worker.withSpec(worker.spec().withRole(Role.MANAGER)));
           return Verdict.accepted(true);
         });
-    assertThat(desk.refused(() -> STORE)).contains("such a version: m2, w; upgrade and start them");
+    assertThat(runner.refused(() -> STORE))
+        .contains("such a version: m2, w; upgrade and start them");
   }
 
   @Test
@@ -140,28 +141,28 @@ class FeaturesTest {
 
   @Test
   void format_1_gets_its_ingress_network_first() {
-    CommandRunner desk = new CommandRunner(ofFormat(1), member("m2", Role.MANAGER, UPGRADED));
+    CommandRunner runner = new CommandRunner(ofFormat(1), member("m2", Role.MANAGER, UPGRADED));
     for (int round = 0; round < 2; round++) {
-      assertThat(desk.refused(() -> STORE)).contains("upgrade to be complete");
-      desk.done(
+      assertThat(runner.refused(() -> STORE)).contains("upgrade to be complete");
+      runner.done(
           (draft, context) -> {
             NetworkUpgrade.step(draft, node -> true, context);
             return Verdict.accepted(true);
           });
     }
-    desk.done(STORE);
-    assertThat(format(desk)).isEqualTo(3);
-    assertThat(desk.state().holdings().ingress()).isPresent();
-    assertThat(Features.isEnabled(desk.state(), Feature.OVERLAY_NETWORKS)).isTrue();
+    runner.done(STORE);
+    assertThat(format(runner)).isEqualTo(3);
+    assertThat(runner.state().holdings().ingress()).isPresent();
+    assertThat(Features.isEnabled(runner.state(), Feature.OVERLAY_NETWORKS)).isTrue();
   }
 
   @Test
   void a_manager_that_has_just_joined_counts_by_its_request() {
-    CommandRunner desk = new CommandRunner(ofFormat(2));
-    desk.done(join("m2", Role.MANAGER, UPGRADED));
-    assertThat(Features.refusal(desk.state(), Feature.CONSOLE_SESSIONS)).isEmpty();
-    desk.done(join("m3", Role.MANAGER, OLDER));
-    assertThat(desk.refused(() -> STORE)).contains("have not reported");
+    CommandRunner runner = new CommandRunner(ofFormat(2));
+    runner.done(join("m2", Role.MANAGER, UPGRADED));
+    assertThat(Features.refusal(runner.state(), Feature.CONSOLE_SESSIONS)).isEmpty();
+    runner.done(join("m3", Role.MANAGER, OLDER));
+    assertThat(runner.refused(() -> STORE)).contains("have not reported");
   }
 
   @Test
@@ -177,14 +178,14 @@ class FeaturesTest {
 
   @Test
   void afterwards_an_older_node_can_only_be_a_worker() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(
             ofFormat(3), member("old", Role.WORKER, OLDER), member("new", Role.WORKER, UPGRADED));
-    assertThat(desk.refused(() -> join("m2", Role.MANAGER, OLDER))).contains("join as a worker");
-    desk.done(join("w2", Role.WORKER, OLDER));
-    desk.done(join("m3", Role.MANAGER, UPGRADED));
-    assertThat(OlderNodes.refusal(desk.state(), node(desk, "old"), Role.MANAGER)).isPresent();
-    assertThat(OlderNodes.refusal(desk.state(), node(desk, "old"), Role.WORKER)).isEmpty();
-    assertThat(OlderNodes.refusal(desk.state(), node(desk, "new"), Role.MANAGER)).isEmpty();
+    assertThat(runner.refused(() -> join("m2", Role.MANAGER, OLDER))).contains("join as a worker");
+    runner.done(join("w2", Role.WORKER, OLDER));
+    runner.done(join("m3", Role.MANAGER, UPGRADED));
+    assertThat(OlderNodes.refusal(runner.state(), node(runner, "old"), Role.MANAGER)).isPresent();
+    assertThat(OlderNodes.refusal(runner.state(), node(runner, "old"), Role.WORKER)).isEmpty();
+    assertThat(OlderNodes.refusal(runner.state(), node(runner, "new"), Role.MANAGER)).isEmpty();
   }
 }

@@ -46,28 +46,28 @@ class RoleCommandsTest {
     return RoleCommands.forced(nodeId("m1"), 2, "m1:2377", new RaftSeat.Voter(SEAT, "m1:2378"));
   }
 
-  private static Node stored(CommandRunner desk, String name) {
-    return desk.state().nodes().get(nodeId(name)).orElseThrow();
+  private static Node stored(CommandRunner runner, String name) {
+    return runner.state().nodes().get(nodeId(name)).orElseThrow();
   }
 
   /** Being demoted when the others died, or a worker already that had not heard of it. */
   @Test
   void whoever_forces_is_a_manager_afterwards() {
     for (Role observed : Role.values()) {
-      CommandRunner desk =
+      CommandRunner runner =
           new CommandRunner(
               cluster(),
               manager("m1", Role.WORKER, observed, Optional.empty()),
               manager("m2", Role.MANAGER, Role.MANAGER, Optional.of(id("m2") + ".2")));
 
-      desk.done(forced());
+      runner.done(forced());
 
-      Node self = stored(desk, "m1");
+      Node self = stored(runner, "m1");
       assertThat(self.spec().wantedRole()).isEqualTo(Role.MANAGER);
       assertThat(self.role()).isEqualTo(Role.MANAGER);
       assertThat(self.bookkeeping().raftId()).contains(SEAT);
-      assertThat(stored(desk, "m2").bookkeeping().raftId()).isEmpty();
-      assertThat(RoleStep.next(desk.state(), new LogMembers(List.of(SEAT), Set.of(SEAT)), SEAT))
+      assertThat(stored(runner, "m2").bookkeeping().raftId()).isEmpty();
+      assertThat(RoleStep.next(runner.state(), new LogMembers(List.of(SEAT), Set.of(SEAT)), SEAT))
           .as("nothing takes its seat")
           .isEmpty();
     }
@@ -79,37 +79,37 @@ class RoleCommandsTest {
     ConsoleSession session =
         new LinkTerms("anna", ConsoleRole.VIEWER, Duration.ofDays(1))
             .link(new ConsoleSessionId(id("anna")), "hash", "uid 0", Clusters.WALL_CLOCK, 0);
-    CommandRunner desk = new CommandRunner(cluster(), node("m1"), () -> Stream.of(session));
+    CommandRunner runner = new CommandRunner(cluster(), node("m1"), () -> Stream.of(session));
 
-    desk.done(forced());
+    runner.done(forced());
 
-    assertThat(desk.state().consoleSessions()).isEmpty();
+    assertThat(runner.state().consoleSessions()).isEmpty();
   }
 
   @Test
   void a_node_that_was_removed_makes_no_swarm() {
-    CommandRunner desk = new CommandRunner(cluster(), node("m2"));
+    CommandRunner runner = new CommandRunner(cluster(), node("m2"));
 
-    assertThat(desk.refused(RoleCommandsTest::forced)).contains(id("m1"), "not found");
-    assertThat(desk.state().cluster().orElseThrow().bookkeeping().epoch()).isNotEqualTo(2);
+    assertThat(runner.refused(RoleCommandsTest::forced)).contains(id("m1"), "not found");
+    assertThat(runner.state().cluster().orElseThrow().bookkeeping().epoch()).isNotEqualTo(2);
   }
 
   @Test
   void a_moved_manager_keeps_its_seat_and_a_worker_has_none() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(
             cluster(),
             manager("m1", Role.MANAGER, Role.MANAGER, Optional.of(SEAT)),
             manager("w1", Role.WORKER, Role.WORKER, Optional.empty()));
 
-    desk.done(RoleCommands.moved(nodeId("m1"), "10.0.0.9", "10.0.0.9:2377", "10.0.0.9:2378"));
+    runner.done(RoleCommands.moved(nodeId("m1"), "10.0.0.9", "10.0.0.9:2377", "10.0.0.9:2378"));
 
-    Node self = stored(desk, "m1");
+    Node self = stored(runner, "m1");
     assertThat(self.bookkeeping().raftId()).contains(SEAT);
     assertThat(self.bookkeeping().raftAddr()).contains("10.0.0.9:2378");
     assertThat(self.bookkeeping().clusterAddr()).contains("10.0.0.9:2377");
     assertThat(self.status().addr()).contains("10.0.0.9");
-    assertThat(desk.refused(() -> RoleCommands.moved(nodeId("w1"), "a", "a:1", "a:2")))
+    assertThat(runner.refused(() -> RoleCommands.moved(nodeId("w1"), "a", "a:1", "a:2")))
         .contains("is not a manager");
   }
 }

@@ -13,19 +13,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsChangeTest {
-  private final CommandRunner desk = ClusterCommandsTest.founded();
+  private final CommandRunner runner = ClusterCommandsTest.founded();
 
   private static SettingsChange of(String json) {
     return EngineJson.api().fromJson(json, SettingsChange.class);
   }
 
   private Cluster.Settings settings() {
-    return desk.state().cluster().orElseThrow().bookkeeping().settings();
+    return runner.state().cluster().orElseThrow().bookkeeping().settings();
   }
 
   @Test
   void what_is_named_is_changed_and_answered() {
-    Cluster.Settings answer = desk.done(of("{\"Grace\":90000000000}").command());
+    Cluster.Settings answer = runner.done(of("{\"Grace\":90000000000}").command());
 
     assertThat(answer).isEqualTo(new Cluster.Settings(Duration.ofSeconds(90), false));
     assertThat(settings()).isEqualTo(answer);
@@ -35,11 +35,11 @@ class SettingsChangeTest {
 
   @Test
   void what_is_so_already_changes_nothing() {
-    Cluster before = desk.state().cluster().orElseThrow();
+    Cluster before = runner.state().cluster().orElseThrow();
 
-    desk.done(of("{\"Grace\":30000000000,\"Rebalance\":false}").command());
+    runner.done(of("{\"Grace\":30000000000,\"Rebalance\":false}").command());
 
-    assertThat(desk.state().cluster()).containsSame(before);
+    assertThat(runner.state().cluster()).containsSame(before);
   }
 
   @ParameterizedTest

@@ -350,7 +350,7 @@ class DispatcherTest {
   }
 
   @Test
-  void a_new_leader_waits_five_seconds_at_most_and_then_looks_at_what_waits() {
+  void a_new_leader_waits_five_seconds_at_most_and_then_checks_what_waits() {
     world.open(node("w1"));
     world.open(node("w2"));
     world.dispatcher.newTerm(world.state, world.now);

@@ -12,16 +12,16 @@ class HeardByLogTest {
 
   @Test
   void silence_is_counted_from_when_a_manager_was_last_heard() {
-    hearing.looked(List.of(node("m1"), node("m2")), 0);
-    hearing.looked(List.of(node("m1")), 1_000);
-    hearing.looked(List.of(node("m1")), 2_000);
+    hearing.polled(List.of(node("m1"), node("m2")), 0);
+    hearing.polled(List.of(node("m1")), 1_000);
+    hearing.polled(List.of(node("m1")), 2_000);
     assertThat(hearing.silences(2_500)).isEqualTo(Map.of(node("m1"), 500L, node("m2"), 2_500L));
   }
 
   @Test
   void a_pause_of_its_own_is_nobodys_silence() {
-    hearing.looked(List.of(node("m1"), node("m2")), 0);
-    hearing.looked(List.of(node("m1")), 10_000);
+    hearing.polled(List.of(node("m1"), node("m2")), 0);
+    hearing.polled(List.of(node("m1")), 10_000);
     assertThat(hearing.silences(10_500)).isEqualTo(Map.of(node("m1"), 500L, node("m2"), 500L));
   }
 
@@ -37,7 +37,7 @@ class HeardByLogTest {
     world.ready("m2");
     HeardByLog hearing = new HeardByLog();
     for (long millis = 0; millis <= 9_000; millis += 1_000) {
-      hearing.looked(millis == 0 ? List.of(node("m1"), node("m2")) : List.of(node("m1")), millis);
+      hearing.polled(millis == 0 ? List.of(node("m1"), node("m2")) : List.of(node("m1")), millis);
     }
     world.dispatcher.newTerm(world.state, world.now);
     if (leading) {

@@ -150,7 +150,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void a_void_proposal_is_out_of_sequence_and_looked_at_again() {
+  void a_void_proposal_is_out_of_sequence_and_checked_again() {
     world.deciders.add(creating("decided"));
     Answer<String> answer = world.submit(create("commanded"));
     Proposal proposal = world.proposal();
@@ -402,7 +402,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void each_term_begins_with_empty_soft_state_and_a_look_at_everything() {
+  void each_term_begins_with_empty_soft_state_and_a_check_of_everything() {
     world.settle();
     List<Integer> dirty = new ArrayList<>();
     world.submit(
@@ -423,7 +423,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void what_an_entry_of_another_leader_changed_is_looked_at_after_a_snapshot_too() {
+  void what_an_entry_of_another_leader_changed_is_checked_after_a_snapshot_too() {
     world.settle();
     world.submit(
         (draft, context) -> {

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class LogDetailsTest {
   private static String line(boolean idsOnly) {
-    LogSelection wish = new LogSelection(true, true, false, 0, LogSelection.ALL);
+    LogSelection selection = new LogSelection(true, true, false, 0, LogSelection.ALL);
     LogOrder order =
-        new LogOrder(Clusters.serviceId("web"), Optional.empty(), wish, false, true, true, 1);
+        new LogOrder(Clusters.serviceId("web"), Optional.empty(), selection, false, true, true, 1);
     LogPiece piece =
         new LogPiece(
             LogPiece.Kind.STDOUT,

@@ -276,9 +276,10 @@ class LogMergeTest implements Calls, LogMerge.Output {
         new Snapshot(index, 1, 0, List.of(), clusterWith(parts).objects().toList()));
   }
 
-  private LogMerge merge(LogSelection wish, boolean prefixed, boolean terminal) {
+  private LogMerge merge(LogSelection selection, boolean prefixed, boolean terminal) {
     LogOrder order =
-        new LogOrder(serviceId("web"), Optional.empty(), wish, prefixed, prefixed, terminal, 1);
+        new LogOrder(
+            serviceId("web"), Optional.empty(), selection, prefixed, prefixed, terminal, 1);
     return new LogMerge(order, false, this, this, () -> {}, Clusters.WALL_CLOCK);
   }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class HostNetworksTest {
   private static final Part NETWORKS = () -> PredefinedNetworks.make(at(1)).map(network -> network);
 
-  private final CommandRunner desk = new CommandRunner(NETWORKS, node("n1"));
+  private final CommandRunner runner = new CommandRunner(NETWORKS, node("n1"));
 
   private static ServiceSpec on(String... networks) {
     List<NetworkAttachmentConfig> targets =
@@ -52,12 +52,12 @@ class HostNetworksTest {
   }
 
   private Network network(String name) {
-    return References.network(desk.state(), name).orThrow();
+    return References.network(runner.state(), name).orThrow();
   }
 
   private Service create(ServiceSpec spec) {
-    ServiceId id = desk.done(ServiceCommands.create(spec, Optional.empty()));
-    return Clusters.decided(new Allocator(), desk.state(), at(5))
+    ServiceId id = runner.done(ServiceCommands.create(spec, Optional.empty()));
+    return Clusters.decided(new Allocator(), runner.state(), at(5))
         .state()
         .services()
         .get(id)
@@ -81,12 +81,12 @@ class HostNetworksTest {
   @Test
   void an_update_names_networks_likewise() {
     Service service = create(on());
-    desk.done(
+    runner.done(
         ServiceCommands.update(
             "web",
             new ServiceUpdate(
                 service.version().index(), on("bridge"), Optional.empty(), AuthFrom.SPEC)));
-    assertThat(targets(desk.state().services().get(service.id()).orElseThrow()))
+    assertThat(targets(runner.state().services().get(service.id()).orElseThrow()))
         .containsExactly(network("bridge").id().value());
   }
 
@@ -108,7 +108,7 @@ class HostNetworksTest {
   @Test
   void its_tasks_are_attached_to_it() {
     Service service = create(on("host"));
-    Draft draft = new Draft(desk.state());
+    Draft draft = new Draft(runner.state());
     draft.markDirty(service.id());
     new ReplicatedOrchestrator().decide(draft, at(5));
     new Allocator().decide(draft, at(5));

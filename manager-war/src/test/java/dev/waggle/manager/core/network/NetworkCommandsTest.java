@@ -135,25 +135,26 @@ class NetworkCommandsTest {
 
   @Test
   void a_network_that_is_not_allocated_yet_holds_what_it_asks_for() {
-    CommandRunner desk = new CommandRunner();
-    desk.done(NetworkCommands.create(overlay("a", "10.9.0.0/24")));
-    desk.done(NetworkCommands.create(withOptions("b", Map.of(Overlay.VNI, "7"))));
+    CommandRunner runner = new CommandRunner();
+    runner.done(NetworkCommands.create(overlay("a", "10.9.0.0/24")));
+    runner.done(NetworkCommands.create(withOptions("b", Map.of(Overlay.VNI, "7"))));
 
-    assertThat(desk.refused(() -> NetworkCommands.create(overlay("c", "10.9.0.0/25"))))
+    assertThat(runner.refused(() -> NetworkCommands.create(overlay("c", "10.9.0.0/25"))))
         .contains("overlaps");
     assertThat(
-            desk.refused(() -> NetworkCommands.create(withOptions("c", Map.of(Overlay.VNI, "7")))))
+            runner.refused(
+                () -> NetworkCommands.create(withOptions("c", Map.of(Overlay.VNI, "7")))))
         .contains("in use");
   }
 
   @Test
   void the_number_of_networks_has_a_limit() {
-    CommandRunner desk = new CommandRunner();
+    CommandRunner runner = new CommandRunner();
     for (int i = 0; i < NetworkCommands.MOST; i++) {
-      desk.done(NetworkCommands.create(overlay("n" + i)));
+      runner.done(NetworkCommands.create(overlay("n" + i)));
     }
 
-    assertThat(desk.refused(() -> NetworkCommands.create(overlay("more"))))
+    assertThat(runner.refused(() -> NetworkCommands.create(overlay("more"))))
         .contains("at most 1000 networks");
   }
 

@@ -61,13 +61,13 @@ class NodeCommandsTest {
   }
 
   private static Command<NodeId> role(
-      CommandRunner desk, String name, String role, Supplier<LogMembers> log) {
+      CommandRunner runner, String name, String role, Supplier<LogMembers> log) {
     return NodeCommands.update(
-        name, stored(desk, name).version().index(), spec(role, "active"), log);
+        name, stored(runner, name).version().index(), spec(role, "active"), log);
   }
 
-  private static Node stored(CommandRunner desk, String name) {
-    return desk.state().nodes().get(nodeId(name)).orElseThrow();
+  private static Node stored(CommandRunner runner, String name) {
+    return runner.state().nodes().get(nodeId(name)).orElseThrow();
   }
 
   private static Clusters.Part manager(NodeFixture fixture) {
@@ -85,85 +85,85 @@ class NodeCommandsTest {
 
   @Test
   void availability_and_labels_change_whatever_the_case_of_the_words() {
-    CommandRunner desk = new CommandRunner(node("n1"));
-    desk.done(
+    CommandRunner runner = new CommandRunner(node("n1"));
+    runner.done(
         NodeCommands.update(
-            "n1", stored(desk, "n1").version().index(), spec("Worker", "DRAIN"), THREE));
+            "n1", stored(runner, "n1").version().index(), spec("Worker", "DRAIN"), THREE));
 
-    assertThat(stored(desk, "n1").spec().availability()).contains("drain");
-    assertThat(stored(desk, "n1").spec().labels()).contains(Map.of("zone", "a"));
+    assertThat(stored(runner, "n1").spec().availability()).contains("drain");
+    assertThat(stored(runner, "n1").spec().labels()).contains(Map.of("zone", "a"));
   }
 
   @Test
   void both_words_are_needed_before_the_node_is_looked_up() {
-    CommandRunner desk = new CommandRunner();
+    CommandRunner runner = new CommandRunner();
 
-    assertThat(desk.refused(() -> NodeCommands.update("n9", 0, spec("", "drain"), THREE)))
+    assertThat(runner.refused(() -> NodeCommands.update("n9", 0, spec("", "drain"), THREE)))
         .isEqualTo("invalid Role: \"\"");
-    assertThat(desk.refused(() -> NodeCommands.update("n9", 0, spec("worker", "bogus"), THREE)))
+    assertThat(runner.refused(() -> NodeCommands.update("n9", 0, spec("worker", "bogus"), THREE)))
         .isEqualTo("invalid Availability: \"bogus\"");
-    assertThat(desk.refused(() -> NodeCommands.update("n9", 0, spec("worker", "drain"), THREE)))
+    assertThat(runner.refused(() -> NodeCommands.update("n9", 0, spec("worker", "drain"), THREE)))
         .isEqualTo("node n9 not found");
   }
 
   @Test
   void an_old_version_is_out_of_sequence() {
-    CommandRunner desk = new CommandRunner(node("n1"));
+    CommandRunner runner = new CommandRunner(node("n1"));
 
-    assertThat(desk.refused(() -> NodeCommands.update("n1", 77, spec("worker", "drain"), THREE)))
+    assertThat(runner.refused(() -> NodeCommands.update("n1", 77, spec("worker", "drain"), THREE)))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
-    assertThat(desk.refused(() -> NodeCommands.update("n1", 77, spec("manager", "drain"), THREE)))
+    assertThat(runner.refused(() -> NodeCommands.update("n1", 77, spec("manager", "drain"), THREE)))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
   }
 
   @Test
   void a_demoted_manager_loses_its_claim_on_a_seat_with_the_same_entry() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(manager(node("m1")), manager(node("m2")), manager(node("m3")));
-    desk.done(role(desk, "m2", "worker", THREE));
+    runner.done(role(runner, "m2", "worker", THREE));
 
-    Node demoted = stored(desk, "m2");
+    Node demoted = stored(runner, "m2");
     assertThat(demoted.spec().wantedRole()).isEqualTo(Role.WORKER);
     assertThat(demoted.role()).as("until its voter is gone").isEqualTo(Role.MANAGER);
     assertThat(demoted.bookkeeping().raftId()).isEmpty();
-    desk.done(NodeCommands.remove("m2", true));
+    runner.done(NodeCommands.remove("m2", true));
   }
 
   @Test
   void a_manager_that_is_still_being_demoted_is_promoted_as_soon_as_it_is_a_worker() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(cluster(), manager(node("m1")), manager(node("m2")), manager(node("m3")));
-    desk.done(role(desk, "m2", "worker", THREE));
-    desk.done(role(desk, "m2", "manager", THREE));
+    runner.done(role(runner, "m2", "worker", THREE));
+    runner.done(role(runner, "m2", "manager", THREE));
 
-    Node wanted = stored(desk, "m2");
+    Node wanted = stored(runner, "m2");
     assertThat(wanted.spec().wantedRole()).isEqualTo(Role.MANAGER);
     assertThat(wanted.bookkeeping().raftId()).as("its old one is on its way out").isEmpty();
-    assertThat(RoleStep.next(desk.state(), voters("m1", "m3").get(), id("m1") + ".1"))
+    assertThat(RoleStep.next(runner.state(), voters("m1", "m3").get(), id("m1") + ".1"))
         .contains(new RoleStep.Demoted(nodeId("m2")));
 
-    desk.done(RoleCommands.demoted(nodeId("m2")));
-    assertThat(stored(desk, "m2").role()).isEqualTo(Role.WORKER);
-    assertThat(decided(new Promotion(), desk.state(), at(1)).isUnchanged()).isFalse();
+    runner.done(RoleCommands.demoted(nodeId("m2")));
+    assertThat(stored(runner, "m2").role()).isEqualTo(Role.WORKER);
+    assertThat(decided(new Promotion(), runner.state(), at(1)).isUnchanged()).isFalse();
   }
 
   @Test
   void a_manager_that_was_promoted_too_soon_may_be_demoted_again() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(cluster(), manager(node("m1")), manager(node("m2")), manager(node("m3")));
-    desk.done(role(desk, "m2", "worker", THREE));
-    desk.done(role(desk, "m2", "manager", THREE));
-    desk.done(role(desk, "m2", "worker", THREE));
+    runner.done(role(runner, "m2", "worker", THREE));
+    runner.done(role(runner, "m2", "manager", THREE));
+    runner.done(role(runner, "m2", "worker", THREE));
 
-    desk.done(RoleCommands.demoted(nodeId("m2")));
-    assertThat(decided(new Promotion(), desk.state(), at(1)).isUnchanged()).isTrue();
+    runner.done(RoleCommands.demoted(nodeId("m2")));
+    assertThat(decided(new Promotion(), runner.state(), at(1)).isUnchanged()).isTrue();
   }
 
   @Test
   void the_last_manager_stays_one() {
-    CommandRunner desk = new CommandRunner(manager(node("m1")), node("w1"));
+    CommandRunner runner = new CommandRunner(manager(node("m1")), node("w1"));
 
-    assertThat(desk.refused(() -> role(desk, "m1", "worker", voters("m1"))))
+    assertThat(runner.refused(() -> role(runner, "m1", "worker", voters("m1"))))
         .isEqualTo(
             "rpc error: code = FailedPrecondition desc = attempting to demote the last manager of"
                 + " the swarm");
@@ -171,83 +171,83 @@ class NodeCommandsTest {
 
   @Test
   void a_demotion_that_would_lose_the_majority_is_refused() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(manager(node("m1")), manager(node("m2")), manager(node("m3")));
     Supplier<LogMembers> thirdIsDown =
         () -> new LogMembers(THREE.get().voters(), Set.copyOf(raftIds("m1", "m2")));
 
-    assertThat(desk.refused(() -> role(desk, "m2", "worker", thirdIsDown)))
+    assertThat(runner.refused(() -> role(runner, "m2", "worker", thirdIsDown)))
         .isEqualTo(
             "rpc error: code = FailedPrecondition desc = can't remove member from the raft: this"
                 + " would result in a loss of quorum");
-    desk.done(role(desk, "m3", "worker", thirdIsDown));
+    runner.done(role(runner, "m3", "worker", thirdIsDown));
   }
 
   @Test
   void demotions_that_come_together_are_counted_together() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(manager(node("m1")), manager(node("m2")), manager(node("m3")));
-    desk.done(role(desk, "m2", "worker", THREE));
-    desk.done(role(desk, "m3", "worker", THREE));
+    runner.done(role(runner, "m2", "worker", THREE));
+    runner.done(role(runner, "m3", "worker", THREE));
 
-    assertThat(desk.refused(() -> role(desk, "m1", "worker", THREE)))
+    assertThat(runner.refused(() -> role(runner, "m1", "worker", THREE)))
         .contains("attempting to demote the last manager");
   }
 
   @Test
   void a_manager_that_votes_no_more_is_demoted_whoever_answers() {
-    CommandRunner desk = new CommandRunner(manager(node("m1")), manager(node("m2").down()));
-    desk.done(role(desk, "m2", "worker", voters("m1")));
+    CommandRunner runner = new CommandRunner(manager(node("m1")), manager(node("m2").down()));
+    runner.done(role(runner, "m2", "worker", voters("m1")));
 
-    assertThat(stored(desk, "m2").spec().wantedRole()).isEqualTo(Role.WORKER);
-    assertThat(desk.refused(() -> role(desk, "m1", "worker", voters("m1")))).contains("last");
+    assertThat(stored(runner, "m2").spec().wantedRole()).isEqualTo(Role.WORKER);
+    assertThat(runner.refused(() -> role(runner, "m1", "worker", voters("m1")))).contains("last");
   }
 
   @Test
   void a_node_that_is_ready_goes_only_by_force() {
-    CommandRunner desk = new CommandRunner(cluster(), node("n1"));
-    assertThat(desk.refused(() -> NodeCommands.remove("n1", false)))
+    CommandRunner runner = new CommandRunner(cluster(), node("n1"));
+    assertThat(runner.refused(() -> NodeCommands.remove("n1", false)))
         .isEqualTo(
             "rpc error: code = FailedPrecondition desc = node "
                 + id("n1")
                 + " is not down and can't be removed");
 
-    desk.done(NodeCommands.remove("n1", true));
-    assertThat(desk.state().nodes().isEmpty()).isTrue();
+    runner.done(NodeCommands.remove("n1", true));
+    assertThat(runner.state().nodes().isEmpty()).isTrue();
   }
 
   @Test
   void a_node_that_is_starting_goes_only_by_force() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(
             cluster(), node("n1").in(NodeState.DISCONNECTED).message(NodeStanding.STARTING));
-    assertThat(desk.refused(() -> NodeCommands.remove("n1", false))).contains("is not down");
+    assertThat(runner.refused(() -> NodeCommands.remove("n1", false))).contains("is not down");
   }
 
   @Test
   void not_even_force_removes_a_manager() {
-    CommandRunner desk = new CommandRunner(cluster(), manager(node("n1").down()));
+    CommandRunner runner = new CommandRunner(cluster(), manager(node("n1").down()));
 
-    assertThat(desk.refused(() -> NodeCommands.remove("n1", true)))
+    assertThat(runner.refused(() -> NodeCommands.remove("n1", true)))
         .contains("is a cluster manager and is a member of the raft cluster")
         .contains("It must be demoted to worker before removal");
   }
 
   @Test
   void what_ran_on_a_removed_node_is_orphaned_what_had_ended_is_left() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(
             cluster(),
             node("n1").down(),
             service("web").replicas(2),
             task("web", 1).named("t1").on("n1"),
             task("web", 2).named("t2").on("n1").observed(TaskState.FAILED));
-    desk.done(NodeCommands.remove("n1", false));
+    runner.done(NodeCommands.remove("n1", false));
 
-    assertThat(find(desk.state(), "t1").state()).isEqualTo(TaskState.ORPHANED);
-    assertThat(find(desk.state(), "t1").status().message())
+    assertThat(find(runner.state(), "t1").state()).isEqualTo(TaskState.ORPHANED);
+    assertThat(find(runner.state(), "t1").status().message())
         .contains("Task belonged to a node that has been deleted, and was down");
-    assertThat(find(desk.state(), "t2").state()).isEqualTo(TaskState.FAILED);
+    assertThat(find(runner.state(), "t2").state()).isEqualTo(TaskState.FAILED);
   }
 
   /** What the node was told to stop an hour before is waited for only if it may still be at it. */
@@ -260,7 +260,7 @@ class NodeCommandsTest {
   }
 
   private static TaskState startAfterRemovalOf(NodeFixture node) {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(
             cluster(),
             node,
@@ -268,18 +268,18 @@ class NodeCommandsTest {
             service("web").replicas(1).stopGrace(Duration.ofHours(1)),
             task("web", 1).named("old").on("n1").desired(TaskState.SHUTDOWN).toldToStopAt(1),
             task("web", 1).named("next").on("n2").createdAt(1).startingAt(2, 3));
-    desk.done(NodeCommands.remove("n1", true));
-    Draft draft = decided(new DelayedStart(), desk.state(), at(50_000));
+    runner.done(NodeCommands.remove("n1", true));
+    Draft draft = decided(new DelayedStart(), runner.state(), at(50_000));
     return find(draft.state(), "next").desiredState();
   }
 
   @Test
   void the_certificate_of_a_removed_node_stays_refused_beyond_its_life() {
-    CommandRunner desk = new CommandRunner(cluster(), node("n1").down());
-    desk.done(NodeCommands.remove("n1", false));
-    long life = desk.state().cluster().orElseThrow().spec().nodeCertExpiry().toMillis();
+    CommandRunner runner = new CommandRunner(cluster(), node("n1").down());
+    runner.done(NodeCommands.remove("n1", false));
+    long life = runner.state().cluster().orElseThrow().spec().nodeCertExpiry().toMillis();
 
-    assertThat(desk.state().cluster().orElseThrow().bookkeeping().removedNodes())
+    assertThat(runner.state().cluster().orElseThrow().bookkeeping().removedNodes())
         .hasEntrySatisfying(id("n1"), until -> assertThat(until).isGreaterThan(50_000 + life));
   }
 }

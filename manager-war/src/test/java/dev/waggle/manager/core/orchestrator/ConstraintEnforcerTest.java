@@ -150,7 +150,7 @@ class ConstraintEnforcerTest {
   }
 
   @Test
-  void every_task_whose_generic_resource_is_gone_is_evicted_and_the_others_are_looked_at() {
+  void every_task_whose_generic_resource_is_gone_is_evicted_and_the_others_are_checked() {
     Draft draft =
         enforce(
             service("web").replicas(3),
@@ -213,7 +213,7 @@ class ConstraintEnforcerTest {
   }
 
   @Test
-  void a_changed_service_has_its_own_tasks_looked_at_and_no_others() {
+  void a_changed_service_has_its_own_tasks_checked_and_no_others() {
     ClusterState state =
         clusterWith(
             service("web").constraints("node.labels.zone==a"),

@@ -300,7 +300,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void only_what_changed_is_looked_at() {
+  void only_what_changed_is_checked() {
     ClusterState state = clusterWith(service("web").replicas(2), service("api").replicas(2));
     Draft draft = new Draft(state);
     draft.markDirty(serviceId("api"));

@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 class PayloadCommandsTest {
   private static final String INVALID = "rpc error: code = InvalidArgument desc = ";
 
-  private final CommandRunner desk = new CommandRunner();
+  private final CommandRunner runner = new CommandRunner();
 
   private SecretId created(SecretSpec spec) {
-    return desk.done(SecretCommands.create(spec));
+    return runner.done(SecretCommands.create(spec));
   }
 
   private Secret stored(SecretId id) {
-    return desk.state().secrets().get(id).orElseThrow();
+    return runner.state().secrets().get(id).orElseThrow();
   }
 
   private long version(SecretId id) {
@@ -46,11 +46,11 @@ class PayloadCommandsTest {
   }
 
   private ServiceId running(ServiceSpec spec) {
-    return desk.done(ServiceCommands.create(spec, Optional.empty()));
+    return runner.done(ServiceCommands.create(spec, Optional.empty()));
   }
 
   private String refused(ServiceSpec spec) {
-    return desk.refused(() -> ServiceCommands.create(spec, Optional.empty()));
+    return runner.refused(() -> ServiceCommands.create(spec, Optional.empty()));
   }
 
   @Test
@@ -67,29 +67,29 @@ class PayloadCommandsTest {
 
   @Test
   void a_config_is_answered_with_its_bytes() {
-    ConfigId id = desk.done(ConfigCommands.create(config("app.conf", "hello")));
+    ConfigId id = runner.done(ConfigCommands.create(config("app.conf", "hello")));
 
-    assertThat(EngineJson.api().toJson(desk.state().configs().get(id).orElseThrow()))
+    assertThat(EngineJson.api().toJson(runner.state().configs().get(id).orElseThrow()))
         .contains("\"Data\":\"aGVsbG8=\"");
   }
 
   @Test
   void names_are_unique_without_regard_to_case_within_a_kind() {
     created(secret("db", "x"));
-    desk.done(ConfigCommands.create(config("db", "x")));
+    runner.done(ConfigCommands.create(config("db", "x")));
 
-    assertThat(desk.refused(() -> SecretCommands.create(secret("DB", "y"))))
+    assertThat(runner.refused(() -> SecretCommands.create(secret("DB", "y"))))
         .isEqualTo("rpc error: code = AlreadyExists desc = secret DB already exists");
-    assertThat(desk.refused(() -> ConfigCommands.create(config("dB", "y"))))
+    assertThat(runner.refused(() -> ConfigCommands.create(config("dB", "y"))))
         .isEqualTo("rpc error: code = AlreadyExists desc = config dB already exists");
   }
 
   @Test
   void a_removed_name_is_free_again() {
     created(secret("db", "x"));
-    desk.done(SecretCommands.remove("db"));
+    runner.done(SecretCommands.remove("db"));
 
-    assertThat(desk.state().payloadBytes()).isZero();
+    assertThat(runner.state().payloadBytes()).isZero();
     assertThat(stored(created(secret("DB", "y"))).name()).isEqualTo("DB");
   }
 
@@ -105,15 +105,15 @@ class PayloadCommandsTest {
             Optional.empty(),
             Extra.NONE);
 
-    assertThat(desk.refused(() -> SecretCommands.create(driven)))
+    assertThat(runner.refused(() -> SecretCommands.create(driven)))
         .isEqualTo("rpc error: code = Unknown desc = plugin \"nosuch\" not found");
   }
 
   @Test
   void a_faulty_spec_is_refused_before_it_waits_for_the_leader() {
-    assertThat(desk.refused(() -> SecretCommands.create(secret("db", ""))))
+    assertThat(runner.refused(() -> SecretCommands.create(secret("db", ""))))
         .isEqualTo(INVALID + "secret data must be larger than 0 and less than 512000 bytes");
-    assertThat(desk.refused(() -> ConfigCommands.create(config("bad name", "x"))))
+    assertThat(runner.refused(() -> ConfigCommands.create(config("bad name", "x"))))
         .startsWith(INVALID + "invalid name, only 64 ");
   }
 
@@ -125,50 +125,50 @@ class PayloadCommandsTest {
 
     assertThat(
             List.of(
-                desk.refused(() -> SecretCommands.update("rs", version, secret("rs", "y"))),
-                desk.refused(() -> SecretCommands.update("rs", version, secret("rs2", "")))))
+                runner.refused(() -> SecretCommands.update("rs", version, secret("rs", "y"))),
+                runner.refused(() -> SecretCommands.update("rs", version, secret("rs2", "")))))
         .containsOnly(INVALID + "only updates to Labels are allowed");
-    assertThat(desk.refused(() -> SecretCommands.update("rs", version + 1, labelled)))
+    assertThat(runner.refused(() -> SecretCommands.update("rs", version + 1, labelled)))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
-    assertThat(desk.refused(() -> SecretCommands.update("nosuch", version, labelled)))
+    assertThat(runner.refused(() -> SecretCommands.update("nosuch", version, labelled)))
         .isEqualTo("secret nosuch not found");
 
-    desk.done(SecretCommands.update("RS", version, labelled));
+    runner.done(SecretCommands.update("RS", version, labelled));
     assertThat(stored(id).spec()).isEqualTo(secret("rs", "x").withLabels(Map.of("a", "2")));
     assertThat(version(id)).isGreaterThan(version);
-    desk.done(SecretCommands.update("rs", version(id), secret("rs", "x")));
+    runner.done(SecretCommands.update("rs", version(id), secret("rs", "x")));
     assertThat(stored(id).spec().labels()).contains(Map.of());
   }
 
   @Test
   void what_a_service_uses_cannot_be_removed() {
     SecretId db = created(secret("db", "x"));
-    ConfigId app = desk.done(ConfigCommands.create(config("app", "x")));
+    ConfigId app = runner.done(ConfigCommands.create(config("app", "x")));
     ServiceSpec one =
         using("a", List.of(secretRef("db", db.value())), List.of(configRef("app", app.value())));
     ServiceId first = running(one);
-    assertThat(desk.refused(() -> SecretCommands.remove("db")))
+    assertThat(runner.refused(() -> SecretCommands.remove("db")))
         .isEqualTo(INVALID + "secret 'db' is in use by the following service: a");
 
     running(using("b", List.of(secretRef("db", db.value())), List.of()));
-    assertThat(desk.refused(() -> SecretCommands.remove(db.value())))
+    assertThat(runner.refused(() -> SecretCommands.remove(db.value())))
         .startsWith(INVALID + "secret 'db' is in use by the following services: ")
         .matches(".*: (a, b|b, a)");
-    assertThat(desk.refused(() -> ConfigCommands.remove("app")))
+    assertThat(runner.refused(() -> ConfigCommands.remove("app")))
         .isEqualTo(INVALID + "config 'app' is in use by the following service: a");
 
-    desk.done(
+    runner.done(
         ServiceCommands.update(
             first.value(),
             new ServiceUpdate(
-                desk.state().services().get(first).orElseThrow().version().index(),
+                runner.state().services().get(first).orElseThrow().version().index(),
                 using("a", List.of(), List.of()),
                 Optional.empty(),
                 AuthFrom.SPEC)));
-    desk.done(ConfigCommands.remove("app"));
-    desk.done(ServiceCommands.remove("b"));
-    desk.done(SecretCommands.remove("db"));
-    assertThat(desk.state().secrets().isEmpty() && desk.state().configs().isEmpty()).isTrue();
+    runner.done(ConfigCommands.remove("app"));
+    runner.done(ServiceCommands.remove("b"));
+    runner.done(SecretCommands.remove("db"));
+    assertThat(runner.state().secrets().isEmpty() && runner.state().configs().isEmpty()).isTrue();
   }
 
   @Test
@@ -201,8 +201,8 @@ class PayloadCommandsTest {
 
     assertThat(
             List.of(
-                desk.refused(() -> ServiceCommands.update(id.value(), update)),
-                desk.refused(() -> ServiceCommands.rollback(id.value(), update))))
+                runner.refused(() -> ServiceCommands.update(id.value(), update)),
+                runner.refused(() -> ServiceCommands.rollback(id.value(), update))))
         .containsOnly(INVALID + "secret not found: b");
   }
 
@@ -212,16 +212,16 @@ class PayloadCommandsTest {
     for (int i = 0; i < 65; i++) {
       created(secret("s" + i, most));
     }
-    assertThat(desk.refused(() -> SecretCommands.create(secret("more", most))))
+    assertThat(runner.refused(() -> SecretCommands.create(secret("more", most))))
         .isEqualTo(
             "rpc error: code = ResourceExhausted desc = all secrets and configs together must not"
                 + " take more than 33554432 bytes");
-    long left = PayloadRules.MOST_BYTES - desk.state().payloadBytes();
-    assertThat(desk.refused(() -> ConfigCommands.create(config("c", "y".repeat((int) left)))))
+    long left = PayloadRules.MOST_BYTES - runner.state().payloadBytes();
+    assertThat(runner.refused(() -> ConfigCommands.create(config("c", "y".repeat((int) left)))))
         .contains("33554432");
     SecretId small = created(secret("small", "x"));
     assertThat(
-            desk.refused(
+            runner.refused(
                 () ->
                     SecretCommands.update(
                         "small",
@@ -233,10 +233,10 @@ class PayloadCommandsTest {
   @Test
   void what_is_counted_is_what_a_snapshot_brings_back() {
     created(secret("a", "12345"));
-    desk.done(ConfigCommands.create(config("b", "123")));
-    ClusterState again = ClusterState.of(desk.state().snapshot());
+    runner.done(ConfigCommands.create(config("b", "123")));
+    ClusterState again = ClusterState.of(runner.state().snapshot());
 
-    assertThat(again.payloadBytes()).isEqualTo(desk.state().payloadBytes());
+    assertThat(again.payloadBytes()).isEqualTo(runner.state().payloadBytes());
     assertThat(again.payloadBytes())
         .isEqualTo(
             again.secrets().stream().mapToLong(PayloadSize::of).sum()

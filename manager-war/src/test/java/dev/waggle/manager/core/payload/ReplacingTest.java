@@ -57,17 +57,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacingTest {
   private static final Map<String, String> LABEL = Map.of(Replacing.LABEL, "replace");
 
-  private final CommandRunner desk = new CommandRunner(Clusters.cluster());
+  private final CommandRunner runner = new CommandRunner(Clusters.cluster());
 
   @BeforeEach
   void a_swarm_of_the_format_before() {
-    Cluster cluster = desk.state().cluster().orElseThrow();
+    Cluster cluster = runner.state().cluster().orElseThrow();
     Cluster before = cluster.withBookkeeping(cluster.bookkeeping().withFormat(2));
     decide((draft, context) -> draft.put(before));
   }
 
   private SecretId created(String name) {
-    return desk.done(SecretCommands.create(secret(name, "old").withLabels(LABEL)));
+    return runner.done(SecretCommands.create(secret(name, "old").withLabels(LABEL)));
   }
 
   private static ServiceSpec user(String name, SecretId id) {
@@ -75,11 +75,11 @@ class ReplacingTest {
   }
 
   private void create(ServiceSpec spec) {
-    desk.done(ServiceCommands.create(spec, Optional.of("auth")));
+    runner.done(ServiceCommands.create(spec, Optional.of("auth")));
   }
 
   private Service service(String name) {
-    return desk.state().serviceNamed(name).orElseThrow();
+    return runner.state().serviceNamed(name).orElseThrow();
   }
 
   private static Set<String> ids(ServiceSpec spec) {
@@ -87,7 +87,7 @@ class ReplacingTest {
   }
 
   private Secret current() {
-    return desk.state().secretNamed("pw").orElseThrow();
+    return runner.state().secretNamed("pw").orElseThrow();
   }
 
   private static Command<Replaced> replace(String reference, String text) {
@@ -100,7 +100,7 @@ class ReplacingTest {
   }
 
   private void decide(Decider decider) {
-    desk.done(
+    runner.done(
         (draft, context) -> {
           draft.markEverything();
           decider.decide(draft, context);
@@ -111,14 +111,14 @@ class ReplacingTest {
   @Test
   void a_new_object_takes_over_the_name_and_all_users() {
     SecretId old =
-        desk.done(SecretCommands.create(secret("pw", "old").withLabels(Map.of("a", "b"))));
+        runner.done(SecretCommands.create(secret("pw", "old").withLabels(Map.of("a", "b"))));
     create(user("web", old));
     create(user("job", old).withMode(new ServiceMode.GlobalJob()));
     Service job = service("job");
 
-    Replaced replaced = desk.done(replace("pw", "new"));
+    Replaced replaced = runner.done(replace("pw", "new"));
 
-    ClusterState loaded = ClusterState.of(desk.state().snapshot());
+    ClusterState loaded = ClusterState.of(runner.state().snapshot());
     assertThat(SecretList.of(loaded, Map.of()).orThrow()).containsExactly(current());
     assertThat(current().key()).isEqualTo(replaced.id()).isNotEqualTo(old.value());
     assertThat(current().spec().data()).contains(Payloads.bytes("new"));
@@ -137,13 +137,13 @@ class ReplacingTest {
 
   @Test
   void a_config_is_replaced_in_the_same_way() {
-    ConfigId old = desk.done(ConfigCommands.create(config("page", "old")));
+    ConfigId old = runner.done(ConfigCommands.create(config("page", "old")));
     create(using("web", List.of(), List.of(configRef("page", old.value()))));
 
     Replaced replaced =
-        desk.done(ConfigCommands.replace("page", Payloads.bytes("new"), Optional.empty()));
+        runner.done(ConfigCommands.replace("page", Payloads.bytes("new"), Optional.empty()));
 
-    assertThat(ConfigList.of(desk.state(), Map.of()).orThrow())
+    assertThat(ConfigList.of(runner.state(), Map.of()).orThrow())
         .extracting(Config::key)
         .containsExactly(replaced.id());
     assertThat(ids(service("web").spec())).containsExactly(replaced.id());
@@ -156,33 +156,34 @@ class ReplacingTest {
     Node older = node.withSpec(node.spec().withRole(Role.MANAGER));
     decide((draft, context) -> draft.put(older));
 
-    assertThat(desk.refused(() -> replace("pw", "new")))
+    assertThat(runner.refused(() -> replace("pw", "new")))
         .contains("replacing a secret needs", "old");
-    assertThat(desk.refused(() -> deploy(secret("pw", "new").withLabels(LABEL))))
+    assertThat(runner.refused(() -> deploy(secret("pw", "new").withLabels(LABEL))))
         .contains("upgrade");
 
     Node.Bookkeeping reported =
         older.bookkeeping().withReadsFormat(OptionalLong.of(Cluster.FORMAT));
     decide((draft, context) -> draft.put(older.withBookkeeping(reported)));
-    desk.done(replace("pw", "new"));
-    assertThat(desk.state().cluster().orElseThrow().bookkeeping().format()).isEqualTo(3);
+    runner.done(replace("pw", "new"));
+    assertThat(runner.state().cluster().orElseThrow().bookkeeping().format()).isEqualTo(3);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"UPDATING", "PAUSED"})
   void a_service_in_an_update_keeps_its_way_back(UpdateState state) {
     create(user("web", created("pw")));
-    desk.done(replace("pw", "wrong"));
+    runner.done(replace("pw", "wrong"));
     UpdateStatus status = new UpdateStatus(state, Optional.empty(), Optional.empty(), "");
     decide((draft, context) -> draft.put(service("web").withUpdateStatus(status)));
 
-    assertThat(desk.refused(() -> replace("pw", "right"))).contains("service web", "roll it back");
+    assertThat(runner.refused(() -> replace("pw", "right")))
+        .contains("service web", "roll it back");
 
     Command<ServiceId> back = new ServiceRollback(Optional.empty(), true).command("web");
-    assertThat(desk.refused(() -> AllOrNone.of(List.of(back, replace("pw", "right")))))
+    assertThat(runner.refused(() -> AllOrNone.of(List.of(back, replace("pw", "right")))))
         .startsWith("request 2: service web has just been rolled back");
-    desk.done(back);
-    desk.done(replace("pw", "right"));
+    runner.done(back);
+    runner.done(replace("pw", "right"));
   }
 
   @Test
@@ -190,7 +191,7 @@ class ReplacingTest {
     SecretId old = created("pw");
     Map<String, String> labels = Map.of(Replacing.LABEL, "replace", "owner", "b");
 
-    assertThat(desk.done(SecretCommands.create(secret("pw", "old").withLabels(labels))))
+    assertThat(runner.done(SecretCommands.create(secret("pw", "old").withLabels(labels))))
         .isEqualTo(old);
     assertThat(current().spec().labelsOrEmpty()).isEqualTo(labels);
   }
@@ -198,19 +199,19 @@ class ReplacingTest {
   @Test
   void the_reaper_checks_only_what_a_round_concerns() {
     SecretId old = created("pw");
-    desk.done(replace("pw", "new"));
+    runner.done(replace("pw", "new"));
 
-    Draft quiet = new Draft(desk.state());
+    Draft quiet = new Draft(runner.state());
     new PayloadReaper().decide(quiet, Clusters.at(0));
     assertThat(quiet.isUnchanged()).isTrue();
 
-    desk.done(
+    runner.done(
         (draft, context) -> {
           Verdict<Replaced> replaced = replace("pw", "newer").decide(draft, context);
           new PayloadReaper().decide(draft, context);
           return replaced;
         });
-    assertThat(desk.state().supersededSecrets()).extracting(Secret::id).containsExactly(old);
+    assertThat(runner.state().supersededSecrets()).extracting(Secret::id).containsExactly(old);
   }
 
   @Test
@@ -218,9 +219,9 @@ class ReplacingTest {
     SecretId old = created("pw");
     Secret before = current();
 
-    assertThat(desk.done(replace("pw", "old"))).isEqualTo(new Replaced(old.value(), false));
+    assertThat(runner.done(replace("pw", "old"))).isEqualTo(new Replaced(old.value(), false));
     assertThat(created("pw")).isEqualTo(old);
-    assertThat(desk.state().secrets().stream()).containsExactly(before);
+    assertThat(runner.state().secrets().stream()).containsExactly(before);
   }
 
   @ParameterizedTest
@@ -235,13 +236,13 @@ class ReplacingTest {
   void what_was_replaced_meanwhile_is_a_conflict() {
     SecretId old = created("pw");
     long seen = current().version().index();
-    desk.done(replace("pw", "new"));
+    runner.done(replace("pw", "new"));
 
-    assertThat(desk.refused(() -> replace(old.value(), "newer"))).contains("has been replaced");
-    assertThat(desk.refused(() -> SecretCommands.update(old.value(), seen, secret("pw", ""))))
+    assertThat(runner.refused(() -> replace(old.value(), "newer"))).contains("has been replaced");
+    assertThat(runner.refused(() -> SecretCommands.update(old.value(), seen, secret("pw", ""))))
         .contains("has been replaced");
     assertThat(
-            desk.refused(
+            runner.refused(
                 () -> SecretCommands.replace("pw", Payloads.bytes("x"), Optional.of(seen))))
         .contains("secret pw has changed since");
   }
@@ -251,12 +252,12 @@ class ReplacingTest {
     created("pw");
     String large = "x".repeat(512_000);
 
-    assertThat(desk.refused(() -> replace("pw", large)))
+    assertThat(runner.refused(() -> replace("pw", large)))
         .startsWith("invalid Data: secret data must");
-    assertThat(desk.refused(() -> deploy(secret("pw", large).withLabels(LABEL))))
+    assertThat(runner.refused(() -> deploy(secret("pw", large).withLabels(LABEL))))
         .contains("less than 512000");
     assertThat(
-            desk.refused(
+            runner.refused(
                 () -> deploy(secret("pw", "x").withLabels(Map.of(Replacing.LABEL, "yes")))))
         .contains("must have the value replace");
   }
@@ -264,15 +265,15 @@ class ReplacingTest {
   @Test
   void create_replaces_only_if_both_have_the_label() {
     create(user("web", created("pw")));
-    desk.done(SecretCommands.create(secret("plain", "old")));
+    runner.done(SecretCommands.create(secret("plain", "old")));
 
-    assertThat(desk.refused(() -> SecretCommands.create(secret("pw", "new"))))
+    assertThat(runner.refused(() -> SecretCommands.create(secret("pw", "new"))))
         .contains("already exists");
     for (String name : List.of("plain", "PW")) {
-      assertThat(desk.refused(() -> SecretCommands.create(secret(name, "new").withLabels(LABEL))))
+      assertThat(runner.refused(() -> SecretCommands.create(secret(name, "new").withLabels(LABEL))))
           .contains("already exists");
     }
-    SecretId next = desk.done(SecretCommands.create(secret("pw", "new").withLabels(LABEL)));
+    SecretId next = runner.done(SecretCommands.create(secret("pw", "new").withLabels(LABEL)));
     assertThat(ids(service("web").spec())).containsExactly(next.value());
   }
 
@@ -281,69 +282,70 @@ class ReplacingTest {
     SecretId old = created("pw");
     create(user("web", old));
     Service before = service("web");
-    assertThat(desk.refused(() -> deploy(secret("pw", "new"))))
+    assertThat(runner.refused(() -> deploy(secret("pw", "new"))))
         .endsWith("only updates to Labels are allowed");
     assertThat(
-            desk.refused(
+            runner.refused(
                 () -> SecretCommands.update("pw", 0, secret("pw", "new").withLabels(LABEL))))
         .endsWith("out of sequence");
 
-    desk.done(deploy(secret("pw", "new").withLabels(LABEL)));
+    runner.done(deploy(secret("pw", "new").withLabels(LABEL)));
 
     assertThat(current().id()).isNotEqualTo(old);
     assertThat(service("web")).isEqualTo(before);
     Instant then = current().createdAt();
-    assertThat(OutdatedUsers.warnings(desk.state(), then.plusSeconds(299))).isEmpty();
-    assertThat(OutdatedUsers.warnings(desk.state(), then.plusSeconds(301)))
+    assertThat(OutdatedUsers.warnings(runner.state(), then.plusSeconds(299))).isEmpty();
+    assertThat(OutdatedUsers.warnings(runner.state(), then.plusSeconds(301)))
         .singleElement()
         .asString()
         .endsWith("run: docker service update --secret-rm pw --secret-add pw web");
-    desk.done(replace("pw", "newer"));
-    assertThat(OutdatedUsers.warnings(desk.state(), then.plusSeconds(301))).isEmpty();
+    runner.done(replace("pw", "newer"));
+    assertThat(OutdatedUsers.warnings(runner.state(), then.plusSeconds(301))).isEmpty();
   }
 
   @Test
   void remove_takes_all_contents_of_the_name_and_none_that_is_used() {
     create(user("web", created("pw")));
-    desk.done(deploy(secret("pw", "new").withLabels(LABEL)));
+    runner.done(deploy(secret("pw", "new").withLabels(LABEL)));
 
-    assertThat(desk.refused(() -> SecretCommands.remove("pw"))).endsWith("following service: web");
-    desk.done(ServiceCommands.remove("web"));
-    desk.done(SecretCommands.remove("pw"));
-    assertThat(desk.state().secrets().isEmpty()).isTrue();
-    assertThat(desk.state().payloadBytes()).isZero();
+    assertThat(runner.refused(() -> SecretCommands.remove("pw")))
+        .endsWith("following service: web");
+    runner.done(ServiceCommands.remove("web"));
+    runner.done(SecretCommands.remove("pw"));
+    assertThat(runner.state().secrets().isEmpty()).isTrue();
+    assertThat(runner.state().payloadBytes()).isZero();
   }
 
   @Test
   void the_reaper_waits_for_specs_and_tasks() {
     SecretId old = created("pw");
     create(user("web", old));
-    desk.done(deploy(secret("pw", "second").withLabels(LABEL)));
+    runner.done(deploy(secret("pw", "second").withLabels(LABEL)));
     decide(new PayloadReaper());
-    assertThat(desk.state().secrets().contains(old)).as("in the current spec").isTrue();
+    assertThat(runner.state().secrets().contains(old)).as("in the current spec").isTrue();
 
-    desk.done(replace("pw", "third"));
+    runner.done(replace("pw", "third"));
     decide(new PayloadReaper());
-    assertThat(desk.state().supersededSecrets())
+    assertThat(runner.state().supersededSecrets())
         .as("in the previous spec")
         .extracting(Secret::id)
         .containsExactly(old);
 
     SecretId third = current().id();
     decide(new ReplicatedOrchestrator());
-    desk.done(replace("pw", "fourth"));
-    desk.done(replace("pw", "fifth"));
+    runner.done(replace("pw", "fourth"));
+    runner.done(replace("pw", "fifth"));
     decide(new PayloadReaper());
-    assertThat(desk.state().supersededSecrets())
+    assertThat(runner.state().supersededSecrets())
         .as("in a task")
         .extracting(Secret::id)
         .contains(third)
         .doesNotContain(old);
 
-    Task task = desk.state().tasksOf(service("web").id()).get(0);
+    Task task = runner.state().tasksOf(service("web").id()).get(0);
     TaskStatus ended = TaskStatus.of(Instant.EPOCH, TaskState.SHUTDOWN, "");
     decide((draft, context) -> draft.put(Stamps.observed(task, ended, context)));
     decide(new PayloadReaper());
-    assertThat(desk.state().secrets().contains(third)).isFalse();
+    assertThat(runner.state().secrets().contains(third)).isFalse();
   }
 }

@@ -23,7 +23,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  void whoever_comes_in_sight_is_asked_at_once() {
+  void whoever_becomes_reachable_is_asked_at_once() {
     clock.leaderGone(0, 0);
     long now = rounds(0, 6).stream().mapToLong(r -> r).sum();
     clock.roundStarted(now, 0);

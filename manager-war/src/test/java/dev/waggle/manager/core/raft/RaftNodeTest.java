@@ -84,7 +84,7 @@ class RaftNodeTest {
     node.flush(now);
   }
 
-  /** Elected in sight of b and c, with b's votes; its first entry is not committed yet. */
+  /** Elected while b and c are reachable, with b's votes; its first entry is not committed yet. */
   private RaftNode elected() {
     RaftNode node = node();
     node.view(now, Set.of("b.1", "c.1"), false);
@@ -250,7 +250,7 @@ class RaftNodeTest {
     return node;
   }
 
-  /** Who looks at the managers before stopping one must not count on what the log may forget. */
+  /** Who checks the managers before stopping one must not count on what the log may forget. */
   @Test
   void a_new_voter_stands_for_the_others_only_when_its_seat_is_committed() {
     holds();
@@ -393,7 +393,7 @@ class RaftNodeTest {
         .hasSize(2)
         .noneMatch(VoteAnswer::granted);
     assertThat(node.term()).isEqualTo(2);
-    node.view(now, Set.of("c.1"), false); // the leader is out of sight
+    node.view(now, Set.of("c.1"), false); // the leader is unreachable
     receive(node, "c.1", new VoteRequest(3, 9, 9, true));
     assertThat(lastSent(VoteAnswer.class).granted()).isTrue();
   }
@@ -792,7 +792,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void who_comes_in_sight_by_its_vote_does_not_end_the_round() {
+  void who_becomes_reachable_by_its_vote_does_not_end_the_round() {
     holds();
     RaftNode node = node();
     node.view(now, Set.of(), false);
@@ -804,7 +804,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void nor_does_who_comes_in_sight_while_votes_are_on_their_way() {
+  void nor_does_who_becomes_reachable_while_votes_are_on_their_way() {
     holds();
     RaftNode node = node();
     node.view(now, Set.of("b.1"), false);

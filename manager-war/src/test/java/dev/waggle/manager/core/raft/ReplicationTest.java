@@ -164,7 +164,7 @@ class ReplicationTest {
   }
 
   @Test
-  void nor_is_one_that_is_out_of_sight() {
+  void nor_is_one_that_is_unreachable() {
     acknowledgementIsWithdrawnBy(() -> node.view(100, Set.of("c.1", "d.1", "e.1"), false));
   }
 

@@ -28,7 +28,7 @@ enum WithoutRule {
           return true;
         }
       }),
-  /** A vote does not look at the logs. */
+  /** A vote does not check the logs. */
   R3(
       new RaftRules() {
         @Override
@@ -160,7 +160,7 @@ enum WithoutRule {
   R17(
       new RaftRules() {
         @Override
-        boolean inSight(long now, long heardAt, long silence) {
+        boolean reachable(long now, long heardAt, long silence) {
           return false;
         }
       }),
@@ -172,12 +172,12 @@ enum WithoutRule {
           return false;
         }
       }),
-  /** A candidate asks only the voters in sight. */
+  /** A candidate asks only the reachable voters. */
   R19(
       new RaftRules() {
         @Override
-        boolean asks(String voter, Collection<String> inSight) {
-          return inSight.contains(voter);
+        boolean asks(String voter, Collection<String> reachable) {
+          return reachable.contains(voter);
         }
       }),
   /** Any record that cannot be read may have been acknowledged. */

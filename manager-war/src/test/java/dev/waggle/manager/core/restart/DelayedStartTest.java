@@ -200,7 +200,7 @@ class DelayedStartTest {
   }
 
   @Test
-  void says_when_to_look_again() {
+  void says_when_to_check_again() {
     ClusterState state = slotWith(node("n1"), stopping());
     assertThat(nextMillis(state, 0)).isEqualTo(START);
     assertThat(nextMillis(state, START)).isEqualTo(LIMIT);

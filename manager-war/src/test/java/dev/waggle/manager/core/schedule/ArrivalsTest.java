@@ -17,9 +17,9 @@ class ArrivalsTest {
 
   @Test
   void a_node_that_comes_long_after_another_waits_for_the_next_one_too() {
-    arrivals.look(state, node -> false, true, 0);
-    arrivals.look(state, nodeId("a")::equals, true, 1_000);
-    arrivals.look(state, Set.of(nodeId("a"), nodeId("b"))::contains, true, 41_000);
+    arrivals.observe(state, node -> false, true, 0);
+    arrivals.observe(state, nodeId("a")::equals, true, 1_000);
+    arrivals.observe(state, Set.of(nodeId("a"), nodeId("b"))::contains, true, 41_000);
     arrivals.took(nodeId("a"), serviceId("web"));
     arrivals.took(nodeId("b"), serviceId("web"));
 

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** A scheduler that at each turn decides what one decides that looks at all tasks that wait. */
+/** A scheduler that at each turn decides what one decides that checks all tasks that wait. */
 public final class CheckedScheduler implements Decider {
   private final Predicate<NodeId> hasSession;
   private final FailureMemory failures = new FailureMemory();

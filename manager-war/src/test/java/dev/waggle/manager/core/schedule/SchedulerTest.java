@@ -318,11 +318,11 @@ class SchedulerTest {
   }
 
   @Test
-  void a_round_looks_at_each_node_as_often_for_many_services_as_for_one() {
-    assertThat(looksAtNodes(20)).isEqualTo(looksAtNodes(1));
+  void a_round_checks_each_node_as_often_for_many_services_as_for_one() {
+    assertThat(nodeChecks(20)).isEqualTo(nodeChecks(1));
   }
 
-  private static int looksAtNodes(int services) {
+  private static int nodeChecks(int services) {
     List<Part> parts = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
       parts.add(node("n%02d".formatted(i)));
@@ -332,11 +332,11 @@ class SchedulerTest {
       parts.add(service(name));
       parts.add(task(name, 1).named("t" + name).observed(TaskState.PENDING));
     }
-    AtomicInteger looks = new AtomicInteger();
-    Predicate<NodeId> counting = node -> looks.incrementAndGet() > 0;
+    AtomicInteger checks = new AtomicInteger();
+    Predicate<NodeId> counting = node -> checks.incrementAndGet() > 0;
     Draft draft = decided(new Scheduler(counting, any -> true), clusterWith(parts), at(1));
     assertThat(draft.state().unassignedTasks()).isEmpty();
-    return looks.get();
+    return checks.get();
   }
 
   @Test

@@ -28,7 +28,7 @@ class OperatorChangesTest {
   private static final String DIGEST = "@sha256:" + "a".repeat(64);
   private static final Optional<Long> ANY = Optional.empty();
 
-  private final CommandRunner desk = new CommandRunner();
+  private final CommandRunner runner = new CommandRunner();
 
   private static ServiceSpec spec(String image, String... env) {
     ContainerSpec container = ContainerSpec.of(image).withEnv(Optional.of(List.of(env)));
@@ -36,17 +36,17 @@ class OperatorChangesTest {
   }
 
   private Service created(ServiceSpec spec) {
-    desk.done(ServiceCommands.create(spec, Optional.of("first")));
+    runner.done(ServiceCommands.create(spec, Optional.of("first")));
     return web();
   }
 
   private void updated(ServiceSpec spec, Optional<String> auth) {
-    desk.done(
+    runner.done(
         ServiceCommands.update("web", new ServiceUpdate(version(), spec, auth, AuthFrom.SPEC)));
   }
 
   private Service web() {
-    return desk.state().serviceNamed("web").orElseThrow();
+    return runner.state().serviceNamed("web").orElseThrow();
   }
 
   private long version() {
@@ -70,7 +70,7 @@ class OperatorChangesTest {
   void only_what_is_named_changes() {
     ServiceSpec before = created(spec("web:1" + DIGEST, "A=b")).spec();
 
-    desk.done(
+    runner.done(
         new ServiceAdjustment(Optional.of(4L), Optional.of("web:2"), true, ANY).command("web"));
 
     TaskSpec task = before.taskTemplateOrEmpty();
@@ -92,8 +92,8 @@ class OperatorChangesTest {
     updated(spec("web:1" + DIGEST), Optional.empty());
     Service before = web();
 
-    desk.done(image("docker.io/library/web:1"));
-    desk.done(scale(1, ANY));
+    runner.done(image("docker.io/library/web:1"));
+    runner.done(scale(1, ANY));
 
     assertThat(web()).isEqualTo(before);
   }
@@ -102,7 +102,7 @@ class OperatorChangesTest {
   void the_label_of_a_stack_follows_the_image() {
     created(spec("web:1" + DIGEST).withLabels(Map.of(ServiceAdjustment.STACK_IMAGE, "web:1")));
 
-    desk.done(image("web:2"));
+    runner.done(image("web:2"));
 
     assertThat(web().spec().labelsOrEmpty()).containsEntry(ServiceAdjustment.STACK_IMAGE, "web:2");
   }
@@ -125,10 +125,10 @@ class OperatorChangesTest {
     created(spec(has));
 
     if (same) {
-      desk.done(image(wanted));
+      runner.done(image(wanted));
       assertThat(ServiceAdjustment.imageOf(web().spec())).isEqualTo(wanted);
     } else {
-      assertThat(desk.refused(() -> image(wanted))).startsWith("invalid Image: ");
+      assertThat(runner.refused(() -> image(wanted))).startsWith("invalid Image: ");
     }
   }
 
@@ -136,49 +136,50 @@ class OperatorChangesTest {
   void only_a_replicated_service_is_scaled() {
     created(spec("web").withMode(new ServiceMode.Global()));
 
-    assertThat(desk.refused(() -> scale(2, ANY))).contains("invalid Replicas", "is global");
-    assertThat(desk.refused(() -> scale(100_001, ANY))).contains("between 0 and 100000");
+    assertThat(runner.refused(() -> scale(2, ANY))).contains("invalid Replicas", "is global");
+    assertThat(runner.refused(() -> scale(100_001, ANY))).contains("between 0 and 100000");
   }
 
   @Test
   void another_spec_is_a_conflict_and_the_progress_of_an_update_is_none() {
     long first = created(spec("web:1")).version().index();
-    desk.done(image("web:2"));
+    runner.done(image("web:2"));
     long seen = version();
-    desk.done(
+    runner.done(
         (draft, context) -> {
           draft.put(web().withUpdatedAt(Instant.EPOCH));
           return Verdict.accepted("progress");
         });
 
-    assertThat(desk.refused(() -> scale(2, Optional.of(first)))).contains("web has changed since");
-    assertThat(desk.refused(() -> scale(2, Optional.of(version() + 1)))).contains("has changed");
-    desk.done(scale(2, Optional.of(seen)));
-    assertThat(desk.refused(() -> scale(3, Optional.of(seen)))).contains("has changed");
+    assertThat(runner.refused(() -> scale(2, Optional.of(first))))
+        .contains("web has changed since");
+    assertThat(runner.refused(() -> scale(2, Optional.of(version() + 1)))).contains("has changed");
+    runner.done(scale(2, Optional.of(seen)));
+    assertThat(runner.refused(() -> scale(3, Optional.of(seen)))).contains("has changed");
   }
 
   @Test
   void two_changes_of_one_round_are_one_update() {
     ServiceSpec before = created(spec("web:1")).spec();
 
-    desk.done(AllOrNone.of(List.of(image("web:2"), image("web:3"), scale(2, ANY))));
+    runner.done(AllOrNone.of(List.of(image("web:2"), image("web:3"), scale(2, ANY))));
 
     assertThat(web().previousSpec()).contains(before);
     assertThat(web().spec().replicas()).isEqualTo(2);
-    assertThat(desk.refused(() -> AllOrNone.of(List.of(image("web:4"), back(true)))))
+    assertThat(runner.refused(() -> AllOrNone.of(List.of(image("web:4"), back(true)))))
         .startsWith("request 2: service web has changed");
-    assertThat(desk.refused(() -> AllOrNone.of(List.of(back(true), image("web:4")))))
+    assertThat(runner.refused(() -> AllOrNone.of(List.of(back(true), image("web:4")))))
         .startsWith("request 2: service web has just been rolled back");
   }
 
   @Test
   void an_operator_rolls_back_an_image_and_keeps_the_credentials() {
     ServiceSpec before = created(spec("web:1", "A=a", "B=b")).spec();
-    assertThat(desk.refused(() -> back(false))).contains("has no previous spec");
+    assertThat(runner.refused(() -> back(false))).contains("has no previous spec");
     updated(spec("web:2", "B=b", "A=a").withReplicas(3), Optional.of("second"));
     Service.Bookkeeping kept = web().bookkeeping();
 
-    desk.done(back(false));
+    runner.done(back(false));
 
     assertThat(web().spec()).isEqualTo(before);
     assertThat(web().bookkeeping().registryAuth()).contains("second");
@@ -203,8 +204,8 @@ class OperatorChangesTest {
     ServiceSpec before = created(previous).spec();
     updated(spec("web:1"), Optional.of("second"));
 
-    assertThat(desk.refused(() -> back(false))).contains("ask an administrator");
-    desk.done(back(true));
+    assertThat(runner.refused(() -> back(false))).contains("ask an administrator");
+    runner.done(back(true));
     assertThat(web().spec()).isEqualTo(before);
     assertThat(web().bookkeeping().registryAuth()).contains("second");
   }

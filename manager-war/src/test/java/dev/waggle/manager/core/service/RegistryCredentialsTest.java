@@ -29,7 +29,7 @@ class RegistryCredentialsTest {
     FROM_PREVIOUS_SPEC
   }
 
-  private final CommandRunner desk = new CommandRunner();
+  private final CommandRunner runner = new CommandRunner();
 
   private static Optional<String> login(String user, String password) {
     String json = "{\"username\":\"%s\",\"password\":\"%s\"}".formatted(user, password);
@@ -41,7 +41,7 @@ class RegistryCredentialsTest {
   }
 
   private Service web() {
-    return desk.state().serviceNamed("web").orElseThrow();
+    return runner.state().serviceNamed("web").orElseThrow();
   }
 
   private ServiceUpdate request(ServiceSpec spec, Optional<String> auth, AuthFrom from) {
@@ -49,13 +49,13 @@ class RegistryCredentialsTest {
   }
 
   private void deployed(String first, Optional<String> older, String next, Optional<String> newer) {
-    desk.done(ServiceCommands.create(spec(first), older));
-    desk.done(ServiceCommands.update("web", request(spec(next), newer, AuthFrom.SPEC)));
+    runner.done(ServiceCommands.create(spec(first), older));
+    runner.done(ServiceCommands.update("web", request(spec(next), newer, AuthFrom.SPEC)));
   }
 
   private Optional<String> after(Way way) {
     ServiceSpec previous = web().previousSpec().orElseThrow();
-    desk.done(
+    runner.done(
         switch (way) {
           case ROLLBACK_PARAMETER ->
               ServiceCommands.rollback("web", request(web().spec(), NONE, AuthFrom.SPEC));
@@ -121,14 +121,15 @@ class RegistryCredentialsTest {
   @Test
   void those_that_come_with_the_rollback_are_the_newest() {
     deployed("a.example/app:1", OLD, "a.example/app:2", NONE);
-    desk.done(ServiceCommands.rollback("web", request(web().spec(), NEW, AuthFrom.SPEC)));
+    runner.done(ServiceCommands.rollback("web", request(web().spec(), NEW, AuthFrom.SPEC)));
     assertThat(web().bookkeeping().registryAuth()).isEqualTo(NEW);
   }
 
   @Test
   void an_update_back_to_the_previous_registry_gets_its_credentials() {
     deployed("a.example/app:1", OLD, "b.example/app:2", NEW);
-    desk.done(ServiceCommands.update("web", request(spec("a.example/app:3"), NONE, AuthFrom.SPEC)));
+    runner.done(
+        ServiceCommands.update("web", request(spec("a.example/app:3"), NONE, AuthFrom.SPEC)));
     assertThat(web().bookkeeping().registryAuth()).isEqualTo(OLD);
   }
 }

@@ -48,45 +48,45 @@ class ServiceCommandsTest {
     return spec(name).withEndpointSpec(EndpointSpec.EMPTY.withPorts(List.of(config)));
   }
 
-  private static Service stored(CommandRunner desk, ServiceId id) {
-    return desk.state().services().get(id).orElseThrow();
+  private static Service stored(CommandRunner runner, ServiceId id) {
+    return runner.state().services().get(id).orElseThrow();
   }
 
-  private static ServiceId create(CommandRunner desk, ServiceSpec spec) {
-    return desk.done(ServiceCommands.create(spec, Optional.empty()));
+  private static ServiceId create(CommandRunner runner, ServiceSpec spec) {
+    return runner.done(ServiceCommands.create(spec, Optional.empty()));
   }
 
-  private static void update(CommandRunner desk, ServiceId id, ServiceSpec spec) {
-    desk.done(ServiceCommands.update(id.value(), updateOf(desk, id, spec)));
+  private static void update(CommandRunner runner, ServiceId id, ServiceSpec spec) {
+    runner.done(ServiceCommands.update(id.value(), updateOf(runner, id, spec)));
   }
 
-  private static ServiceUpdate updateOf(CommandRunner desk, ServiceId id, ServiceSpec spec) {
+  private static ServiceUpdate updateOf(CommandRunner runner, ServiceId id, ServiceSpec spec) {
     return new ServiceUpdate(
-        stored(desk, id).version().index(), spec, Optional.empty(), AuthFrom.SPEC);
+        stored(runner, id).version().index(), spec, Optional.empty(), AuthFrom.SPEC);
   }
 
-  private static String refusedUpdate(CommandRunner desk, ServiceId id, ServiceSpec spec) {
-    ServiceUpdate update = updateOf(desk, id, spec);
-    return desk.refused(() -> ServiceCommands.update(id.value(), update));
+  private static String refusedUpdate(CommandRunner runner, ServiceId id, ServiceSpec spec) {
+    ServiceUpdate update = updateOf(runner, id, spec);
+    return runner.refused(() -> ServiceCommands.update(id.value(), update));
   }
 
   @Test
   void a_service_is_stored_as_docker_would_with_its_credentials() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = desk.done(ServiceCommands.create(spec("web"), Optional.of("auth")));
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = runner.done(ServiceCommands.create(spec("web"), Optional.of("auth")));
 
-    Service service = stored(desk, id);
+    Service service = stored(runner, id);
     assertThat(service.spec().taskTemplateOrEmpty().runtime()).contains("container");
     assertThat(service.spec().labels()).contains(Map.of());
     assertThat(service.bookkeeping().registryAuth()).contains("auth");
-    assertThat(service.version().index()).isEqualTo(desk.state().appliedIndex());
+    assertThat(service.version().index()).isEqualTo(runner.state().appliedIndex());
   }
 
   @Test
   void names_are_unique_without_regard_to_case() {
-    CommandRunner desk = new CommandRunner(service("web"));
+    CommandRunner runner = new CommandRunner(service("web"));
 
-    assertThat(desk.refused(() -> ServiceCommands.create(spec("WEB"), Optional.empty())))
+    assertThat(runner.refused(() -> ServiceCommands.create(spec("WEB"), Optional.empty())))
         .isEqualTo(
             "rpc error: code = AlreadyExists desc = name conflicts with an existing object:"
                 + " service WEB already exists");
@@ -94,22 +94,22 @@ class ServiceCommandsTest {
 
   @Test
   void a_service_without_name_gets_one_that_is_free() {
-    CommandRunner desk = new CommandRunner();
+    CommandRunner runner = new CommandRunner();
     for (int i = 0; i < 50; i++) {
-      create(desk, spec(""));
+      create(runner, spec(""));
     }
 
-    List<String> names = desk.state().services().stream().map(Service::name).toList();
+    List<String> names = runner.state().services().stream().map(Service::name).toList();
     assertThat(names).doesNotHaveDuplicates().allMatch(name -> name.matches("[a-z]+_[a-z]+\\d*"));
   }
 
   @Test
   void a_generated_name_that_is_taken_gets_a_number() {
-    CommandRunner desk = new CommandRunner();
-    String first = GeneratedNames.unusedIn(desk.state(), "x");
-    create(desk, spec(first));
+    CommandRunner runner = new CommandRunner();
+    String first = GeneratedNames.unusedIn(runner.state(), "x");
+    create(runner, spec(first));
 
-    assertThat(GeneratedNames.unusedIn(desk.state(), "x")).isEqualTo(first + "1");
+    assertThat(GeneratedNames.unusedIn(runner.state(), "x")).isEqualTo(first + "1");
   }
 
   @Test
@@ -121,59 +121,59 @@ class ServiceCommandsTest {
 
   @Test
   void a_job_is_in_its_first_run_when_created_and_in_another_after_each_change() {
-    CommandRunner desk = new CommandRunner(node("n1"));
+    CommandRunner runner = new CommandRunner(node("n1"));
     ServiceMode five = new ServiceMode.ReplicatedJob(Optional.of(2L), Optional.of(5L));
     ServiceSpec job = spec("job").withMode(five);
-    ServiceId id = create(desk, job);
-    assertThat(stored(desk, id).jobStatus().orElseThrow().jobIteration().index()).isZero();
-    assertThat(stored(desk, id).jobStatus().orElseThrow().lastExecution())
-        .contains(stored(desk, id).createdAt());
+    ServiceId id = create(runner, job);
+    assertThat(stored(runner, id).jobStatus().orElseThrow().jobIteration().index()).isZero();
+    assertThat(stored(runner, id).jobStatus().orElseThrow().lastExecution())
+        .contains(stored(runner, id).createdAt());
 
-    update(desk, id, job.withLabels(Map.of("a", "b")));
-    assertThat(stored(desk, id).jobStatus().orElseThrow().jobIteration().index()).isOne();
-    update(desk, id, job);
-    assertThat(stored(desk, id).jobStatus().orElseThrow().jobIteration().index()).isEqualTo(2);
+    update(runner, id, job.withLabels(Map.of("a", "b")));
+    assertThat(stored(runner, id).jobStatus().orElseThrow().jobIteration().index()).isOne();
+    update(runner, id, job);
+    assertThat(stored(runner, id).jobStatus().orElseThrow().jobIteration().index()).isEqualTo(2);
   }
 
   @Test
   void an_endpoint_is_only_of_what_can_be_reached() {
-    CommandRunner desk = new CommandRunner();
+    CommandRunner runner = new CommandRunner();
     EndpointSpec vip = EndpointSpec.EMPTY.withMode("vip");
-    ServiceId none = create(desk, spec("none").withEndpointSpec(vip));
-    assertThat(stored(desk, none).endpoint()).isEqualTo(Endpoint.EMPTY);
-    ServiceId port = create(desk, published("port", "host", 8080));
-    assertThat(stored(desk, port).endpoint().spec().portsOrEmpty()).hasSize(1);
-    assertThat(stored(desk, port).endpoint().portsOrEmpty()).hasSize(1);
+    ServiceId none = create(runner, spec("none").withEndpointSpec(vip));
+    assertThat(stored(runner, none).endpoint()).isEqualTo(Endpoint.EMPTY);
+    ServiceId port = create(runner, published("port", "host", 8080));
+    assertThat(stored(runner, port).endpoint().spec().portsOrEmpty()).hasSize(1);
+    assertThat(stored(runner, port).endpoint().portsOrEmpty()).hasSize(1);
   }
 
   @Test
   void what_is_no_job_has_no_runs() {
-    CommandRunner desk = new CommandRunner(node("n1"));
-    ServiceId id = create(desk, spec("g").withMode(new ServiceMode.Global()));
-    update(desk, id, spec("g").withMode(new ServiceMode.Global()).withLabels(Map.of("a", "b")));
-    assertThat(stored(desk, id).jobStatus()).isEmpty();
+    CommandRunner runner = new CommandRunner(node("n1"));
+    ServiceId id = create(runner, spec("g").withMode(new ServiceMode.Global()));
+    update(runner, id, spec("g").withMode(new ServiceMode.Global()).withLabels(Map.of("a", "b")));
+    assertThat(stored(runner, id).jobStatus()).isEmpty();
   }
 
   @Test
   void the_mode_of_a_service_stays() {
-    CommandRunner desk = new CommandRunner();
-    create(desk, spec("g").withMode(new ServiceMode.Global()));
+    CommandRunner runner = new CommandRunner();
+    create(runner, spec("g").withMode(new ServiceMode.Global()));
     ServiceUpdate change =
         new ServiceUpdate(2, spec("g").withReplicas(3), Optional.empty(), AuthFrom.SPEC);
-    assertThat(desk.refused(() -> ServiceCommands.update("g", change)))
+    assertThat(runner.refused(() -> ServiceCommands.update("g", change)))
         .isEqualTo("rpc error: code = Unimplemented desc = service mode change is not allowed");
   }
 
   @Test
   void an_ingress_port_belongs_to_one_service_a_host_port_to_many() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
-    ServiceId first = create(desk, published("a", "ingress", 8080));
-    create(desk, published("b", "host", 9090));
-    create(desk, published("c", "host", 9090));
+    ServiceId first = create(runner, published("a", "ingress", 8080));
+    create(runner, published("b", "host", 9090));
+    create(runner, published("c", "host", 9090));
 
     assertThat(
-            desk.refused(
+            runner.refused(
                 () -> ServiceCommands.create(published("d", "host", 8080), Optional.empty())))
         .isEqualTo(
             "rpc error: code = InvalidArgument desc = port '8080' is already in use by service 'a'"
@@ -181,43 +181,43 @@ class ServiceCommandsTest {
                 + first
                 + ") as an ingress port");
     assertThat(
-            desk.refused(
+            runner.refused(
                 () -> ServiceCommands.create(published("d", "ingress", 9090), Optional.empty())))
         .contains("as a host-published port");
-    update(desk, first, published("a", "ingress", 8080).withReplicas(3));
+    update(runner, first, published("a", "ingress", 8080).withReplicas(3));
   }
 
   @Test
   void scaling_keeps_the_version_of_the_spec_and_remembers_the_old_one() {
-    CommandRunner desk = new CommandRunner(node("n1"));
-    ServiceId id = create(desk, spec("web"));
-    update(desk, id, spec("web").withReplicas(5));
+    CommandRunner runner = new CommandRunner(node("n1"));
+    ServiceId id = create(runner, spec("web"));
+    update(runner, id, spec("web").withReplicas(5));
 
-    assertThat(stored(desk, id).spec().replicas()).isEqualTo(5);
-    assertThat(stored(desk, id).previousSpec().orElseThrow().replicas()).isEqualTo(1);
-    assertThat(stored(desk, id).bookkeeping().specVersion()).isZero();
+    assertThat(stored(runner, id).spec().replicas()).isEqualTo(5);
+    assertThat(stored(runner, id).previousSpec().orElseThrow().replicas()).isEqualTo(1);
+    assertThat(stored(runner, id).bookkeeping().specVersion()).isZero();
   }
 
   @Test
   void a_change_that_tasks_can_see_has_the_version_it_was_written_over() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    long version = stored(desk, id).version().index();
-    update(desk, id, spec("web").withLabels(Map.of("a", "b")));
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    long version = stored(runner, id).version().index();
+    update(runner, id, spec("web").withLabels(Map.of("a", "b")));
 
-    assertThat(stored(desk, id).bookkeeping().specVersion()).isEqualTo(version);
-    assertThat(stored(desk, id).bookkeeping().previousSpecVersion()).isZero();
+    assertThat(stored(runner, id).bookkeeping().specVersion()).isEqualTo(version);
+    assertThat(stored(runner, id).bookkeeping().previousSpecVersion()).isZero();
   }
 
   @ParameterizedTest
   @ValueSource(longs = {-1, 1})
   void another_version_than_the_stored_one_is_out_of_sequence(long off) {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    long version = stored(desk, id).version().index() + off;
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    long version = stored(runner, id).version().index() + off;
 
     assertThat(
-            desk.refused(
+            runner.refused(
                 () ->
                     ServiceCommands.update(
                         "web",
@@ -227,10 +227,10 @@ class ServiceCommandsTest {
 
   @Test
   void a_second_update_in_one_round_is_out_of_sequence() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    ServiceUpdate update = updateOf(desk, id, spec("web").withReplicas(2));
-    Draft draft = new Draft(desk.state());
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    ServiceUpdate update = updateOf(runner, id, spec("web").withReplicas(2));
+    Draft draft = new Draft(runner.state());
     ServiceCommands.update("web", update).decide(draft, Clusters.at(1)).orThrow();
 
     assertThat(ServiceCommands.update("web", update).decide(draft, Clusters.at(1)).toString())
@@ -239,76 +239,77 @@ class ServiceCommandsTest {
 
   @Test
   void an_equal_update_is_done_and_the_version_grows() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    long before = stored(desk, id).version().index();
-    update(desk, id, spec("web"));
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    long before = stored(runner, id).version().index();
+    update(runner, id, spec("web"));
 
-    assertThat(stored(desk, id).version().index()).isGreaterThan(before);
+    assertThat(stored(runner, id).version().index()).isGreaterThan(before);
   }
 
   @Test
   void name_and_mode_cannot_be_changed() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
 
-    assertThat(refusedUpdate(desk, id, spec("other")))
+    assertThat(refusedUpdate(runner, id, spec("other")))
         .isEqualTo("rpc error: code = Unimplemented desc = renaming services is not supported");
-    assertThat(refusedUpdate(desk, id, spec("")))
+    assertThat(refusedUpdate(runner, id, spec("")))
         .contains("InvalidArgument")
         .contains("name must be provided");
-    assertThat(desk.refused(() -> ServiceCommands.update("nope", updateOf(desk, id, spec("x")))))
+    assertThat(
+            runner.refused(() -> ServiceCommands.update("nope", updateOf(runner, id, spec("x")))))
         .isEqualTo("service nope not found");
   }
 
   @Test
   void each_change_asks_for_a_run_of_the_updater_of_its_own() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    assertThat(stored(desk, id).bookkeeping().updateRun()).isEmpty();
-    long version = stored(desk, id).version().index();
-    update(desk, id, spec("web").withReplicas(2));
-    assertThat(stored(desk, id).bookkeeping().updateRun()).contains(UpdateRun.over(version));
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    assertThat(stored(runner, id).bookkeeping().updateRun()).isEmpty();
+    long version = stored(runner, id).version().index();
+    update(runner, id, spec("web").withReplicas(2));
+    assertThat(stored(runner, id).bookkeeping().updateRun()).contains(UpdateRun.over(version));
 
-    update(desk, id, spec("web").withReplicas(2));
-    assertThat(stored(desk, id).bookkeeping().updateRun())
-        .contains(UpdateRun.over(stored(desk, id).version().index() - 1));
+    update(runner, id, spec("web").withReplicas(2));
+    assertThat(stored(runner, id).bookkeeping().updateRun())
+        .contains(UpdateRun.over(stored(runner, id).version().index() - 1));
   }
 
   @Test
   void a_change_takes_the_status_of_the_update_before_away() {
-    CommandRunner desk = new CommandRunner(service("web").updateState(UpdateState.PAUSED));
+    CommandRunner runner = new CommandRunner(service("web").updateState(UpdateState.PAUSED));
     ServiceId id = Clusters.serviceId("web");
-    update(desk, id, stored(desk, id).spec());
-    assertThat(stored(desk, id).updateStatus()).isEmpty();
+    update(runner, id, stored(runner, id).spec());
+    assertThat(stored(runner, id).updateStatus()).isEmpty();
   }
 
   @Test
   void credentials_stay_unless_others_are_sent() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = desk.done(ServiceCommands.create(spec("web"), Optional.of("first")));
-    update(desk, id, spec("web"));
-    assertThat(stored(desk, id).bookkeeping().registryAuth()).contains("first");
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = runner.done(ServiceCommands.create(spec("web"), Optional.of("first")));
+    update(runner, id, spec("web"));
+    assertThat(stored(runner, id).bookkeeping().registryAuth()).contains("first");
 
-    desk.done(
+    runner.done(
         ServiceCommands.update(
             "web",
             new ServiceUpdate(
-                stored(desk, id).version().index(),
+                stored(runner, id).version().index(),
                 spec("web"),
                 Optional.of("second"),
                 AuthFrom.SPEC)));
-    assertThat(stored(desk, id).bookkeeping().registryAuth()).contains("second");
+    assertThat(stored(runner, id).bookkeeping().registryAuth()).contains("second");
   }
 
   @Test
   void credentials_of_a_previous_spec_need_one() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    long version = stored(desk, id).version().index();
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    long version = stored(runner, id).version().index();
 
     assertThat(
-            desk.refused(
+            runner.refused(
                 () ->
                     ServiceCommands.update(
                         "web",
@@ -319,19 +320,19 @@ class ServiceCommandsTest {
 
   @Test
   void a_removed_service_is_gone_at_once_and_its_name_is_free() {
-    CommandRunner desk = new CommandRunner();
-    create(desk, spec("web"));
-    desk.done(ServiceCommands.remove("web"));
+    CommandRunner runner = new CommandRunner();
+    create(runner, spec("web"));
+    runner.done(ServiceCommands.remove("web"));
 
-    assertThat(desk.state().services().isEmpty()).isTrue();
-    create(desk, spec("web"));
+    assertThat(runner.state().services().isEmpty()).isTrue();
+    create(runner, spec("web"));
   }
 
   @Test
   void rollback_needs_a_previous_spec() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    assertThat(refusedRollback(desk, id, spec("web")))
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    assertThat(refusedRollback(runner, id, spec("web")))
         .isEqualTo(
             "rpc error: code = FailedPrecondition desc = service "
                 + id
@@ -340,18 +341,18 @@ class ServiceCommandsTest {
 
   @Test
   void rollback_lets_spec_and_previous_spec_change_places_whatever_is_sent() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = desk.done(ServiceCommands.create(spec("web"), Optional.of("first")));
-    long first = stored(desk, id).version().index();
-    desk.done(
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = runner.done(ServiceCommands.create(spec("web"), Optional.of("first")));
+    long first = stored(runner, id).version().index();
+    runner.done(
         ServiceCommands.update(
             "web",
             new ServiceUpdate(
                 first, image("other.example/redis"), Optional.of("second"), AuthFrom.SPEC)));
-    Service updated = stored(desk, id);
-    rollback(desk, id, image("ignored"));
+    Service updated = stored(runner, id);
+    rollback(runner, id, image("ignored"));
 
-    Service back = stored(desk, id);
+    Service back = stored(runner, id);
     assertThat(back.spec()).isEqualTo(updated.previousSpec().orElseThrow());
     assertThat(back.previousSpec()).contains(updated.spec());
     assertThat(back.bookkeeping().specVersion()).isZero();
@@ -363,19 +364,19 @@ class ServiceCommandsTest {
         .isEqualTo("manually requested rollback");
     assertThat(back.updateStatus().orElseThrow().startedAt()).isPresent();
 
-    rollback(desk, id, image("ignored"));
-    assertThat(stored(desk, id).spec()).isEqualTo(updated.spec());
-    assertThat(stored(desk, id).bookkeeping().registryAuth()).contains("second");
+    rollback(runner, id, image("ignored"));
+    assertThat(stored(runner, id).spec()).isEqualTo(updated.spec());
+    assertThat(stored(runner, id).bookkeeping().registryAuth()).contains("second");
   }
 
   @Test
   void a_job_that_goes_back_runs_anew_and_replaces_nothing() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(service("web").job(1, 1).previously(service("web").job(2, 2)));
     ServiceId id = Clusters.serviceId("web");
-    rollback(desk, id, stored(desk, id).spec());
+    rollback(runner, id, stored(runner, id).spec());
 
-    Service back = stored(desk, id);
+    Service back = stored(runner, id);
     assertThat(back.jobStatus().orElseThrow().jobIteration().index()).isEqualTo(1);
     assertThat(back.bookkeeping().updateRun()).isEmpty();
     assertThat(back.updateStatus().orElseThrow().state()).isEqualTo(UpdateState.ROLLBACK_COMPLETED);
@@ -383,62 +384,63 @@ class ServiceCommandsTest {
 
   @Test
   void a_rollback_is_checked_as_an_update_is() {
-    CommandRunner desk = new CommandRunner();
-    ServiceId id = create(desk, spec("web"));
-    update(desk, id, image("redis"));
-    assertThat(refusedRollback(desk, id, spec("other"))).contains("renaming services");
-    assertThat(refusedRollback(desk, id, image("No Image"))).contains("ContainerSpec");
-    long stale = stored(desk, id).version().index() - 1;
+    CommandRunner runner = new CommandRunner();
+    ServiceId id = create(runner, spec("web"));
+    update(runner, id, image("redis"));
+    assertThat(refusedRollback(runner, id, spec("other"))).contains("renaming services");
+    assertThat(refusedRollback(runner, id, image("No Image"))).contains("ContainerSpec");
+    long stale = stored(runner, id).version().index() - 1;
     assertThat(
-            desk.refused(
+            runner.refused(
                 () ->
                     ServiceCommands.rollback(
                         "web",
                         new ServiceUpdate(stale, spec("web"), Optional.empty(), AuthFrom.SPEC))))
         .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
-    assertThat(desk.refused(() -> ServiceCommands.rollback("no", updateOf(desk, id, spec("web")))))
+    assertThat(
+            runner.refused(() -> ServiceCommands.rollback("no", updateOf(runner, id, spec("web")))))
         .isEqualTo("service no not found");
   }
 
   @Test
   void a_port_that_was_taken_meanwhile_keeps_a_service_from_going_back() {
-    CommandRunner desk =
+    CommandRunner runner =
         new CommandRunner(() -> PredefinedNetworks.make(Clusters.at(1)).map(network -> network));
-    ServiceId id = create(desk, published("a", "ingress", 8080));
-    update(desk, id, spec("a"));
-    create(desk, published("b", "ingress", 8080));
-    assertThat(refusedRollback(desk, id, spec("a"))).contains("is already in use by service 'b'");
+    ServiceId id = create(runner, published("a", "ingress", 8080));
+    update(runner, id, spec("a"));
+    create(runner, published("b", "ingress", 8080));
+    assertThat(refusedRollback(runner, id, spec("a"))).contains("is already in use by service 'b'");
   }
 
   @Test
   void a_secret_that_was_removed_keeps_a_service_from_going_back() {
-    CommandRunner desk = new CommandRunner();
-    String secret = desk.done(SecretCommands.create(Payloads.secret("password", "a"))).value();
+    CommandRunner runner = new CommandRunner();
+    String secret = runner.done(SecretCommands.create(Payloads.secret("password", "a"))).value();
     ServiceId id =
         create(
-            desk,
+            runner,
             Payloads.using("web", List.of(Payloads.secretRef("password", secret)), List.of()));
-    update(desk, id, image("redis"));
-    desk.done(SecretCommands.remove("password"));
-    desk.done(SecretCommands.create(Payloads.secret("password", "b")));
-    Service running = stored(desk, id);
+    update(runner, id, image("redis"));
+    runner.done(SecretCommands.remove("password"));
+    runner.done(SecretCommands.create(Payloads.secret("password", "b")));
+    Service running = stored(runner, id);
 
-    assertThat(refusedRollback(desk, id, image("redis")))
+    assertThat(refusedRollback(runner, id, image("redis")))
         .isEqualTo("rpc error: code = InvalidArgument desc = secret not found: password");
-    assertThat(stored(desk, id)).isEqualTo(running);
+    assertThat(stored(runner, id)).isEqualTo(running);
   }
 
   private static ServiceSpec image(String image) {
     return spec("web").withTaskTemplate(TaskSpec.of(ContainerSpec.of(image)));
   }
 
-  private static void rollback(CommandRunner desk, ServiceId id, ServiceSpec sent) {
-    desk.done(ServiceCommands.rollback(id.value(), updateOf(desk, id, sent)));
+  private static void rollback(CommandRunner runner, ServiceId id, ServiceSpec sent) {
+    runner.done(ServiceCommands.rollback(id.value(), updateOf(runner, id, sent)));
   }
 
-  private static String refusedRollback(CommandRunner desk, ServiceId id, ServiceSpec sent) {
-    ServiceUpdate update = updateOf(desk, id, sent);
-    return desk.refused(() -> ServiceCommands.rollback(id.value(), update));
+  private static String refusedRollback(CommandRunner runner, ServiceId id, ServiceSpec sent) {
+    ServiceUpdate update = updateOf(runner, id, sent);
+    return runner.refused(() -> ServiceCommands.rollback(id.value(), update));
   }
 
   @Test

@@ -33,7 +33,7 @@ final class ContainerOutput implements TaskOutput {
   private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES);
   private boolean inBody;
 
-  /** Podman ignores the wish for details, and is known by a header of its own. */
+  /** Podman ignores the request for details, and is known by a header of its own. */
   private boolean hasDetails = true;
 
   ContainerOutput(ReadableByteChannel engine, boolean terminal) {
@@ -41,9 +41,9 @@ final class ContainerOutput implements TaskOutput {
     this.terminal = terminal;
   }
 
-  static ContainerOutput open(URI engine, String container, boolean terminal, LogSelection wish)
-      throws IOException {
-    Instant since = Instant.EPOCH.plusNanos(wish.sinceNanos());
+  static ContainerOutput open(
+      URI engine, String container, boolean terminal, LogSelection selection) throws IOException {
+    Instant since = Instant.EPOCH.plusNanos(selection.sinceNanos());
     // HTTP/1.0: the answer has no chunks.
     String request =
         String.format(
@@ -51,10 +51,10 @@ final class ContainerOutput implements TaskOutput {
             "GET /containers/%s/logs?timestamps=1&details=1&stdout=%b&stderr=%b&follow=%b&tail=%s"
                 + "&since=%d.%09d HTTP/1.0\r\nHost: localhost\r\n\r\n",
             container,
-            wish.stdout(),
-            wish.stderr(),
-            wish.follow(),
-            wish.tail() < 0 ? "all" : Long.toString(wish.tail()),
+            selection.stdout(),
+            selection.stderr(),
+            selection.follow(),
+            selection.tail() < 0 ? "all" : Long.toString(selection.tail()),
             since.getEpochSecond(),
             since.getNano());
     SocketChannel channel = EngineClients.connect(engine);

@@ -29,7 +29,7 @@ final class ContainerOutputs {
   }
 
   /** As {@link TaskOutput.Source#output}. */
-  Optional<TaskOutput> open(String container, LogSelection wish) throws IOException {
+  Optional<TaskOutput> open(String container, LogSelection selection) throws IOException {
     Boolean terminal = terminals.get(container);
     if (terminal == null) {
       Optional<JsonNode> shown = questions.container(container);
@@ -45,6 +45,6 @@ final class ContainerOutputs {
       terminal = shown.get().path("Config").path("Tty").asBoolean();
       terminals.put(container, terminal);
     }
-    return Optional.of(ContainerOutput.open(engine, container, terminal, wish));
+    return Optional.of(ContainerOutput.open(engine, container, terminal, selection));
   }
 }

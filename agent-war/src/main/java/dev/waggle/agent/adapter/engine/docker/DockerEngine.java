@@ -357,11 +357,11 @@ public final class DockerEngine
   }
 
   @Override
-  public Optional<TaskOutput> output(TaskRef task, LogSelection wish) throws IOException {
+  public Optional<TaskOutput> output(TaskRef task, LogSelection selection) throws IOException {
     Optional<String> container = containerOf(task);
     return container.isEmpty()
         ? Optional.of(TaskOutput.none())
-        : outputs.open(container.get(), wish);
+        : outputs.open(container.get(), selection);
   }
 
   @Override

@@ -37,7 +37,7 @@ final class EngineAliases implements TaskAliases {
   }
 
   @Override
-  public Map<String, Connected> look(List<MemberRow> tasks) {
+  public Map<String, Connected> connections(List<MemberRow> tasks) {
     Set<String> wanted = tasks.stream().map(MemberRow::id).collect(Collectors.toSet());
     Map<String, Connected> found = new HashMap<>();
     Map<List<JsonNode>, Connected> seen = new HashMap<>();

@@ -40,7 +40,7 @@ final class EngineBridges implements Bridges {
   private final Map<String, Long> removableAt = new HashMap<>();
 
   private final Map<NetworkId, Long> idleSinceNanos = new HashMap<>();
-  private boolean looked;
+  private boolean checked;
 
   EngineBridges(
       TaskNetworks ofTasks,
@@ -157,7 +157,7 @@ final class EngineBridges implements Bridges {
         questions.forgetNetworks();
       }
     }
-    looked = true;
+    checked = true;
     removableAt
         .keySet()
         .retainAll(left.stream().map(EngineNetwork::id).collect(Collectors.toSet()));
@@ -178,7 +178,7 @@ final class EngineBridges implements Bridges {
   private boolean isSpared(EngineNetwork network) {
     long now = System.nanoTime();
     long until =
-        removableAt.computeIfAbsent(network.id(), id -> looked ? now + SPARED.toNanos() : now);
+        removableAt.computeIfAbsent(network.id(), id -> checked ? now + SPARED.toNanos() : now);
     return until - now > 0;
   }
 

@@ -176,7 +176,7 @@ final class MemoryFiles {
     return tasks;
   }
 
-  /** Each directory on the way is looked at: what somebody else has put there is not ours. */
+  /** Each directory on the way is checked: what somebody else has put there is not ours. */
   private Optional<Path> ofNode(NodeId node) {
     return found()
         .filter(MemoryFiles::isMine)

@@ -38,7 +38,7 @@ final class NetworkWatch {
     broken = told;
   }
 
-  /** Tells the listener that it is time to look. */
+  /** Tells the listener that it is time to check. */
   void hint() {
     listener.ifPresent(Runnable::run);
   }

@@ -54,7 +54,7 @@ public record ProcStat(long pid, char state, long parent, long session, long sta
           Files.readString(
               PROC.resolve(Long.toString(pid)).resolve("stat"), StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
-      return Optional.empty(); // it ended while it was looked at
+      return Optional.empty(); // it ended while it was checked
     }
   }
 

@@ -130,7 +130,7 @@ final class OutputFile implements Closeable {
     }
     if (found < 0 || inodeOf(name) != found) {
       next.close();
-      return true; // renamed just now: the caller looks again
+      return true; // renamed just now: the caller checks again
     }
     close();
     file = next;

@@ -29,7 +29,7 @@ final class OutputTimes {
 
   private OutputTimes() {}
 
-  /** What is to run often while the process does; a silent one costs a look at the length. */
+  /** What is to run often while the process does; a silent one costs a check of the length. */
   static Runnable watch(Path log) {
     AtomicLong seen = new AtomicLong();
     return () -> {

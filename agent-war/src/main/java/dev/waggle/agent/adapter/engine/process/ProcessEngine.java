@@ -170,7 +170,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       return Optional.of(ContainerView.created(id));
     }
     boolean alive = isAlive(directory);
-    Optional<Integer> exit = directory.exitCode(); // after the look: it is written before the end
+    Optional<Integer> exit = directory.exitCode(); // after the check: it is written before the end
     if (exit.isPresent()) {
       return Optional.of(ContainerView.exited(id, exit.get()).withError(directory.networkError()));
     }
@@ -264,13 +264,13 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   @Override
-  public Optional<TaskOutput> output(TaskRef task, LogSelection wish) {
+  public Optional<TaskOutput> output(TaskRef task, LogSelection selection) {
     TaskDirectory directory = directory(task);
     if (!directory.node().equals(Optional.of(task.node()))) {
       return Optional.of(TaskOutput.none());
     }
     return directory.isStarted()
-        ? Optional.of(new ProcessOutput(directory, wish, () -> hasEnded(directory)))
+        ? Optional.of(new ProcessOutput(directory, selection, () -> hasEnded(directory)))
         : Optional.empty();
   }
 

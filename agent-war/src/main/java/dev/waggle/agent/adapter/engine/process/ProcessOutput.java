@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProcessOutput implements TaskOutput {
   private static final int PARTS_AT_ONCE = 512;
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL = Duration.ofSeconds(1);
 
   /** A task may fill its files faster than they are counted. */
   private static final int MOST_RECOUNTS = 3;
 
   private final TaskDirectory directory;
-  private final LogSelection wish;
+  private final LogSelection selection;
   private final BooleanSupplier hasEnded;
   private final List<OutputFile> files = new ArrayList<>();
 
@@ -45,18 +45,18 @@ final class ProcessOutput implements TaskOutput {
   private boolean counting;
   private long toSkip;
   private boolean ended;
-  private long lookedNanos = System.nanoTime();
+  private long checkedNanos = System.nanoTime();
 
-  ProcessOutput(TaskDirectory directory, LogSelection wish, BooleanSupplier hasEnded) {
+  ProcessOutput(TaskDirectory directory, LogSelection selection, BooleanSupplier hasEnded) {
     this.directory = directory;
-    this.wish = wish;
+    this.selection = selection;
     this.hasEnded = hasEnded;
     begin();
   }
 
   private void begin() {
-    counting = wish.tail() >= 0;
-    toSkip = counting ? -wish.tail() : 0;
+    counting = selection.tail() >= 0;
+    toSkip = counting ? -selection.tail() : 0;
     lengths.clear();
     counted = olderFiles();
     rewind();
@@ -75,14 +75,14 @@ final class ProcessOutput implements TaskOutput {
     begun.clear();
     left.clear();
     for (boolean stderr : List.of(false, true)) {
-      if (stderr ? wish.stderr() : wish.stdout()) {
+      if (stderr ? selection.stderr() : selection.stdout()) {
         Path log = directory.outputFile(stderr);
         OutputFile file = new OutputFile(log, stderr);
         files.add(file);
         long length =
             lengths.computeIfAbsent(
                 log, it -> it.toFile().length() + OutputFile.older(it).toFile().length());
-        left.put(file, wish.follow() && !counting ? Long.MAX_VALUE : length);
+        left.put(file, selection.follow() && !counting ? Long.MAX_VALUE : length);
       }
     }
   }
@@ -112,7 +112,7 @@ final class ProcessOutput implements TaskOutput {
 
   private boolean beginLine(long nanos) {
     toSkip += counting ? 1 : -1;
-    return !counting && toSkip < 0 && nanos >= wish.sinceNanos();
+    return !counting && toSkip < 0 && nanos >= selection.sinceNanos();
   }
 
   private @Nullable OutputFile earliest(Set<OutputFile> dry) throws IOException {
@@ -142,12 +142,12 @@ final class ProcessOutput implements TaskOutput {
       }
       return Flow.MOVED;
     }
-    if (ended || !wish.follow()) {
+    if (ended || !selection.follow()) {
       return Flow.ENDED;
     }
     toSkip = 0;
-    if (System.nanoTime() - lookedNanos > LOOK.toNanos()) {
-      lookedNanos = System.nanoTime();
+    if (System.nanoTime() - checkedNanos > POLL.toNanos()) {
+      checkedNanos = System.nanoTime();
       ended = hasEnded.getAsBoolean(); // its last words are read once more
     }
     return Flow.IDLE;

@@ -26,7 +26,7 @@ final class ProcessWatch implements Engine.Watch {
   private ProcessWatch(Map<TaskId, BooleanSupplier> running, Consumer<TaskId> changed) {
     this.running = running;
     this.changed = changed;
-    this.thread = Threads.daemon("waggle-process-watch", this::look);
+    this.thread = Threads.daemon("waggle-process-watch", this::poll);
   }
 
   /**
@@ -50,7 +50,7 @@ final class ProcessWatch implements Engine.Watch {
     thread.interrupt();
   }
 
-  private void look() {
+  private void poll() {
     while (!Thread.currentThread().isInterrupted()) {
       for (Map.Entry<TaskId, BooleanSupplier> entry : Set.copyOf(running.entrySet())) {
         if (hasEnded(entry.getValue())) {
@@ -66,7 +66,7 @@ final class ProcessWatch implements Engine.Watch {
     }
   }
 
-  /** One that cannot be looked at now is looked at again, and costs the others nothing. */
+  /** One that cannot be checked now is checked again, and costs the others nothing. */
   private static boolean hasEnded(BooleanSupplier question) {
     try {
       return question.getAsBoolean();

@@ -85,7 +85,7 @@ class DockerEngineTest {
   }
 
   @Test
-  void a_start_that_succeeded_has_not_failed_because_the_look_after_it_did() {
+  void a_start_that_succeeded_has_not_failed_because_the_check_after_it_did() {
     make();
     answering.answers("POST /containers/c1/start", 204, "");
     answering.answers("GET /containers/c1/json", 500, FAULT);
@@ -362,7 +362,7 @@ class DockerEngineTest {
   }
 
   @Test
-  void an_image_that_cannot_be_looked_at_hides_its_container_only() {
+  void an_image_that_cannot_be_checked_hides_its_container_only() {
     lists(labelled("c1", name).replaceFirst("\\{", "{\"ImageID\":\"sha256:1\","));
     answering.answers("GET /images/sha256:1/json", 500, FAULT);
     assertThat(engine.tasksOf(NODE)).isEmpty();

@@ -301,7 +301,8 @@ class NetworksEngineIT {
 
   private static int reconnects(TaskAliases aliases, MemberRow.Duty duty) {
     Site site = LocalSites.web(List.of(), LocalSites.member(5, duty));
-    List<TaskAliases.Reconnect> steps = AliasPlan.steps(site, aliases.look(site.table().members()));
+    List<TaskAliases.Reconnect> steps =
+        AliasPlan.steps(site, aliases.connections(site.table().members()));
     steps.forEach(step -> assertThat(aliases.reconnect(step)).isEmpty());
     return steps.size();
   }

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 
 class ProcessWatchTest {
   @Test
-  void a_task_that_cannot_be_looked_at_costs_the_others_nothing_and_is_asked_for_again()
+  void a_task_that_cannot_be_checked_costs_the_others_nothing_and_is_asked_for_again()
       throws InterruptedException {
-    AtomicInteger looks = new AtomicInteger();
+    AtomicInteger checks = new AtomicInteger();
     Map<TaskId, BooleanSupplier> running = ProcessWatch.noTasks();
     running.put(
         TestTasks.id(1),
         () -> {
-          if (looks.incrementAndGet() < 3) {
+          if (checks.incrementAndGet() < 3) {
             throw new UncheckedIOException(new IOException("too many open files"));
           }
           return true;

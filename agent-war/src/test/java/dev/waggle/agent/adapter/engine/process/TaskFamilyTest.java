@@ -21,12 +21,12 @@ class TaskFamilyTest {
 
   private final Machine machine = new Machine();
 
-  /** Processes in memory, with a note of which were looked at. */
+  /** Processes in memory, with a note of which were checked. */
   private static final class Machine implements Proc {
     private record Process(long parent, long session, String environment) {}
 
     private final Map<Long, Process> processes = new HashMap<>();
-    private final Set<Long> lookedAt = new TreeSet<>();
+    private final Set<Long> checkedAt = new TreeSet<>();
 
     void run(long pid, long parent, long session, String environment) {
       processes.put(pid, new Process(parent, session, environment));
@@ -34,7 +34,7 @@ class TaskFamilyTest {
 
     @Override
     public Optional<String> read(long pid, String file) {
-      lookedAt.add(pid);
+      checkedAt.add(pid);
       Process found = processes.get(pid);
       if (found == null) {
         return Optional.empty();
@@ -108,8 +108,8 @@ class TaskFamilyTest {
   }
 
   @Test
-  void the_other_tasks_of_the_machine_are_not_looked_at() {
+  void the_other_tasks_of_the_machine_are_not_checked() {
     assertThat(family().running(machine.stat(TASK))).isNotEmpty();
-    assertThat(machine.lookedAt).hasSizeLessThan(20);
+    assertThat(machine.checkedAt).hasSizeLessThan(20);
   }
 }

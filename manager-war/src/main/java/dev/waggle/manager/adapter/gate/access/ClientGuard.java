@@ -35,21 +35,21 @@ public final class ClientGuard {
   }
 
   /**
-   * Ends the connection, whatever it carries, when the client is served no more. It looks instead
+   * Ends the connection, whatever it carries, when the client is served no more. It polls instead
    * of being told, since a date that passes and a leader that is silent tell nobody.
    */
   public static void watch(Channel channel, Caller.Client client, Clients clients) {
-    Runnable look =
+    Runnable poll =
         () -> {
           if (channel.isOpen() && checked(client, clients) instanceof Caller.Barred) {
             cut(channel);
           }
         };
-    Future<?> looks =
+    Future<?> polls =
         channel
             .eventLoop()
-            .scheduleWithFixedDelay(look, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
-    channel.closeFuture().addListener(closed -> looks.cancel(false));
+            .scheduleWithFixedDelay(poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    channel.closeFuture().addListener(closed -> polls.cancel(false));
   }
 
   /** Closes an open connection at once, whatever waits to be written. */

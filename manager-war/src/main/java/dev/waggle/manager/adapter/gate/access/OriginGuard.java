@@ -35,7 +35,7 @@ public final class OriginGuard {
   }
 
   /** Why a manager's request that was let in would be refused now; empty for other callers. */
-  public static Optional<Route.Refused> lapsed(Caller caller, HttpRequest request, Trust trust) {
+  public static Optional<Route.Refused> expired(Caller caller, HttpRequest request, Trust trust) {
     if (!caller.isManager()) {
       return Optional.empty();
     }

@@ -252,7 +252,7 @@ public final class Routes {
 
   private Routes() {}
 
-  public static Route of(Caller caller, String method, String target, Preference wish) {
+  public static Route of(Caller caller, String method, String target, Preference preference) {
     if (caller instanceof Caller.Barred barred) {
       return new Route.Refused(barred.status(), barred.message());
     }
@@ -269,7 +269,7 @@ public final class Routes {
     for (Row row : TABLE) {
       if (row.fits(method, path.segments())) {
         if (caller.isAtConsole()) {
-          return atConsole(row, caller).orElseGet(() -> served(row, method, wish));
+          return atConsole(row, caller).orElseGet(() -> served(row, method, preference));
         }
         if (row.open() == Open.CONSOLE) {
           continue;
@@ -277,7 +277,7 @@ public final class Routes {
         if (row.served() == Served.WITH_ENGINE && caller.isOperator()) {
           return new Route.AtEngine();
         }
-        return row.open().to(caller) ? served(row, method, wish) : refused(row, caller);
+        return row.open().to(caller) ? served(row, method, preference) : refused(row, caller);
       }
     }
     throw new AssertionError("the last row fits every path: " + target);
@@ -305,17 +305,17 @@ public final class Routes {
                     "this route is not served through the console: use the API socket on a manager")));
   }
 
-  private static Route served(Row row, String method, Preference wish) {
+  private static Route served(Row row, String method, Preference preference) {
     return switch (row.served()) {
       case HERE -> new Route.Here();
       case AT_ONCE -> new Route.Here(true);
       case AT_LEADER, WITH_ENGINE ->
-          wish == Preference.STALE_READ && method.equals("GET")
+          preference == Preference.STALE_READ && method.equals("GET")
               ? new Route.Here()
               : new Route.AtLeader(true);
       case AT_LEADER_ONCE -> new Route.AtLeader(false);
       case HERE_OR_RELAYED ->
-          wish == Preference.RELAY ? new Route.AtLeader(false) : new Route.Here();
+          preference == Preference.RELAY ? new Route.AtLeader(false) : new Route.Here();
       case AT_ENGINE -> new Route.AtEngine();
     };
   }

@@ -53,12 +53,12 @@ final class ContainerDial {
         && target.exec().filter(target.reach().brokenExecs()::take).isPresent()) {
       fail("was lost while the command ran: its output may be cut short, and it may still run");
     } else {
-      look();
+      poll();
     }
     return ready;
   }
 
-  private void look() {
+  private void poll() {
     NodeId node = target.node();
     if (calls.isDown(node)) {
       fail("is down: docker service ps shows where its tasks run now");
@@ -68,17 +68,17 @@ final class ContainerDial {
     } else if (!client.isActive()) {
       fail("was not contacted, because the client has disconnected");
     } else {
-      calls.take(node, target.by()).ifPresentOrElse(this::open, this::lookAgain);
+      calls.take(node, target.by()).ifPresentOrElse(this::open, this::pollAgain);
     }
   }
 
-  private void lookAgain() {
+  private void pollAgain() {
     waitedMillis += POLL_MILLIS;
     if (waitedMillis > (calls.wasJustTaken(target.node()) ? QUEUE_MILLIS : OFFER_MILLIS)) {
       fail(
           "is not connected to this manager: it is stopped, frozen, unreachable or runs an older version; use the docker command on that node");
     } else {
-      client.eventLoop().schedule(this::look, POLL_MILLIS, TimeUnit.MILLISECONDS);
+      client.eventLoop().schedule(this::poll, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -125,7 +125,7 @@ final class ContainerDial {
       fail("has closed the connection: try again, and upgrade it if it runs an older version");
     } else {
       calledAgain = true;
-      lookAgain();
+      pollAgain();
     }
   }
 

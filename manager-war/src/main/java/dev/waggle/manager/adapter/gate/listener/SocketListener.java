@@ -113,7 +113,7 @@ public final class SocketListener {
     }
   }
 
-  /** Looks again at who may use the other socket: an engine may start later than the node. */
+  /** Checks again who may use the other socket: an engine may start later than the node. */
   public void follow() {
     asOpenAs.ifPresent(other -> letGroupIn(socket, other));
   }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AnswerRelay {
 
-  /** What the exchange does about it. */
-  interface Course {
+  /** How the relay reports to its exchange. */
+  interface Progress {
     /** Whether this connection may stop being HTTP: it is the engine's, the request is whole. */
     boolean mayTunnel();
 
@@ -41,7 +41,7 @@ final class AnswerRelay {
 
   private final FrontHandler front;
   private final HttpRequest request;
-  private final Course course;
+  private final Progress progress;
   private final boolean toManager;
   private boolean interim;
   private boolean upgrading;
@@ -53,10 +53,10 @@ final class AnswerRelay {
   /**
    * @param toManager whether another manager asks, which is told more than a client
    */
-  AnswerRelay(FrontHandler front, HttpRequest request, Course course, boolean toManager) {
+  AnswerRelay(FrontHandler front, HttpRequest request, Progress progress, boolean toManager) {
     this.front = front;
     this.request = request;
-    this.course = course;
+    this.progress = progress;
     this.toManager = toManager;
     this.closesFront =
         !HttpUtil.isKeepAlive(request) || request.protocolVersion().equals(HttpVersion.HTTP_1_0);
@@ -103,13 +103,13 @@ final class AnswerRelay {
       ReferenceCountUtil.release(content);
       interim &= !last;
       if (upgrading && last) {
-        course.tunnel();
+        progress.tunnel();
       }
       return null;
     }
     ChannelFuture written = front.write(content);
     if (last) {
-      course.ended();
+      progress.ended();
     }
     return written;
   }
@@ -125,9 +125,9 @@ final class AnswerRelay {
     }
     start();
     boolean untilTheEnd = isUntilTheEnd(response);
-    if (untilTheEnd && !rewritten && course.mayTunnel()) {
+    if (untilTheEnd && !rewritten && progress.mayTunnel()) {
       ChannelFuture written = front.write(response);
-      course.tunnel();
+      progress.tunnel();
       return written;
     }
     closesBack = untilTheEnd || !HttpUtil.isKeepAlive(response);
@@ -145,8 +145,8 @@ final class AnswerRelay {
   }
 
   private @Nullable ChannelFuture upgrade(HttpResponse response) {
-    if (!course.mayTunnel()) {
-      course.failed(new IOException("it switched protocols unexpectedly"));
+    if (!progress.mayTunnel()) {
+      progress.failed(new IOException("it switched protocols unexpectedly"));
       return null;
     }
     start();
@@ -156,7 +156,7 @@ final class AnswerRelay {
 
   private void start() {
     started = true;
-    course.started();
+    progress.started();
   }
 
   private boolean isUntilTheEnd(HttpResponse response) {

@@ -124,7 +124,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
    * and a read must not spend its tries or the last of its time on such connections.
    */
   private boolean mayUsePool(Target target) {
-    boolean freshRead = isRead() && outgoing.isKept() && search != null && search.isFirstLook();
+    boolean freshRead = isRead() && outgoing.isKept() && search != null && search.isFirstAttempt();
     return front.isLocal() && (!(target instanceof Target.Leader) || freshRead);
   }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * brings it there, and {@link AnswerRelay} writes the answer. Touched by the client connection's
  * event loop only.
  */
-final class Exchange implements AnswerRelay.Course, ClientConnection {
+final class Exchange implements AnswerRelay.Progress, ClientConnection {
   /**
    * What the parts of an exchange know from the start.
    *

@@ -76,14 +76,14 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, front);
     if (caller.isManager()) {
       Future<?> polls =
-          channel.eventLoop().scheduleWithFixedDelay(front::cutIfLapsed, 1, 1, TimeUnit.SECONDS);
+          channel.eventLoop().scheduleWithFixedDelay(front::cutIfExpired, 1, 1, TimeUnit.SECONDS);
       channel.closeFuture().addListener(closed -> polls.cancel(false));
     }
   }
 
   /** A stream must not outlast the rights of its manager, or of the origin that it is for. */
-  private void cutIfLapsed() {
-    if (current != null && channel().isOpen() && current.routing().isLapsedRead()) {
+  private void cutIfExpired() {
+    if (current != null && channel().isOpen() && current.routing().isExpiredRead()) {
       ClientGuard.cut(channel());
     }
   }

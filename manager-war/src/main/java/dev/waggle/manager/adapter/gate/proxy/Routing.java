@@ -100,9 +100,9 @@ final class Routing implements HandlerChain.Client {
   }
 
   /** Whether a manager reads what it may read no longer. A write keeps its answer. */
-  boolean isLapsedRead() {
+  boolean isExpiredRead() {
     return request.method().equals(HttpMethod.GET)
-        && OriginGuard.lapsed(asked.caller(), request, asked.context().trust()).isPresent();
+        && OriginGuard.expired(asked.caller(), request, asked.context().trust()).isPresent();
   }
 
   RequestCounts.Api api() {
@@ -194,11 +194,11 @@ final class Routing implements HandlerChain.Client {
     body.dropIfMeaningless();
     // Again, because the body may have taken longer than the caller's rights.
     Trust trust = asked.context().trust();
-    Optional<Route.Refused> lapsed = OriginGuard.lapsed(asked.caller(), request, trust);
+    Optional<Route.Refused> expired = OriginGuard.expired(asked.caller(), request, trust);
     if (asked.caller() instanceof Caller.Person person && !trust.people().holds(person)) {
       exchange.refuse(401, SessionCommands.NO_SESSION.message());
-    } else if (lapsed.isPresent()) {
-      Route.Refused why = lapsed.get();
+    } else if (expired.isPresent()) {
+      Route.Refused why = expired.get();
       exchange.finishWith(
           why.status() == 503
               ? DockerAnswer.undecided(503, why.message())

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out for one request where the leader is: waits a while if nobody leads, looks again if the
+ * Finds out for one request where the leader is: waits a while if nobody leads, checks again if the
  * one that should cannot be reached, and notices when the one that was asked leads no more. Touched
  * by the exchange's event loop only.
  *
@@ -53,7 +53,7 @@ public final class LeaderSearch {
   private Optional<Target.Leader> asked = Optional.empty();
   private long redialMillis = RETRY_MILLIS;
   private boolean sent;
-  private boolean pastFirstLook;
+  private boolean pastFirstAttempt;
 
   /** Set while the request is on a pooled connection and nothing shows that the leader lives. */
   private @Nullable LeaderProbe probe;
@@ -83,13 +83,13 @@ public final class LeaderSearch {
     changes.add(listener);
     until = System.nanoTime() + patience.toNanos();
     startClock(-changes.leaderless().toNanos());
-    look();
-    pastFirstLook = true;
+    check();
+    pastFirstAttempt = true;
   }
 
   /** Whether the request has all its time left, enough to find out that a connection is dead. */
-  public boolean isFirstLook() {
-    return !pastFirstLook;
+  public boolean isFirstAttempt() {
+    return !pastFirstAttempt;
   }
 
   /** The one that was asked broke off: another may lead now, or it itself again. */
@@ -98,7 +98,7 @@ public final class LeaderSearch {
     if (probe == null) {
       until = System.nanoTime() + patience.toNanos();
     }
-    lookAgain(0);
+    checkAgain(0);
   }
 
   /**
@@ -112,31 +112,31 @@ public final class LeaderSearch {
       return false;
     }
     // Its next answer ends the search, not a dial that the clock catches half-way.
-    lookAgain(LAST_DIAL_NANOS);
+    checkAgain(LAST_DIAL_NANOS);
     return true;
   }
 
-  private void lookAgain(long longerNanos) {
+  private void checkAgain(long longerNanos) {
     stopProbe();
     sent = false;
     lastFailure = "";
     startClock(longerNanos);
-    lookLater(RETRY_MILLIS);
+    checkLater(RETRY_MILLIS);
   }
 
-  private void lookLater(long millis) {
+  private void checkLater(long millis) {
     loop.schedule(
         () -> {
           if (!sent) {
             asked = Optional.empty();
-            look();
+            check();
           }
         },
         millis,
         TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void check() {
     if (ended || sent) {
       return;
     }
@@ -157,7 +157,7 @@ public final class LeaderSearch {
 
   private void changed() {
     if (!sent) {
-      look();
+      check();
     } else if (asked.isPresent() && !leads(asked.get())) {
       Target.Leader old = asked.get();
       loop.schedule(
@@ -181,7 +181,7 @@ public final class LeaderSearch {
    */
   public void dialFailed(Throwable cause) {
     lastFailure = String.valueOf(cause.getMessage());
-    lookLater(redialMillis);
+    checkLater(redialMillis);
     redialMillis = Math.min(2 * redialMillis, LONGEST_REDIAL_MILLIS);
   }
 

@@ -53,15 +53,15 @@ public final class LibraryReplicator implements Replicator {
   }
 
   @Override
-  public void sight(long now, Set<String> others) {
+  public void setReachable(long now, Set<String> others) {
     view(others);
     raft.countAgain();
     feedAll(now);
   }
 
-  /** The library never sees a view of JGroups, only one of the members in sight (R17). */
+  /** The library never sees a view of JGroups, only one of the reachable members (R17). */
   private void view(Set<String> others) {
-    outgoing.sight(others);
+    outgoing.setReachable(others);
     List<Address> members = new ArrayList<>(List.of(raft.getAddress()));
     outgoing.peers().forEach(peer -> members.add(peer.address()));
     raft.handleView(new View(raft.getAddress(), 0, members));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * a multicast as one message for each member that has room. Confined to the node's thread.
  */
 final class Outgoing extends Protocol {
-  /** A member in sight of a leader. */
+  /** A member that the leader reaches. */
   record Peer(Address address, SendWindow window) {}
 
   private final RAFT raft;
@@ -49,7 +49,7 @@ final class Outgoing extends Protocol {
     round = ofRound;
   }
 
-  void sight(Set<String> others) {
+  void setReachable(Set<String> others) {
     peers.keySet().retainAll(others);
     for (String other : others) {
       peers.computeIfAbsent(other, key -> new Peer(RaftAddresses.fixed(key), new SendWindow()));
@@ -64,7 +64,7 @@ final class Outgoing extends Protocol {
     return Objects.requireNonNull(peers.get(raftId), raftId);
   }
 
-  /** By the library's commit table; 0 for a member that is not in sight of a leader. */
+  /** By the library's commit table; 0 for a member that the leader does not reach. */
   long held(String raftId) {
     Peer peer = peers.get(raftId);
     return peer == null ? 0 : raft.commitTable().get(peer.address()).matchIndex();

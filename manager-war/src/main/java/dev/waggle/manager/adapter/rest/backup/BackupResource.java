@@ -27,18 +27,19 @@ import java.io.UncheckedIOException;
 @Path("/")
 public class BackupResource {
   private final Proposals proposals;
-  private final BackupService desk;
+  private final BackupService backups;
 
   @Inject
-  public BackupResource(Proposals proposals, BackupService desk) {
+  public BackupResource(Proposals proposals, BackupService backups) {
     this.proposals = proposals;
-    this.desk = desk;
+    this.backups = backups;
   }
 
   @POST
   @Path(Paths.BACKUP)
   public Response take(byte[] body) {
-    BackupService.Taken taken = desk.take(RequestBody.decode(body, BackupRequest.class), proposals);
+    BackupService.Taken taken =
+        backups.take(RequestBody.decode(body, BackupRequest.class), proposals);
     StreamingOutput file = out -> send(taken, out);
     return Response.ok(file, MediaType.APPLICATION_OCTET_STREAM_TYPE).build();
   }
@@ -61,39 +62,39 @@ public class BackupResource {
   @POST
   @Path(Paths.RESTORE_PARTS)
   public Response receive(byte[] body) {
-    desk.receive(RequestBody.decode(body, BackupPart.class));
+    backups.receive(RequestBody.decode(body, BackupPart.class));
     return Response.noContent().build();
   }
 
   @POST
   @Path(Paths.RESTORE)
   public RestoreReport restore(byte[] body) {
-    return desk.restore(RequestBody.decode(body, RestoreRequest.class), proposals);
+    return backups.restore(RequestBody.decode(body, RestoreRequest.class), proposals);
   }
 
   @POST
   @Path(Paths.REHEARSE)
   public RestoreReport rehearse(byte[] body) {
-    return desk.rehearse(RequestBody.decode(body, RestoreRequest.class), proposals);
+    return backups.rehearse(RequestBody.decode(body, RestoreRequest.class), proposals);
   }
 
   @POST
   @Path(Paths.REJOIN)
   public Response rejoin(byte[] body) {
-    desk.rejoin(RequestBody.decode(body, RejoinRequest.class));
+    backups.rejoin(RequestBody.decode(body, RejoinRequest.class));
     return Response.noContent().build();
   }
 
   @GET
   @Path(Paths.FOLLOWED)
   public Followed followed() {
-    return desk.followed();
+    return backups.followed();
   }
 
   @POST
   @Path(Paths.FOLLOWED)
   public Response follow(byte[] body) {
-    desk.follow(RequestBody.decode(body, Followed.Call.class));
+    backups.follow(RequestBody.decode(body, Followed.Call.class));
     return Response.noContent().build();
   }
 }

@@ -46,7 +46,7 @@ final class PastViews {
 
   private final HistoryReader history;
   private final InstantSource clock;
-  private final WorkLimiter turns = new WorkLimiter(1, WAITING, Duration.ofSeconds(20));
+  private final WorkLimiter limiter = new WorkLimiter(1, WAITING, Duration.ofSeconds(20));
 
   /** It holds a whole state, which must not outlast a shortage of memory. */
   private SoftReference<Kept> kept = new SoftReference<>(null);
@@ -65,7 +65,7 @@ final class PastViews {
     Map<String, List<String>> others = new HashMap<>(parameters);
     Instant at = moment(Optional.ofNullable(others.remove("at")).orElse(List.of()));
     ViewQuery query = ViewQuery.parse(path, others);
-    return turns.run(
+    return limiter.run(
         () -> {
           Kept then = rewound(now, at);
           return members(then.views().answer(query), new PastMoment(at, then.past().unknown()));

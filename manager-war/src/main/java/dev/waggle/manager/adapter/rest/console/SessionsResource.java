@@ -25,25 +25,25 @@ import java.util.List;
 public class SessionsResource {
   private static final String KEEP_MADE = "keep-made";
 
-  private final ConsoleLogins desk;
+  private final ConsoleLogins logins;
 
   @Inject
-  public SessionsResource(ConsoleLogins desk) {
-    this.desk = desk;
+  public SessionsResource(ConsoleLogins logins) {
+    this.logins = logins;
   }
 
   @POST
   @Path("links")
   public Response link(byte[] body) {
     return Response.status(201)
-        .entity(desk.link(RequestBody.decode(body, LinkRequest.class)))
+        .entity(logins.link(RequestBody.decode(body, LinkRequest.class)))
         .build();
   }
 
   @POST
   @Path("session")
   public Response open(byte[] body) {
-    ConsoleLogins.Opened opened = desk.open(RequestBody.decode(body, SignIn.class));
+    ConsoleLogins.Opened opened = logins.open(RequestBody.decode(body, SignIn.class));
     return Response.status(201)
         .header("Set-Cookie", opened.setCookie())
         .entity(opened.session())
@@ -53,27 +53,27 @@ public class SessionsResource {
   @GET
   @Path("session")
   public SessionSummary own() {
-    return desk.own();
+    return logins.own();
   }
 
   /** The cookie stays: it is worthless now, and another tab may have replaced it already. */
   @DELETE
   @Path("session")
   public Response signOut() {
-    desk.end(desk.own().id().value(), true);
+    logins.end(logins.own().id().value(), true);
     return Response.noContent().build();
   }
 
   @GET
   @Path("sessions")
   public List<SessionSummary> list() {
-    return desk.list();
+    return logins.list();
   }
 
   @DELETE
   @Path("sessions")
   public Response endAll() {
-    desk.endAll();
+    logins.endAll();
     return Response.noContent().build();
   }
 
@@ -81,7 +81,7 @@ public class SessionsResource {
   @Path("sessions/{id}")
   public Response end(
       @PathParam("id") String id, @QueryParam(KEEP_MADE) @DefaultValue("") String keep) {
-    desk.end(id, QueryFlag.strictShort(KEEP_MADE, keep));
+    logins.end(id, QueryFlag.strictShort(KEEP_MADE, keep));
     return Response.noContent().build();
   }
 }

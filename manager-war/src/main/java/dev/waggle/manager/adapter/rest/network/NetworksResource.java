@@ -139,7 +139,7 @@ public class NetworksResource {
    * before their node has reported that they are gone.
    */
   static void awaitNoGuests(Supplier<ClusterState> state, NetworkId network) {
-    for (int looks = 0; looks < 60 && !NetworkGuests.on(state.get(), network).isEmpty(); looks++) {
+    for (int polls = 0; polls < 60 && !NetworkGuests.on(state.get(), network).isEmpty(); polls++) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
   }

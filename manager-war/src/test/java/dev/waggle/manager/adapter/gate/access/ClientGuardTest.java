@@ -33,14 +33,14 @@ class ClientGuardTest {
   private final TestCa ca = new TestCa();
   private final SSLContext anna = ca.context("O=cluster1,OU=swarm-client,CN=anna");
   private TestNode node;
-  private InetSocketAddress door;
+  private InetSocketAddress clusterPort;
 
   @BeforeEach
   void open() throws IOException {
     node = new TestNode();
     node.tls = Optional.of(ca.manager("node1"));
     node.clients.tls = node.tls;
-    door = node.openCluster();
+    clusterPort = node.openCluster();
   }
 
   @AfterEach
@@ -50,7 +50,7 @@ class ClientGuardTest {
 
   @Test
   void a_client_gets_the_swarm_and_the_engine_but_nothing_of_nodes() throws IOException {
-    try (Wire wire = Wire.tls(door, anna)) {
+    try (Wire wire = Wire.tls(clusterPort, anna)) {
       assertThat(wire.get("/services", "X-Waggle-Forwarded-For: node n manager c").text())
           .containsIgnoringCase("X-Waggle-Caller: client anna ")
           .doesNotContainIgnoringCase("Forwarded-For");
@@ -75,13 +75,13 @@ class ClientGuardTest {
 
   @Test
   void only_clients_may_speak_the_older_tls() throws IOException {
-    try (Wire wire = Wire.tls(door, anna, "TLSv1.2")) {
+    try (Wire wire = Wire.tls(clusterPort, anna, "TLSv1.2")) {
       assertThat(wire.get("/_ping").status()).isEqualTo(200);
     }
     for (SSLContext other : List.of(ca.manager("node2"), ca.anonymous())) {
       assertThatThrownBy(
               () -> {
-                try (Wire wire = Wire.tls(door, other, "TLSv1.2")) {
+                try (Wire wire = Wire.tls(clusterPort, other, "TLSv1.2")) {
                   wire.get(Paths.ROOT);
                 }
               })
@@ -90,7 +90,7 @@ class ClientGuardTest {
   }
 
   private Wire attached() throws IOException {
-    Wire wire = Wire.tls(door, anna);
+    Wire wire = Wire.tls(clusterPort, anna);
     wire.request("POST", "/containers/c/attach", "Connection: Upgrade", "Upgrade: tcp");
     assertThat(Answer.readHead(wire.in).status()).isEqualTo(101);
     return wire;
@@ -108,9 +108,9 @@ class ClientGuardTest {
   void output_arrives_after_the_end_of_input_within_tls() throws IOException {
     engineEchoesAtTheEnd();
     String much = "x".repeat(1 << 20);
-    try (Socket tcp = new Socket(door.getAddress(), door.getPort());
+    try (Socket tcp = new Socket(clusterPort.getAddress(), clusterPort.getPort());
         // As Go does it: the connection below stays open.
-        Socket tls = anna.getSocketFactory().createSocket(tcp, "", door.getPort(), false)) {
+        Socket tls = anna.getSocketFactory().createSocket(tcp, "", clusterPort.getPort(), false)) {
       InputStream in = tls.getInputStream();
       tls.getOutputStream()
           .write(
@@ -165,7 +165,7 @@ class ClientGuardTest {
   @Test
   void the_leader_refuses_what_a_follower_still_hands_on() throws IOException {
     try (TestNode leader = new TestNode("two", TestNode.PATIENT);
-        Wire wire = Wire.tls(door, anna)) {
+        Wire wire = Wire.tls(clusterPort, anna)) {
       leader.tls = Optional.of(ca.manager("node2"));
       node.leaders.other(new LeaderView.Leader(leader.openCluster(), "node2"));
       assertThat(wire.get("/services").text())
@@ -176,7 +176,7 @@ class ClientGuardTest {
   }
 
   private void assertRefused(String path, int status, String why) throws IOException {
-    try (Wire wire = Wire.tls(door, anna)) {
+    try (Wire wire = Wire.tls(clusterPort, anna)) {
       Answer answer = wire.get(path);
       assertThat(answer.status()).isEqualTo(status);
       assertThat(answer.text()).contains(why);

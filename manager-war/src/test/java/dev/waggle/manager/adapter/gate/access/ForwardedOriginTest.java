@@ -24,14 +24,14 @@ class ForwardedOriginTest {
 
   private final TestCa ca = new TestCa();
   private TestNode leader;
-  private InetSocketAddress door;
+  private InetSocketAddress clusterPort;
 
   @BeforeEach
   void open() throws IOException {
     leader = new TestNode("leader", TestNode.PATIENT);
     leader.tls = Optional.of(ca.manager("node1"));
     leader.leaders.thisNode();
-    door = leader.openCluster();
+    clusterPort = leader.openCluster();
   }
 
   @AfterEach
@@ -40,7 +40,7 @@ class ForwardedOriginTest {
   }
 
   private Wire manager() throws IOException {
-    return Wire.tls(door, ca.manager("node2"));
+    return Wire.tls(clusterPort, ca.manager("node2"));
   }
 
   private int forwarded(String origin, String path) throws IOException {

@@ -159,9 +159,9 @@ class AssignmentStreamsTest {
     try (TestNode follower = new TestNode()) {
       follower.tls = Optional.of(ca.manager("f".repeat(25)));
       follower.leaders.other(new LeaderView.Leader(address, "m".repeat(25)));
-      InetSocketAddress door = follower.openCluster();
+      InetSocketAddress clusterPort = follower.openCluster();
       String relay = Headers.RELAY + ": leader";
-      try (Wire wire = Wire.tls(door, ca.worker(NODE.value()))) {
+      try (Wire wire = Wire.tls(clusterPort, ca.worker(NODE.value()))) {
         wire.request("GET", PATH + "?packed=1", relay);
         Stream stream = streams.take();
         stream.offer(TABLE);
@@ -171,7 +171,7 @@ class AssignmentStreamsTest {
         stream.close();
         assertThat(line(wire)).isEqualTo("0");
       }
-      try (Wire other = Wire.tls(door, ca.worker("o".repeat(25)))) {
+      try (Wire other = Wire.tls(clusterPort, ca.worker("o".repeat(25)))) {
         assertThat(other.get(PATH, relay, FOR_NODE).status()).isEqualTo(404);
       }
     }

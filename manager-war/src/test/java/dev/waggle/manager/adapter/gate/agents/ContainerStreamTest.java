@@ -62,7 +62,7 @@ class ContainerStreamTest {
   private final TestCa ca = new TestCa();
   @AutoClose private TestNode manager;
   @AutoClose private Wire client;
-  private InetSocketAddress door;
+  private InetSocketAddress clusterPort;
 
   private static Clusters.Part in(String container, Task task) {
     return () ->
@@ -85,12 +85,12 @@ class ContainerStreamTest {
           wire.send("HTTP/1.1 404 No\r\nContent-Length: 3\r\n\r\nown");
           return true;
         });
-    door = manager.openLocal().openCluster();
+    clusterPort = manager.openLocal().openCluster();
     client = manager.connect();
   }
 
   private CalledAgent standby() throws IOException {
-    Wire agent = Wire.tls(door, ca.worker(id("w")));
+    Wire agent = Wire.tls(clusterPort, ca.worker(id("w")));
     assertThat(agent.get(Paths.CALL).status()).isEqualTo(101);
     return new CalledAgent(agent);
   }
@@ -137,7 +137,7 @@ class ContainerStreamTest {
 
   @Test
   void a_worker_may_not_ask() throws IOException {
-    try (Wire worker = Wire.tls(door, ca.worker(id("w")))) {
+    try (Wire worker = Wire.tls(clusterPort, ca.worker(id("w")))) {
       assertThat(worker.get(WEB + "/json").status()).isEqualTo(403);
     }
   }

@@ -36,24 +36,26 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class LogAnswerTest {
   private static final String LOGS = "/services/web/logs";
-  private static final LogSelection WISH = new LogSelection(true, true, true, 0, LogSelection.ALL);
+  private static final LogSelection SELECTION =
+      new LogSelection(true, true, true, 0, LogSelection.ALL);
   private static final ClusterState STATE =
       clusterWith(service("web"), node("w"), task("web", 1).named("t").on("w"));
 
   private final TestCa ca = new TestCa();
   private TestNode leader;
   private TestNode follower;
-  private InetSocketAddress leaderDoor;
-  private InetSocketAddress door;
+  private InetSocketAddress leaderPort;
+  private InetSocketAddress clusterPort;
 
   @BeforeEach
   void open() throws IOException {
     leader = manager("leader");
-    leaderDoor = leader.openCluster();
+    leaderPort = leader.openCluster();
     follower = manager("follower").openLocal();
-    follower.leaders.other(new LeaderView.Leader(leaderDoor, "leader"));
-    door = follower.openCluster();
-    LogOrder order = new LogOrder(serviceId("web"), Optional.empty(), WISH, false, false, true, 1);
+    follower.leaders.other(new LeaderView.Leader(leaderPort, "leader"));
+    clusterPort = follower.openCluster();
+    LogOrder order =
+        new LogOrder(serviceId("web"), Optional.empty(), SELECTION, false, false, true, 1);
     leader.server.on(
         LOGS,
         asked -> {
@@ -77,7 +79,7 @@ class LogAnswerTest {
 
   @Test
   void logs_outlast_the_leader_and_the_call_ends_with_the_client() throws IOException {
-    try (Wire agent = standby(door)) {
+    try (Wire agent = standby(clusterPort)) {
       try (Wire client = follower.connect()) {
         ask(client, agent);
         leader.gate.closeCluster();
@@ -89,8 +91,8 @@ class LogAnswerTest {
 
   @Test
   void the_leader_sends_them_itself_through_a_manager_of_an_older_version() throws IOException {
-    try (Wire agent = standby(leaderDoor);
-        Wire older = Wire.tls(leaderDoor, ca.manager("older"))) {
+    try (Wire agent = standby(leaderPort);
+        Wire older = Wire.tls(leaderPort, ca.manager("older"))) {
       ask(older, agent, Headers.HOPS + ": 1");
       assertPassed(agent, older);
     }
@@ -98,8 +100,8 @@ class LogAnswerTest {
 
   @Test
   void a_node_has_one_waiting_connection_and_may_say_nothing_on_it() throws IOException {
-    try (Wire first = standby(door);
-        Wire second = standby(door)) {
+    try (Wire first = standby(clusterPort);
+        Wire second = standby(clusterPort)) {
       assertThat(first.in.read()).isNegative();
       second.send("unasked");
       assertThat(second.in.read()).isNegative();
@@ -108,7 +110,7 @@ class LogAnswerTest {
 
   @Test
   void only_a_node_of_the_swarm_may_offer_a_call() throws IOException {
-    try (Wire removed = Wire.tls(door, ca.worker(id("gone")));
+    try (Wire removed = Wire.tls(clusterPort, ca.worker(id("gone")));
         Wire local = follower.connect()) {
       assertThat(removed.get(Paths.CALL).status()).isEqualTo(403);
       assertThat(local.get(Paths.CALL).status()).isEqualTo(403);
@@ -127,7 +129,7 @@ class LogAnswerTest {
     assertThat(head.header(Headers.LOGS)).isEmpty();
     assertThat(agent.in.read()).isEqualTo(LogQuestion.PURPOSE);
     assertThat(agent.in.readNBytes(LogQuestion.BYTES))
-        .isEqualTo(new LogQuestion(taskId("t"), WISH).encoded());
+        .isEqualTo(new LogQuestion(taskId("t"), SELECTION).encoded());
   }
 
   private static void assertPassed(Wire agent, Wire client) throws IOException {

@@ -132,7 +132,7 @@ class SocketListenerTest {
   }
 
   @Test
-  void no_door_opens_before_the_application_answers() throws IOException {
+  void no_listener_opens_before_the_application_answers() throws IOException {
     AtomicBoolean loaded = new AtomicBoolean();
     node.server.on(
         "/_ping", exchange -> FakeServer.answer(exchange, loaded.get() ? 200 : 404, "OK"));
@@ -148,7 +148,7 @@ class SocketListenerTest {
   }
 
   @Test
-  void the_version_of_the_engine_is_known_when_the_door_opens() throws IOException {
+  void the_version_of_the_engine_is_known_when_the_listener_opens() throws IOException {
     node.openLocal();
     try (Wire wire = node.connect()) {
       assertThat(wire.get("/_ping").text())

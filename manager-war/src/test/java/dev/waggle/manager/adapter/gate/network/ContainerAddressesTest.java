@@ -47,8 +47,8 @@ class ContainerAddressesTest {
     node.writes = request -> Optional.of(new DockerAnswer(200, "{}"));
     node.agent =
         (path, body) -> {
-          if (body instanceof Attach wish) {
-            return attach(wish);
+          if (body instanceof Attach attach) {
+            return attach(attach);
           }
           if (path.equals(AgentSocket.DONE)) {
             tickets.add("done after " + node.sent.size());
@@ -60,18 +60,18 @@ class ContainerAddressesTest {
         };
   }
 
-  private DockerAnswer attach(Attach wish) {
-    tickets.add(wish.step() + " " + wish.ip().orElse("any"));
-    if (wish.ip().equals(Optional.of("10.0.4.2"))) {
+  private DockerAnswer attach(Attach attach) {
+    tickets.add(attach.step() + " " + attach.ip().orElse("any"));
+    if (attach.ip().equals(Optional.of("10.0.4.2"))) {
       return DockerAnswer.error(409, "Address already in use");
     }
-    if (wish.ip().equals(Optional.of("10.0.3.2"))) {
+    if (attach.ip().equals(Optional.of("10.0.3.2"))) {
       return DockerAnswer.error(400, "no configured subnet or ip-range contain the IP address");
     }
     setUp();
     return new DockerAnswer(
         200,
-        EngineJson.log().toJson(new Attached("t", wish.ip().or(() -> Optional.of("10.0.4.7")))));
+        EngineJson.log().toJson(new Attached("t", attach.ip().or(() -> Optional.of("10.0.4.7")))));
   }
 
   private void setUp() {

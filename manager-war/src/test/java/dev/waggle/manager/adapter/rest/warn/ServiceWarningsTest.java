@@ -44,7 +44,7 @@ class ServiceWarningsTest {
   }
 
   @Test
-  void the_zeros_that_go_sends_are_no_wishes() {
+  void the_zeros_that_go_sends_are_no_settings() {
     String zeros = "{'OomScoreAdj':0,'Privileges':{'NoNewPrivileges':false},'Future':''}";
     assertThat(warnings(spec("TaskTemplate.ContainerSpec", zeros), 30)).isEmpty();
   }

@@ -36,7 +36,7 @@ class RequestsTest {
   private static final String WEB = "/waggle/v1/services/web/update";
   private static final String NODE = "/waggle/v1/nodes/n1/update";
 
-  private final CommandRunner desk = new CommandRunner(Clusters.cluster(), Clusters.node("n1"));
+  private final CommandRunner runner = new CommandRunner(Clusters.cluster(), Clusters.node("n1"));
 
   private static Requests parse(String body, boolean administrator) {
     byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
@@ -56,28 +56,28 @@ class RequestsTest {
   }
 
   private void apply(String... requests) {
-    desk.done(parse(all(requests), true).command());
+    runner.done(parse(all(requests), true).command());
   }
 
   /** Status and message, as the client gets them. */
   private String refusal(String body, boolean administrator) {
     RejectedException refused =
         catchThrowableOfType(
-            RejectedException.class, () -> desk.done(parse(body, administrator).command()));
+            RejectedException.class, () -> runner.done(parse(body, administrator).command()));
     return ((Rejection.ByEngine) refused.rejection()).kind() + " " + refused.getMessage();
   }
 
   private Service web() {
-    return desk.state().serviceNamed("web").orElseThrow();
+    return runner.state().serviceNamed("web").orElseThrow();
   }
 
   @Test
   void a_later_request_names_what_an_earlier_one_creates() {
     Requests requests = parse(all(SECRET, SERVICE, post(WEB, "{'Replicas':3}")), true);
 
-    AllOrNone.Results results = desk.done(requests.command());
+    AllOrNone.Results results = runner.done(requests.command());
 
-    String secret = desk.state().secretNamed("pw").orElseThrow().key();
+    String secret = runner.state().secretNamed("pw").orElseThrow().key();
     assertThat(PayloadIds.of(web().spec().taskTemplateOrEmpty())).containsExactly(secret);
     assertThat(web().spec().replicas()).isEqualTo(3);
     assertThat(web().previousSpec()).isEmpty();
@@ -90,7 +90,7 @@ class RequestsTest {
   @Test
   void a_repeated_request_gets_the_same_answers() {
     Requests requests = parse(all(SECRET, delete("/secrets/pw")), true);
-    AllOrNone.Results first = desk.done(requests.command());
+    AllOrNone.Results first = runner.done(requests.command());
 
     assertThat(requests.command().by("anna").again(first.toString())).contains(first);
     assertThat(first.texts()).hasSize(2);
@@ -139,7 +139,7 @@ class RequestsTest {
         "{'Requests':[%s],'Versions':[{'Type':'service','ID':'%s','Name':'web','Version':%d}]}"
             .formatted(post(WEB, "{'Force':true}"), web().key(), web().version().index());
 
-    desk.done(parse(planned, true).command());
+    runner.done(parse(planned, true).command());
 
     assertThat(refusal(planned, true)).startsWith("CONFLICT service web has changed since");
     apply(delete("/services/web"));
@@ -148,13 +148,13 @@ class RequestsTest {
 
   @Test
   void a_node_changes_only_its_availability() {
-    Node before = desk.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
+    Node before = runner.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
     String drain =
         post(NODE, "{'Availability':'drain','Version':" + before.version().index() + "}");
 
     apply(drain);
 
-    assertThat(desk.state().nodes().get(before.id()).orElseThrow().spec())
+    assertThat(runner.state().nodes().get(before.id()).orElseThrow().spec())
         .isEqualTo(before.spec().withAvailability(Availability.DRAIN));
     assertThat(refusal(all(drain), true)).startsWith("CONFLICT node n1 has changed since");
     assertThat(
