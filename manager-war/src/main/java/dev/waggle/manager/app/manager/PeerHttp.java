@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * How managers talk to each other's cluster ports: HTTP/1.1 over TLS 1.3 with both certificates.
- * One client as long as the node's certificate stays. Shared by several threads.
+ * The client for other managers' cluster ports: HTTP/1.1 over mutual TLS 1.3. Connections are
+ * reused until the node's certificate changes. Thread-safe.
  */
 public final class PeerHttp {
   private static final Duration CONNECT = Duration.ofSeconds(2);
@@ -23,16 +23,16 @@ public final class PeerHttp {
   private Optional<HttpCalls> client = Optional.empty();
 
   /**
-   * @param tls this node's certificate, towards managers; empty while it has none
+   * @param tls the client context with this node's certificate; empty while it has none
    */
   public PeerHttp(Supplier<Optional<SSLContext>> tls) {
     this.tls = tls;
   }
 
   /**
-   * The answer; empty if this node has no certificate.
+   * Sends the request and waits for the response; empty if this node has no certificate.
    *
-   * @param request method and body; the rest is said here
+   * @param request has the method and the body; this call sets its URI
    * @throws IOException if the other manager does not answer
    */
   public Optional<HttpAnswer> ask(
@@ -43,7 +43,7 @@ public final class PeerHttp {
     return now.isEmpty() ? Optional.empty() : Optional.of(now.get().send(whole, limit));
   }
 
-  /** The answer to a GET, without a thread that waits; fails if this node has no certificate. */
+  /** Sends a GET without blocking; fails if this node has no certificate. */
   CompletableFuture<HttpAnswer> get(String address, String path, Duration limit) {
     HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + address + path)).build();
     return client()

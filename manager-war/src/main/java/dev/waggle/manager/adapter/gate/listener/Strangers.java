@@ -13,14 +13,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The connections of the cluster port that have shown no certificate of the swarm, or not yet. They
- * have places of their own, and a node needs one for the moment of its handshake only. Where all
- * are taken, the address that has most gives one to an address that has fewer, and to its equals
- * one that has stood for a while. Safe for several threads.
+ * Limits the unauthenticated connections of the cluster port, in total and for each address. A
+ * node's connection counts only during its TLS handshake. Thread-safe.
+ *
+ * <p>At its address's limit, a new connection evicts the oldest one of that address. At the total
+ * limit, it evicts the oldest one of the address that has most. A connection younger than five
+ * seconds is evicted only if its address has at least two more than the new one's. Otherwise the
+ * new connection is refused.
  */
 final class Strangers {
   /**
-   * Time for all places' handshakes on a busy machine: else each is ended just before it is done.
+   * Long enough for a handshake on a busy machine, or each would be evicted before it completes.
    */
   private static final long UNDISTURBED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -35,7 +38,7 @@ final class Strangers {
     this.perAddress = perAddress;
   }
 
-  /** Gives the connection a place; false if there is none. {@link #leave} gives it back. */
+  /** Counts the connection until {@link #leave}; false if it is refused. */
   boolean enter(Channel channel, String address) {
     return enter(channel, address, System.nanoTime());
   }
