@@ -38,5 +38,13 @@ enum Bug {
   /** A manager that comes back does not ask whether the swarm was made anew without it. */
   LIVES_NOT_ASKED,
   /** The end of a container is told when its stop is asked for. */
-  END_TOLD_TOO_EARLY
+  END_TOLD_TOO_EARLY,
+  /** A manager whose log is missing starts with an empty one, under the raft id that it had. */
+  MISSING_LOG_TAKEN_FOR_NEW,
+  /** A node that starts answers before it has read its identity. */
+  DISK_READ_AFTER_FIRST_ANSWER,
+  /** The lifecycle is not told that an action or a query has failed. */
+  FAILURE_SWALLOWED,
+  /** An agent does not read which restores its node has refused. */
+  REFUSALS_NOT_READ
 }

@@ -19,7 +19,9 @@ class ChaosSimTest {
     Seeds.tryShare(RUNS, seed -> Faults.collect(fired, run(seed).faults()));
 
     if (Seeds.areMany()) {
-      assertThat(Faults.missing(fired)).as("faults that never struck, of " + fired).isEmpty();
+      assertThat(Faults.missing(fired))
+          .as("faults that never struck, of " + fired)
+          .isEqualTo(Fault.OF_LIFECYCLE);
     }
   }
 

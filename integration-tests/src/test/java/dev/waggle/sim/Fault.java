@@ -1,5 +1,8 @@
 package dev.waggle.sim;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * What may go wrong. Each that is switched on must happen in some run, or the test tests nothing.
  */
@@ -56,5 +59,16 @@ enum Fault {
   HOST_MUTE,
   HOST_DEAF,
   /** The wall clock jumps by up to a day, and the machine's clock is up to two percent off. */
-  CLOCK_WRONG
+  CLOCK_WRONG,
+  /** A write of the lifecycle fails, or a port or the log does not open. */
+  ACTION_FAILED,
+  KILLED_AFTER_ACTION,
+  /** As after a full disk. */
+  LOG_REOPENED,
+  LOG_DAMAGED,
+  /** The log's directory is empty. */
+  LOG_LOST;
+
+  /** Those that only the runs of the lifecycle have. */
+  static final Set<Fault> OF_LIFECYCLE = EnumSet.range(ACTION_FAILED, LOG_LOST);
 }

@@ -148,7 +148,10 @@ class HalfAliveSimTest {
   private static Runnable away(Simulation world, SimHost victim) {
     switch ((int) world.workDice().between(0, 3)) {
       case 0 -> victim.killProcess();
-      case 1 -> victim.lock();
+      case 1 -> {
+        victim.lock();
+        return victim::unlock;
+      }
       case 2 -> {
         world.trouble().cutOff(victim);
         return () -> world.trouble().plugIn(victim);

@@ -153,7 +153,7 @@ final class Invariants {
   /** The log ends where this state is: what came after it never was. */
   void cutBackTo(ClusterState state) {
     newest = state;
-    replicas.forgetAfter(state.appliedIndex());
+    replicas.forget();
     attempts.clear();
     starts.cutBackTo(state);
   }

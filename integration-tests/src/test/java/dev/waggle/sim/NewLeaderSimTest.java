@@ -84,14 +84,14 @@ class NewLeaderSimTest {
         work -> {
           Simulation world = world(work);
           SimRoles roles = new SimRoles(world, new Dice(new SplittableRandom(world.seed())));
-          roles.takeSeats();
+
           SimHost leader = world.leader().orElseThrow().host();
           List<SimHost> others = work.managers().stream().filter(m -> m != leader).toList();
           SimHost demoted = others.get(0);
           SimHost off = others.get(1);
           roles.order(work.operator(), demoted, Role.WORKER);
           off.powerOff();
-          roles.look();
+          roles.start();
           world.pass(Budgets.DOWN);
           assertThat(world.leader()).as("with two of three").isPresent();
           work.operator().create("meanwhile", 1);

@@ -71,7 +71,11 @@ class NewLifeSimTest {
           world.swarm().restore(backup);
           world.await("leader", Budgets.LEADER, () -> world.leader().isPresent());
           world.pass(Budgets.SESSION);
-          world.swarm().forceNewCluster(world.leader().orElseThrow().host());
+          SimHost survivor = world.leader().orElseThrow().host();
+          List<SimHost> others = work.managers().stream().filter(m -> m != survivor).toList();
+          others.forEach(SimHost::powerOff); // it is refused while they have a leader
+          world.swarm().forceNewCluster(survivor);
+          others.forEach(SimHost::powerOn);
           endsWell(work);
         });
   }

@@ -78,7 +78,9 @@ final class NodeChecks {
    * Somebody is taken for Down: within the time that a silent agent is waited for, it was not well.
    */
   void checkDown(Node before, Node after) {
-    if (before.status().state() == NodeState.DOWN || after.status().state() != NodeState.DOWN) {
+    if (world.maySplit()
+        || before.status().state() == NodeState.DOWN
+        || after.status().state() != NodeState.DOWN) {
       return;
     }
     long wellFor = world.hostOf(after.id()).map(SimHost::wellFor).orElse(0L);

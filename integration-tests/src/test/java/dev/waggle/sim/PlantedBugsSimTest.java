@@ -16,8 +16,8 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * The simulation is worth what it would notice: each mistake that is planted is caught by some
  * seed, by the invariant that is meant for it. Without the mistake the same seeds pass, in {@link
- * ChaosSimTest}. The mistakes against the agents' rules have a scenario each in {@link
- * AgentRulesSimTest}.
+ * ChaosSimTest} and {@link LifecycleSimTest}. The mistakes against the agents' rules have a
+ * scenario each in {@link AgentRulesSimTest}.
  */
 class PlantedBugsSimTest {
   private static final int SEEDS = 60;
@@ -36,6 +36,10 @@ class PlantedBugsSimTest {
         caught(Bug.REPORT_ACKNOWLEDGED_BEFORE_COMMIT, "acknowledged to"),
         caught(Bug.RESTARTS_FORGOTTEN, "attempts, not 1 + "),
         caught(Bug.OWN_PAUSE_COUNTED, "is Down and has been well"),
+        inLifecycle(Bug.MISSING_LOG_TAKEN_FOR_NEW, "votes from a replaced log"),
+        inLifecycle(Bug.DISK_READ_AFTER_FIRST_ANSWER, "is a member and looks inactive"),
+        inLifecycle(Bug.FAILURE_SWALLOWED, "is not active and does not say why"),
+        inLifecycle(Bug.REFUSALS_NOT_READ, "follows a swarm that it has refused"),
         DynamicTest.dynamicTest(
             Bug.STARTED_BEFORE_COMPLETE_SET.name(),
             () -> {
@@ -49,6 +53,11 @@ class PlantedBugsSimTest {
   private static DynamicTest caught(Bug bug, String givenAwayBy) {
     return DynamicTest.dynamicTest(
         bug.name(), () -> find(givenAwayBy, seed -> ChaosSimTest.run(seed, bug)));
+  }
+
+  private static DynamicTest inLifecycle(Bug bug, String givenAwayBy) {
+    return DynamicTest.dynamicTest(
+        bug.name(), () -> find(givenAwayBy, seed -> LifecycleSimTest.run(seed, bug)));
   }
 
   /** What a machine was about to start runs elsewhere when it is back. */

@@ -2,6 +2,7 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.lifecycle.NodeRequest;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -247,7 +248,7 @@ class PromisesSimTest {
           Workload work = quiet(seed);
           Simulation world = world(work);
           SimHost host = busiest(work.workers());
-          host.agent().orElseThrow().leave();
+          host.request(new NodeRequest.Leave(false));
           world.await("Down", BEAT, () -> stateOf(world, host) == NodeState.DOWN);
           long grace = ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.toMillis();
           world.await(

@@ -40,9 +40,9 @@ final class ReplicaChecks {
     invariants.require(equal, () -> "states differ at index " + index + " on " + manager.host());
   }
 
-  /** What came after this index is no longer so: the log was cut. */
-  void forgetAfter(long index) {
-    hashes.keySet().removeIf(known -> known > index);
-    digests.keySet().removeIf(known -> known > index);
+  /** The log was cut, and may have other entries at the same indexes. */
+  void forget() {
+    hashes.clear();
+    digests.clear();
   }
 }

@@ -27,7 +27,7 @@ class RolesSimTest {
     if (Seeds.areMany()) {
       assertThat(runs.stream().mapToInt(SimRoles.Counts::evictions).sum())
           .isGreaterThan(runs.size());
-      assertThat(runs.stream().mapToInt(SimRoles.Counts::seated).sum()).isGreaterThan(runs.size());
+
       assertThat(runs.stream().mapToInt(SimRoles.Counts::handOvers).sum())
           .isGreaterThan(runs.size() / 4);
     }

@@ -4,6 +4,7 @@ import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.node.Effect;
 import dev.waggle.agent.core.node.EngineAbsence;
+import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
 import dev.waggle.agent.core.task.ContainerView;
@@ -14,12 +15,12 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeFaults;
+import dev.waggle.dispatch.RefusedRestores;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -37,6 +38,8 @@ final class SimAgent {
   private final SimAlarm nextTick;
   private final SimTable table;
   private final EngineAbsence absence = new EngineAbsence();
+  private final EpochSteering steering;
+  private boolean left;
 
   SimAgent(Simulation world, SimHost host) {
     this.world = world;
@@ -46,6 +49,7 @@ final class SimAgent {
     boolean forgets = world.has(Bug.FENCE_NOT_KEPT);
     this.tasks =
         new NodeTasks(forgets ? Optional.empty() : host.disk().fence(), host.disk().tasks());
+    this.steering = new EpochSteering(tasks);
     this.nextTick = new SimAlarm(world, host, () -> run(tasks.tick(tick())));
     this.session = new SimSession(world, host, this, tasks);
   }
@@ -142,11 +146,20 @@ final class SimAgent {
     host.later(world.engineDice().between(1, ANSWER_TAKES), heard);
   }
 
-  /** As the real agent says it: what was made anew on its own node it follows at once. */
-  OptionalLong follows() {
-    OptionalLong only = tasks.follows(tick());
-    boolean madeHere = host.votes() && host.log().life() > only.orElse(Long.MAX_VALUE);
-    return madeHere ? OptionalLong.empty() : only;
+  /** Whom its session may ask now. */
+  EpochSteering.Choice steer() {
+    if (steering.isReadDue(true, tick())) {
+      readRestores();
+    }
+    return steering.steer(host.home().identity().map(self -> self.epoch().count()), tick());
+  }
+
+  private void readRestores() {
+    RefusedRestores refused =
+        world.has(Bug.REFUSALS_NOT_READ)
+            ? RefusedRestores.none(host.id())
+            : host.rejoin().refused();
+    steering.read(Optional.of(refused), host.rejoin().called(), tick());
   }
 
   private Tick tick() {
@@ -163,7 +176,7 @@ final class SimAgent {
 
   /** A message of the stream of the session that {@code attempt} opened. */
   void streamed(int attempt, byte[] bytes) {
-    if (session.hears(attempt)) {
+    if (session.hears(attempt) && !left) {
       told(Wire.managerMessage(bytes));
     }
   }
@@ -182,6 +195,7 @@ final class SimAgent {
     }
     world.trace().line(host.name(), "hears that its node was removed");
     session.close();
+    host.disk().storeRemoval();
     run(tasks.left(tick()));
     return true;
   }
@@ -193,14 +207,18 @@ final class SimAgent {
 
   /** Its node leaves the swarm by itself. */
   void leave() {
+    if (left) {
+      return;
+    }
+    left = true;
     world.trace().line(host.name(), "leaves the swarm");
     host.troubled();
     session.farewell(Farewell.LEAVING, session::close);
     run(tasks.left(tick()));
   }
 
-  void refusedByLaterEpoch() {
-    tasks.refusedByLaterEpoch(tick());
+  void refusedByLaterEpoch(long epoch) {
+    steering.offered(epoch, tick());
   }
 
   private void told(ManagerMessage message) {
@@ -217,10 +235,16 @@ final class SimAgent {
       }
       return;
     }
+    if (message instanceof ManagerMessage.ManagersChanged changed) {
+      session.remember(changed.managers());
+    } else if (message instanceof ManagerMessage.RoleAssigned assigned) {
+      host.disk().storeRole(assigned.role());
+    }
     long life = tasks.work().highest().map(Fence::epoch).orElse(0L);
     if (!(message instanceof ManagerMessage.NodesGone) || !world.has(Bug.FORMER_SELF_FORGOTTEN)) {
       run(tasks.told(message, tick()));
     }
+    steering.heard(tick()).ifPresent(host.rejoin()::heardLeader);
     reach.told(host, tasks.work());
     world
         .invariants()
@@ -257,6 +281,7 @@ final class SimAgent {
       host.disk().forget(forget.task());
     } else if (effect instanceof Effect.StoreFence store) {
       host.disk().store(store.fence());
+      world.lifecycle().followsNoRefusedSwarm(host);
     } else if (effect instanceof Effect.Begin begin) {
       reach.begins(host, begin.task(), begin.action(), tasks.work());
       host.engine()

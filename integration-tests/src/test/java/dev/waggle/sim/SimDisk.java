@@ -2,7 +2,10 @@ package dev.waggle.sim;
 
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.manager.core.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.spec.Role;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +16,10 @@ import java.util.TreeMap;
 final class SimDisk {
   private final SortedMap<TaskId, LocalTask> tasks = new TreeMap<>();
   private Optional<Fence> fence = Optional.empty();
+  private List<ManagerAddress> managers = List.of();
+  private Optional<RoleHint> role = Optional.empty();
+  private int rolesTold;
+  private boolean removed;
 
   void store(LocalTask task) {
     tasks.put(task.id(), task);
@@ -50,5 +57,31 @@ final class SimDisk {
 
   Collection<LocalTask> tasks() {
     return List.copyOf(tasks.values());
+  }
+
+  List<ManagerAddress> managers() {
+    return managers;
+  }
+
+  void storeManagers(List<ManagerAddress> current) {
+    managers = current;
+    removed = false;
+  }
+
+  Optional<RoleHint> role() {
+    return role;
+  }
+
+  void storeRole(Role told) {
+    role = Optional.of(new RoleHint(told, Optional.empty(), Integer.toString(++rolesTold)));
+  }
+
+  boolean isRemoved() {
+    return removed;
+  }
+
+  void storeRemoval() {
+    managers = List.of();
+    removed = true;
   }
 }

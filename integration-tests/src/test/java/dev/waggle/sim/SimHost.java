@@ -1,12 +1,18 @@
 package dev.waggle.sim;
 
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.manager.core.lifecycle.NodeAction.OpenKeys;
+import dev.waggle.manager.core.lifecycle.NodeEvent;
+import dev.waggle.manager.core.lifecycle.NodeRequest;
 import dev.waggle.model.id.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One machine: its kernel, its engine and disk, and one process with the agent and perhaps a
@@ -18,9 +24,6 @@ final class SimHost {
   /** A process that stops waits so long for a manager to know. */
   static final long FAREWELL_TAKES = 8_000;
 
-  /** How often a manager asks those that its log does not reach which life they are in. */
-  static final long LIVES_EVERY = 5_000;
-
   private final List<MemberRow.Address> guests = new ArrayList<>();
   private final Simulation world;
   private final String name;
@@ -29,16 +32,18 @@ final class SimHost {
   private final SimKernel kernel;
   private final SimDisk disk;
   private final SimClock clock;
+  private final SimHome home = new SimHome();
+  private final SimRejoin rejoin;
+  private final Listeners listeners;
+  private Optional<SimNode> node = Optional.empty();
   private Optional<SimAgent> agent = Optional.empty();
   private Optional<SimManager> manager = Optional.empty();
   private boolean powered;
   private boolean up;
   private boolean starting;
-  private boolean locked;
-  private boolean votes;
-  private boolean joined;
+
   private SimLog log;
-  private long logReaches;
+
   private long life;
   private long pausedUntil;
   private int boots;
@@ -59,6 +64,9 @@ final class SimHost {
     this.kernel = new SimKernel(world, this);
     this.clock = new SimClock(world);
     this.log = world.log();
+    this.rejoin = new SimRejoin(world, this);
+    this.listeners =
+        new Listeners(name + ":2377", name + ":2377", name + ":2378", Optional.empty());
   }
 
   String name() {
@@ -86,7 +94,7 @@ final class SimHost {
 
   /** Whether it tells probes that it waits for its unlock key. */
   boolean isLocked() {
-    return locked;
+    return node.filter(running -> running.ports().greetsAsLocked()).isPresent();
   }
 
   /** Grows with each start of the process. */
@@ -130,7 +138,7 @@ final class SimHost {
 
   /** How long the machine has been well; zero if it is not. */
   long wellFor() {
-    boolean well = powered && up && !isPaused() && world.network().isWired(this);
+    boolean well = agent.isPresent() && !isPaused() && world.network().isWired(this);
     return well ? world.now() - Math.max(troubledUntil, pausedUntil) : 0;
   }
 
@@ -164,11 +172,46 @@ final class SimHost {
   }
 
   boolean votes() {
-    return votes;
+    return log.voters().contains(this);
   }
 
-  boolean votesIn(SimLog asked) {
-    return votes && log == asked;
+  Optional<SimNode> node() {
+    return node;
+  }
+
+  SimHome home() {
+    return home;
+  }
+
+  SimRejoin rejoin() {
+    return rejoin;
+  }
+
+  Listeners listeners() {
+    return listeners;
+  }
+
+  ManagerAddress address() {
+    return new ManagerAddress(id, listeners.advertise());
+  }
+
+  /** Whether its cluster port is open. */
+  boolean listens() {
+    return node.filter(running -> running.ports().listens()).isPresent();
+  }
+
+  /** Those that its agent was told of, and those of its identity. */
+  List<ManagerAddress> knownManagers() {
+    return Stream.concat(
+            disk.managers().stream(),
+            home.identity().stream().flatMap(self -> self.managers().stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** It is lost if the process is not there. */
+  void request(NodeRequest request) {
+    process(() -> node.orElseThrow().request(request));
   }
 
   /** The log that its manager is a member of. */
@@ -292,10 +335,14 @@ final class SimHost {
     up = false;
   }
 
-  /** The process starts again, and waits for its unlock key until it is {@link #launch}ed. */
+  /** The process starts again, and waits for its unlock key. */
   void lock() {
-    killProcess();
-    locked = true;
+    restartProcess(0);
+    home.lock();
+  }
+
+  void unlock() {
+    request(new NodeRequest.Unlock(new OpenKeys("key")));
   }
 
   /** Another node has this machine, with all that its engine has; this one is nowhere. */
@@ -319,46 +366,7 @@ final class SimHost {
     return world.now() < pausedUntil;
   }
 
-  /** Is a node from now on, and a member of the log if it votes. */
-  void join(boolean asManager) {
-    joined = true;
-    votes = asManager;
-    log = world.log();
-    if (up) {
-      startParts();
-    }
-  }
-
-  /** Its disk has the log up to there. */
-  void keeps(long index) {
-    logReaches = Math.max(logReaches, index);
-  }
-
-  /** How far the log on its disk reaches at least. */
-  long logReaches() {
-    return Math.min(logReaches, log.size());
-  }
-
-  /** Its manager begins anew with that log. */
-  void takesPartIn(SimLog anew) {
-    closeManager();
-    log = anew;
-    startManager();
-  }
-
-  /** Votes no more; the process goes on with its log until it is told. */
-  void unseat() {
-    votes = false;
-    world.trace().line(name, "votes no more");
-  }
-
-  /** Has no part in the log any more; what it knew of it is gone. */
-  void leaveManagers() {
-    votes = false;
-    closeManager();
-  }
-
-  private void closeManager() {
+  void closeManager() {
     manager.ifPresent(SimManager::following);
     manager = Optional.empty();
     log.hostGone(this);
@@ -367,24 +375,28 @@ final class SimHost {
   private void startProcess() {
     life++;
     starting = false;
-    locked = false;
     pausedUntil = 0;
     processSince = world.now();
     troubled();
-    if (joined) {
-      startParts();
-    }
+    SimNode started = new SimNode(world, this);
+    node = Optional.of(started);
+    world.lifecycle().looksLikeAMember(this, started);
+    started.tell(new NodeEvent.TimePassed());
+    rejoin.poll();
+    followMembership();
   }
 
-  private void startParts() {
-    if (votes && manager.isEmpty() && !isOutlived()) {
-      startManager();
-      watchLives();
-    }
-    if (agent.isEmpty()) {
+  /** The agent runs while the disk holds a membership and its key. */
+  void followMembership() {
+    boolean member =
+        !home.isLocked() && home.identity().filter(self -> self.stage().isMember()).isPresent();
+    if (member && agent.isEmpty() && up) {
+      troubled();
       readDisk();
       agent = Optional.of(new SimAgent(world, this));
       agent.get().start();
+    } else if (!member) {
+      agent.ifPresent(SimAgent::leave);
     }
   }
 
@@ -399,36 +411,16 @@ final class SimHost {
     }
   }
 
-  private void startManager() {
+  void startManager(SimLog of) {
+    log = of;
     SimManager begun = new SimManager(world, this);
     manager = Optional.of(begun);
     begun.start();
     log.hostBack(this);
   }
 
-  private void watchLives() {
-    later(
-        LIVES_EVERY,
-        () -> {
-          if (manager.isPresent() && isOutlived()) {
-            world.trace().line(name, "the swarm was made anew without it");
-            closeManager();
-          }
-          watchLives();
-        });
-  }
-
-  /** Whether a manager that answers is in a later life of the swarm. */
-  private boolean isOutlived() {
-    return !world.has(Bug.LIVES_NOT_ASKED)
-        && world.managers().stream()
-            .filter(other -> other.manager.isPresent() && !other.isPaused())
-            .filter(other -> other.log.life() > log.life())
-            .anyMatch(other -> world.network().connects(this, other));
-  }
-
   private void endProcess() {
-    locked = false;
+    node = Optional.empty();
     starting = false;
     manager = Optional.empty();
     agent = Optional.empty();

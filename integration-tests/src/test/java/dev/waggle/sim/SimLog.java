@@ -1,11 +1,13 @@
 package dev.waggle.sim;
 
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.adapter.raft.EntryCodec;
+import dev.waggle.manager.core.cluster.FormerManagers;
 import dev.waggle.manager.core.decision.Outcome;
 import dev.waggle.manager.core.dispatch.HeardByLog;
 import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Transaction;
-import dev.waggle.model.id.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,46 +69,86 @@ final class SimLog {
 
   private final Simulation world;
   private final Dice dice;
-  private final long life;
+  private final Epoch epoch;
+  private final SimGroup group;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, Boolean> fetching = new HashMap<>();
+  private ClusterState first = ClusterState.empty();
   private long term;
   private Optional<SimHost> leader = Optional.empty();
   private long leaderlessSince;
   private long electionTakes;
 
-  SimLog(Simulation world, Dice dice) {
-    this(world, dice, 1);
-  }
-
-  private SimLog(Simulation world, Dice dice, long life) {
+  SimLog(Simulation world, Dice dice, Epoch epoch) {
     this.world = world;
     this.dice = dice;
-    this.life = life;
+    this.epoch = epoch;
+    this.group = new SimGroup(world);
+  }
+
+  Epoch epoch() {
+    return epoch;
+  }
+
+  SimGroup group() {
+    return group;
   }
 
   /** Which life of the swarm it is of: the number of the epoch. */
   long life() {
-    return life;
+    return epoch.count();
   }
 
   /** Members, whether they are up or not. */
   List<SimHost> voters() {
-    return world.hosts().stream().filter(host -> host.votesIn(this)).toList();
+    return group.voters();
   }
 
-  /**
-   * The log of a new life, made from what one member has of this one: to this index, and perhaps
-   * more. Of later terms it need not have heard.
-   */
-  SimLog madeAnew(long fromIndex, long newLife) {
-    SimLog anew = new SimLog(world, dice, newLife);
-    anew.entries.addAll(entries.subList(0, (int) dice.between(fromIndex, entries.size())));
-    anew.term = anew.entries.get(anew.entries.size() - 1).term();
-    anew.leaderlessSince = world.now();
-    anew.electionTakes = dice.between(200, 1_200);
-    anew.start();
-    return anew;
+  /** Begins with what one member has of an earlier log: up to this index, and perhaps more. */
+  void beginWith(SimLog earlier, long index) {
+    first = earlier.first;
+    entries.addAll(
+        earlier.entries.subList(0, index == 0 ? 0 : (int) dice.between(index, earlier.size())));
+    term = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).term();
+  }
+
+  /** Begins with a snapshot. Nobody reads the entries below it. */
+  void beginWith(ClusterState restored) {
+    first = restored;
+    term = restored.appliedTerm();
+    while (size() < restored.appliedIndex()) {
+      append(new byte[0]);
+    }
+  }
+
+  /** The leader that this member hears. */
+  Optional<SimHost> leaderOf(SimHost member) {
+    return leader.filter(l -> group.isOpen(member) && lets(l, member));
+  }
+
+  /** Whether that member accepts the Raft connection of the other. */
+  boolean lets(SimHost member, SimHost other) {
+    return group.isOpen(member)
+        && world.network().connects(member, other)
+        && (group.votesNow(other)
+            || !FormerManagers.keptOutOfLog(
+                member.manager().orElseThrow().state(),
+                group.seenBy(member),
+                leader.isPresent(),
+                other.id()));
+  }
+
+  /** Makes a voter of a learner, which has all entries then. It may not have applied them. */
+  void promote(SimHost learner) {
+    world.trace().line(learner.name(), "votes");
+    group.addVoter(learner);
+  }
+
+  void evict(String raftId) {
+    group.removeVoter(raftId);
+    if (leader.filter(l -> !group.votesNow(l)).isPresent()) {
+      lose(0);
+    }
   }
 
   void start() {
@@ -124,38 +166,17 @@ final class SimLog {
   // --- who leads
 
   private void look() {
-    if (leader.filter(l -> l.isPaused() ? isMissed(l) : !hasMajority(l)).isPresent()) {
+    if (leader
+        .filter(l -> l.isPaused() ? group.canReplace(l) : !group.hasMajority(l))
+        .isPresent()) {
       lose(dice.between(200, MISSED_WITHIN));
     } else if (leader.isPresent() && world.faults().strikes(Fault.LEADER_CHANGE)) {
       lose(world.faults().strikes(Fault.LEADER_DEPOSED_UNAWARE) ? dice.between(100, 900) : 0);
     } else if (leader.isEmpty() && world.now() - leaderlessSince >= electionTakes) {
       elect();
     }
-    voters().forEach(this::feed);
+    group.members().forEach(this::feed);
     world.queue().after(LOOK_EVERY, this::look);
-  }
-
-  /** Managers whose part of the log answers that one now. */
-  List<NodeId> heardBy(SimHost manager) {
-    return voters().stream().filter(v -> isHeard(v, manager)).map(SimHost::id).toList();
-  }
-
-  private boolean isHeard(SimHost voter, SimHost by) {
-    return world.network().connects(by, voter) && !by.isPaused() && !voter.isPaused();
-  }
-
-  private boolean hasMajority(SimHost host) {
-    long reached = voters().stream().filter(v -> isHeard(v, host)).count();
-    return reached * 2 > voters().size();
-  }
-
-  /** Whether enough others do not stand still, to elect one of them. */
-  private boolean isMissed(SimHost host) {
-    long others =
-        voters().stream()
-            .filter(v -> v != host && !v.isPaused() && v.manager().isPresent())
-            .count();
-    return others * 2 > voters().size();
   }
 
   /** The leader is deposed; it may believe for some time yet that it leads. */
@@ -206,6 +227,7 @@ final class SimLog {
   }
 
   void hostGone(SimHost host) {
+    group.closed(host);
     fetching.remove(host.name());
     if (leader.filter(l -> l == host).isPresent()) {
       leader = Optional.empty();
@@ -215,20 +237,19 @@ final class SimLog {
   }
 
   void hostBack(SimHost host) {
+    group.opened(host);
     feed(host);
   }
 
   private void elect() {
     List<SimHost> candidates =
-        voters().stream().filter(v -> v.manager().isPresent() && hasMajority(v)).toList();
+        group.members().stream().filter(v -> group.votesNow(v) && group.hasMajority(v)).toList();
     if (candidates.isEmpty()) {
       return;
     }
     SimHost elected = dice.oneOf(candidates);
     SimManager manager = elected.manager().orElseThrow();
-    while (manager.appliedIndex() < entries.size()) {
-      manager.apply(entries.get((int) manager.appliedIndex()));
-    }
+    applyUpTo(size(), manager);
     term++;
     leader = Optional.of(elected);
     world.trace().line(elected.name(), "leads in term " + term);
@@ -263,7 +284,7 @@ final class SimLog {
   /** A leader appends what it was given when it led before: the library does not ask. */
   private void tooLate(SimHost from, long asked, byte[] bytes, Consumer<Outcome> done) {
     boolean leadsAnew = term > asked && leader.filter(l -> l == from).isPresent();
-    if (!leadsAnew || bytes.length == 0 || !hasMajority(from)) {
+    if (!leadsAnew || bytes.length == 0 || !group.hasMajority(from)) {
       commit(from, asked, bytes, done);
       return;
     }
@@ -272,7 +293,7 @@ final class SimLog {
     Entry entry = append(bytes);
     from.manager().orElseThrow().apply(entry);
     done.accept(new Outcome.NotDone("its term was over"));
-    voters().forEach(this::feed);
+    group.members().forEach(this::feed);
   }
 
   private boolean leads(SimHost host, long inTerm) {
@@ -288,7 +309,7 @@ final class SimLog {
               : new Outcome.Unknown("deposed"));
       return;
     }
-    if (!hasMajority(from)) {
+    if (!group.hasMajority(from)) {
       from.later(50, () -> commit(from, asked, bytes, done));
       return;
     }
@@ -316,7 +337,7 @@ final class SimLog {
       manager.apply(entry);
       done.accept(committed);
     }
-    voters().forEach(this::feed);
+    group.members().forEach(this::feed);
   }
 
   private Entry append(byte[] bytes) {
@@ -330,8 +351,7 @@ final class SimLog {
   /** Lets a replica come nearer to the end of the log, if it can hear of it. */
   private void feed(SimHost host) {
     Optional<SimManager> manager = host.manager();
-    boolean reached =
-        leader.filter(l -> l != host && world.network().connects(l, host)).isPresent();
+    boolean reached = leaderOf(host).filter(l -> l != host).isPresent();
     if (!reached || manager.isEmpty() || fetching.getOrDefault(host.name(), false)) {
       return;
     }
@@ -356,7 +376,16 @@ final class SimLog {
       world.faults().happened(Fault.SNAPSHOT_INSTALLED);
       replica.install(EntryCodec.decodeSnapshot(source.get().snapshot()));
     }
-    while (replica.appliedIndex() < entries.size()) {
+    // One that is far behind passes through old states, and its node acts on them.
+    boolean partly = world.faults().threatens(Fault.FOLLOWER_LAGS);
+    applyUpTo(partly ? dice.between(replica.appliedIndex(), size()) : size(), replica);
+  }
+
+  private void applyUpTo(long index, SimManager replica) {
+    if (replica.appliedIndex() < first.appliedIndex()) {
+      replica.install(first.snapshot());
+    }
+    while (replica.appliedIndex() < index) {
       replica.apply(entries.get((int) replica.appliedIndex()));
     }
   }

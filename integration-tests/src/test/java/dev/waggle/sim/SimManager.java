@@ -21,6 +21,7 @@ import dev.waggle.manager.core.engine.ControlPlane;
 import dev.waggle.manager.core.engine.Deciders;
 import dev.waggle.manager.core.engine.Leader;
 import dev.waggle.manager.core.engine.Proposal;
+import dev.waggle.manager.core.lifecycle.NodeEvent;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterEvent;
@@ -46,6 +47,7 @@ import java.util.zip.CRC32;
 final class SimManager {
   private final Simulation world;
   private final SimHost host;
+  private final SimHome.StoredLog files;
   private final Dispatcher dispatcher;
   private final Leader leader;
   private final ClusterClock clock;
@@ -64,6 +66,7 @@ final class SimManager {
   SimManager(Simulation world, SimHost host) {
     this.world = world;
     this.host = host;
+    this.files = host.home().log().orElseThrow();
     this.dispatcher = new Dispatcher(host.id());
     this.leader =
         new Leader(
@@ -92,11 +95,18 @@ final class SimManager {
 
   /** Takes its first turn; from then on it takes one when something happens, or is due. */
   void start() {
+    if (files.applied().appliedIndex() > 0) {
+      install(files.applied().snapshot());
+    }
     poke();
   }
 
   SimHost host() {
     return host;
+  }
+
+  SimLog log() {
+    return files.of();
   }
 
   ClusterState state() {
@@ -147,13 +157,20 @@ final class SimManager {
     Applied applied = applied(entry);
     state = applied.state();
     hash.applied(applied);
-    host.keeps(state.appliedIndex());
-    if (host.log() == world.log()) {
+    files.keep(state);
+    if (withoutNodes(applied).events().size() < applied.events().size()) {
+      tellLifecycle();
+    }
+    if (log() == world.log()) {
       world.invariants().applied(this, applied);
     }
     clock.notBefore(state.clusterMillis());
     leader.applied(world.has(Bug.NODE_CHANGES_OVERLOOKED) ? withoutNodes(applied) : applied);
     poke();
+  }
+
+  private void tellLifecycle() {
+    host.later(0, () -> host.node().orElseThrow().tell(new NodeEvent.StateChanged()));
   }
 
   private static Applied withoutNodes(Applied entry) {
@@ -186,9 +203,10 @@ final class SimManager {
   void install(Snapshot snapshot) {
     state = ClusterState.of(snapshot);
     hash.installed(snapshot);
-    host.keeps(state.appliedIndex());
+    files.keep(state);
+    tellLifecycle();
     world.trace().line(host.name(), "snapshot at " + state.appliedIndex());
-    if (host.log() == world.log()) {
+    if (log() == world.log()) {
       world.invariants().installed(this);
     }
     clock.notBefore(state.clusterMillis());
@@ -241,15 +259,15 @@ final class SimManager {
   private void carryOut(Leader.Turn turn) {
     againAtMillis = turn.againAtMillis();
     turn.probes().forEach(probes::send);
-    turn.stepDown().ifPresent(why -> host.later(1, () -> host.log().stepDown(host, why)));
+    turn.stepDown().ifPresent(why -> host.later(1, () -> log().stepDown(host, why)));
     if (turn.listens() && (leader.isLeading() || !world.has(Bug.EARLIER_SILENCE_FORGOTTEN))) {
-      leader.heardByLog(host.log().heardBy(host), host.millis(), clock.millis());
+      leader.heardByLog(log().group().heardBy(host), host.millis(), clock.millis());
     }
   }
 
   private void propose(Proposal proposal) {
     describe(proposal.transaction());
-    host.log()
+    log()
         .propose(
             host,
             proposal.transaction(),
@@ -285,7 +303,10 @@ final class SimManager {
   }
 
   DecisionContext context() {
-    long clusterNow = clock.millis();
+    return context(world, host, clock.millis());
+  }
+
+  static DecisionContext context(Simulation world, SimHost host, long clusterNow) {
     return new DecisionContext() {
       @Override
       public long clusterMillis() {
@@ -318,7 +339,7 @@ final class SimManager {
 
   void hello(SimHost from, Hello hello, Consumer<byte[]> answer, Runnable refused) {
     if (!leader.isLeading()) {
-      Optional<SimHost> another = host.log().leader().filter(l -> l != host);
+      Optional<SimHost> another = log().leader().filter(l -> l != host);
       another.ifPresentOrElse(
           l ->
               answer.accept(

@@ -1,7 +1,7 @@
 package dev.waggle.sim;
 
+import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionAction;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
@@ -12,6 +12,8 @@ import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.model.object.Cluster;
 import java.time.Duration;
@@ -39,6 +41,8 @@ final class SimSession {
   private final SimAlarm nextStep;
   private final SimAlarm nextReport;
   private Optional<Session> session = Optional.empty();
+  private Optional<NodeIdentity> knownAs = Optional.empty();
+  private List<ManagerAddress> known = List.of();
   private int attempt;
 
   private record Session(int attempt, SimHost manager, SessionId id, long[] heard) {}
@@ -48,6 +52,7 @@ final class SimSession {
     this.host = host;
     this.agent = agent;
     this.tasks = tasks;
+
     String random = world.idDice().id();
     this.processId = world.has(Bug.PROCESS_ID_COPIED) ? host.id().value() : random;
     this.stepper = new SessionStepper((from, to) -> world.networkDice().between(from, to - 1));
@@ -87,7 +92,12 @@ final class SimSession {
 
   private void connect() {
     int mine = ++attempt;
-    Optional<SimHost> found = stepper.pick(known(), host.id()).flatMap(this::machineOf);
+    EpochSteering.Choice choice = agent.steer();
+    List<ManagerAddress> candidates =
+        EpochSteering.candidates(
+            known(), choice.shunned(), host.rejoin().called().map(RestoredManager::manager));
+    Optional<SimHost> found =
+        stepper.pick(candidates, host.id()).flatMap(route -> world.hostAt(route.manager().addr()));
     if (found.isEmpty()) {
       stepper.ended(Ending.NO_SESSION, host.millis());
       return;
@@ -101,7 +111,7 @@ final class SimSession {
             Optional.of(host.bootId()),
             Optional.of(host.name() + PORT),
             Descriptions.of(host.name()),
-            agent.follows(),
+            choice.follows(),
             Optional.empty(),
             OptionalLong.of(Cluster.FORMAT),
             agent.table().offer());
@@ -113,29 +123,34 @@ final class SimSession {
             host,
             manager,
             reply ->
-                withManager(
-                    manager,
-                    m ->
-                        m.hello(
-                            host,
-                            (Hello) Wire.agentMessage(bytes),
-                            message -> reply.accept(() -> answered(mine, manager, message)),
-                            () -> reply.accept(none))),
+                manager
+                    .manager()
+                    .filter(any -> manager.listens())
+                    .ifPresentOrElse(
+                        m ->
+                            m.hello(
+                                host,
+                                (Hello) Wire.agentMessage(bytes),
+                                message -> reply.accept(() -> answered(mine, manager, message)),
+                                () -> reply.accept(none)),
+                        () -> reply.accept(none)),
             none);
   }
 
-  /** The machine of the manager; empty if it is gone for good. */
-  private Optional<SimHost> machineOf(LeaderRoute door) {
-    return world.hosts().stream()
-        .filter(machine -> door.manager().addr().equals(machine.name() + PORT))
-        .findFirst();
+  void remember(List<ManagerAddress> managers) {
+    if (!managers.isEmpty()) {
+      known = managers;
+      host.disk().storeManagers(managers);
+    }
   }
 
-  /** An agent that restarts knows all managers; they are on its disk. */
+  /** A new identity adds its managers to those that the leader has named. */
   private List<ManagerAddress> known() {
-    return world.managers().stream()
-        .map(manager -> new ManagerAddress(manager.id(), manager.name() + PORT))
-        .toList();
+    if (!host.home().identity().equals(knownAs)) {
+      knownAs = host.home().identity();
+      known = host.knownManagers();
+    }
+    return known;
   }
 
   private static void withManager(SimHost host, Consumer<SimManager> what) {
@@ -155,8 +170,8 @@ final class SimSession {
       stepper.redirected(other.leader());
       step();
     } else {
-      if (message instanceof ManagerMessage.LaterLife) {
-        agent.refusedByLaterEpoch();
+      if (message instanceof ManagerMessage.LaterLife later) {
+        agent.refusedByLaterEpoch(later.life());
       }
       ended(mine, Ending.NO_SESSION);
     }
@@ -166,6 +181,7 @@ final class SimSession {
     session = Optional.of(open);
     stepper.opened(started.heartbeatPeriod(), host.millis());
     reporter.opened(host.millis());
+    remember(started.managers());
     agent.sessionStarted();
     askForStream(open);
     if (!world.has(Bug.DEAF_STREAM_TRUSTED)) {

@@ -1,11 +1,20 @@
 package dev.waggle.sim;
 
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.backup.RestoredState;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.cluster.NewNode;
-import dev.waggle.manager.core.cluster.RoleCommands;
-import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Inactive;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Worker;
+import dev.waggle.manager.core.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.lifecycle.NodeRequest;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
@@ -16,16 +25,25 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Machines become a swarm, come and go, and the swarm gets another life. */
 final class SimSwarm {
+  static final NodeRequest FORCE = new NodeRequest.Force(Optional.empty(), Optional.empty());
+
+  private static final long ASK_AGAIN = 100;
+  private static final long PATIENCE = 10 * Budgets.SESSION;
+
   private final Simulation world;
 
   SimSwarm(Simulation world) {
     this.world = world;
   }
 
-  private SimHost machine(String name) {
+  /** It runs, and is in no swarm. */
+  SimHost machine(String name) {
     SimHost host = new SimHost(world, name, new NodeId(world.idDice().id()));
     world.add(host);
     return host;
@@ -34,7 +52,7 @@ final class SimSwarm {
   /** {@code swarm init}. */
   SimHost init(String name) {
     SimHost first = machine(name);
-    first.join(true);
+
     NewCluster founded =
         new NewCluster(
             new ClusterId(world.idDice().id()),
@@ -46,10 +64,75 @@ final class SimSwarm {
                 TlsInfo.EMPTY,
                 new JoinTokens("SWMTKN-1-a-b", "SWMTKN-1-a-c")),
             joining(first, Role.MANAGER));
-    new Operator(world)
-        .achieve(
-            "init", state -> state.cluster().isPresent(), state -> ClusterCommands.found(founded));
+    Install install =
+        founder(first, founded.id(), world.log().epoch(), RaftSeat.raftId(first.id(), 1));
+    achieve(
+        first,
+        () ->
+            new NodeRequest.Found(
+                install, Optional.empty(), List.of(ClusterCommands.found(founded))),
+        () -> true);
     return first;
+  }
+
+  /** {@code waggle restore}, after its check of the old swarm. */
+  NodeRequest restoreOn(SimHost host, ClusterState backup) {
+    RestoredState restored = new RestoredState(backup, world.wallClock());
+    Epoch epoch = new Epoch(restored.epoch(List.of(), world.wallClock()), world.idDice().id());
+    ClusterState state =
+        restored.with(
+            joining(host, Role.MANAGER),
+            epoch.count(),
+            Set.of(),
+            SimManager.context(world, host, backup.clusterMillis()));
+    String raftId = Operator.node(state, host).bookkeeping().raftId().orElseThrow();
+    return new NodeRequest.Found(
+        founder(host, state.cluster().orElseThrow().id(), epoch, raftId),
+        Optional.of(state),
+        List.of());
+  }
+
+  private Install founder(SimHost host, ClusterId swarm, Epoch epoch, String raftId) {
+    RaftSeat alone =
+        new RaftSeat(raftId, List.of(new RaftSeat.Voter(raftId, host.listeners().raft())));
+    NodeIdentity identity =
+        new NodeIdentity(
+            NodeIdentity.FORMAT,
+            host.id(),
+            swarm,
+            Role.MANAGER,
+            Stage.ISSUED,
+            epoch,
+            List.of(host.address()),
+            Optional.of(alone),
+            host.listeners(),
+            NodeIdentity.Place.NONE);
+    return new Install(identity, SimAdmission.sign(world, host), LockSetting.NONE);
+  }
+
+  /** Asks the node, again after a refusal or a kill, until it works and the condition holds. */
+  private void achieve(SimHost host, Supplier<NodeRequest> request, BooleanSupplier done) {
+    long end = world.now() + PATIENCE;
+    while (!(done.getAsBoolean() && works(host))) {
+      world.invariants().require(world.now() < end, host + " does not do as it is asked");
+      if (!host.isPaused()
+          && host.node()
+              .filter(
+                  node ->
+                      node.unanswered().isEmpty()
+                          && (works(host) || node.state() instanceof Inactive))
+              .isPresent()) {
+        host.request(request.get());
+      }
+      world.pass(ASK_AGAIN);
+    }
+  }
+
+  private static boolean works(SimHost host) {
+    return host.node()
+        .map(SimNode::state)
+        .filter(state -> state instanceof Worker || state instanceof Manager)
+        .isPresent();
   }
 
   /** {@code swarm join}. */
@@ -62,33 +145,31 @@ final class SimSwarm {
   /** As many workers join at once. */
   List<SimHost> joinAll(List<String> names) {
     List<SimHost> hosts = names.stream().map(this::machine).toList();
-    new Operator(world)
-        .achieve(
-            "join of " + names.size(),
-            state -> state.nodes().contains(hosts.get(0).id()),
-            state ->
-                (draft, context) -> {
-                  for (SimHost host : hosts) {
-                    ClusterCommands.admit(joining(host, Role.WORKER))
-                        .decide(draft, context)
-                        .orThrow();
-                  }
-                  return Verdict.accepted(hosts.size());
-                });
-    hosts.forEach(host -> host.join(false));
+    hosts.forEach(host -> host.request(joinAt(world.voters().get(0), Role.WORKER)));
+    hosts.forEach(host -> admit(host, Role.WORKER));
     return hosts;
   }
 
   private void admit(SimHost host, Role role) {
-    new Operator(world)
-        .achieve(
-            "join of " + host.name(),
-            state -> state.nodes().contains(host.id()),
-            state -> ClusterCommands.admit(joining(host, role)));
-    host.join(role == Role.MANAGER);
+    achieve(
+        host, () -> joinAt(world.log().leader().orElse(world.voters().get(0)), role), () -> true);
   }
 
-  private static NewNode joining(SimHost host, Role role) {
+  /** The token is the role's name. */
+  static NodeRequest joinAt(SimHost manager, Role role) {
+    return new NodeRequest.Join(
+        new PendingJoin(
+            manager.address().addr(),
+            role.name(),
+            "key",
+            "request",
+            "0.0.0.0:2377",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
+  }
+
+  static NewNode joining(SimHost host, Role role) {
     return new NewNode(
         host.id(),
         role,
@@ -104,6 +185,7 @@ final class SimSwarm {
     List<SimHost> managers = world.voters();
     managers.forEach(SimHost::powerOff);
     world.log().restore(backup);
+    managers.forEach(manager -> manager.home().log().orElseThrow().keep(ClusterState.empty()));
     world.invariants().restored();
     managers.forEach(SimHost::powerOn);
   }
@@ -111,38 +193,18 @@ final class SimSwarm {
   /** {@code swarm init --force-new-cluster} on a manager that is there. */
   void forceNewCluster(SimHost survivor) {
     world.faults().happened(Fault.SWARM_FORCED);
-    SimManager manager = survivor.manager().orElseThrow();
-    long heard = Math.max(world.log().life(), manager.dispatcher().highestEpoch());
-    world.trace().line(survivor.name(), "makes the swarm anew, life " + (heard + 1));
-    world.invariants().cutBackTo(manager.state());
-    world.goesOnWith(world.log().madeAnew(survivor.logReaches(), heard + 1));
-    survivor.takesPartIn(world.log());
-    new Operator(world)
-        .achieve(
-            "new life of the swarm",
-            state -> epoch(state) == world.log().life(),
-            state ->
-                RoleCommands.forced(
-                    survivor.id(),
-                    world.log().life(),
-                    survivor.name() + ":2377",
-                    new RaftSeat.Voter(
-                        Operator.node(state, survivor)
-                            .bookkeeping()
-                            .raftId()
-                            .orElseGet(() -> survivor.id() + ".1"),
-                        survivor.name() + ":2378")));
-  }
-
-  private static long epoch(ClusterState state) {
-    return state.cluster().orElseThrow().bookkeeping().epoch();
+    SimLog before = world.log();
+    achieve(survivor, () -> FORCE, () -> world.log() != before);
   }
 
   /** A machine with a copy of the host's data directory, and an engine of its own. */
   SimHost copyOf(SimHost host) {
     SimHost copy = new SimHost(world, host.name() + "-copy", host.id(), host.disk().copy());
+    copy.home()
+        .store(
+            host.home().identity().orElseThrow().withListeners(copy.listeners()),
+            host.home().credentials().orElseThrow());
     world.add(copy);
-    copy.join(false);
     return copy;
   }
 

@@ -2,12 +2,17 @@ package dev.waggle.sim;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -26,11 +31,18 @@ final class Simulation {
   private final Dice engineDice;
   private final Dice idDice;
   private final Dice workDice;
+  private final Dice logDice;
+  private final Dice nodeDice;
   private final Faults faults;
   private final SimNetwork network;
   private final SimSwarm swarm = new SimSwarm(this);
   private final Trouble trouble = new Trouble(this);
+  private final LifecycleChecks lifecycle = new LifecycleChecks(this);
+  private final Map<Epoch, SimLog> logs = new LinkedHashMap<>();
+  private final Map<String, SimHost> named = new HashMap<>();
   private SimLog log;
+  private Duration certificateLifetime = Duration.ofDays(90);
+  private boolean maySplit;
   private boolean withNetworks;
   private boolean large;
   private final Invariants invariants;
@@ -48,9 +60,10 @@ final class Simulation {
     workDice = new Dice(root.split());
     faults = new Faults(new Dice(root.split()));
     network = new SimNetwork(queue, networkDice, faults);
-    log = new SimLog(this, new Dice(root.split()));
+    logDice = new Dice(root.split());
+    nodeDice = new Dice(root.split());
     invariants = new Invariants(this);
-    log.start();
+    log = logOf(new Epoch(1, "first"));
     crash();
   }
 
@@ -115,9 +128,41 @@ final class Simulation {
     return log;
   }
 
-  /** From now on the swarm's log is this one. */
-  void goesOnWith(SimLog anew) {
-    log = anew;
+  /** Each epoch has its own. */
+  SimLog logOf(Epoch epoch) {
+    if (!logs.containsKey(epoch)) {
+      logs.put(epoch, new SimLog(this, logDice, epoch));
+      logs.get(epoch).start();
+    }
+    return logs.get(epoch);
+  }
+
+  /** From now on the swarm's log is that manager's. */
+  void goesOnWith(SimManager forced) {
+    log = forced.log();
+    invariants.cutBackTo(forced.state());
+  }
+
+  /** From now on nodes may leave, or follow another epoch than the one that is checked. */
+  void beginMembershipChanges(Duration ofCertificates) {
+    maySplit = true;
+    certificateLifetime = ofCertificates;
+  }
+
+  boolean maySplit() {
+    return maySplit;
+  }
+
+  Duration certificateLifetime() {
+    return certificateLifetime;
+  }
+
+  LifecycleChecks lifecycle() {
+    return lifecycle;
+  }
+
+  Dice nodeDice() {
+    return nodeDice;
   }
 
   SimSwarm swarm() {
@@ -155,12 +200,14 @@ final class Simulation {
   /** The machine is in the world, and switched on. */
   void add(SimHost host) {
     hosts.add(host);
+    named.put(host.name(), host);
     host.powerOn();
   }
 
   /** The machine is out of the world. */
   void forget(SimHost host) {
     hosts.remove(host);
+    named.remove(host.name(), host);
   }
 
   /** Members of the log, whether they are up or not. */
@@ -168,9 +215,18 @@ final class Simulation {
     return log.voters();
   }
 
-  /** Also those that have not heard that the swarm was made anew without them. */
-  List<SimHost> managers() {
-    return hosts.stream().filter(SimHost::votes).toList();
+  /** The machine that has this host and port now. */
+  Optional<SimHost> hostAt(String address) {
+    return Optional.ofNullable(named.get(address.substring(0, address.indexOf(':'))));
+  }
+
+  /** Those of all epochs that accept writes now. */
+  List<SimManager> leaders() {
+    return logs.values().stream()
+        .flatMap(one -> one.leader().stream())
+        .filter(host -> host.listens() && !host.isPaused())
+        .flatMap(host -> host.manager().stream())
+        .toList();
   }
 
   SimHost host(String name) {

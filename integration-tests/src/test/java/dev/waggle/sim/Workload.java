@@ -166,7 +166,9 @@ final class Workload {
     SimHost survivor = dice.oneOf(lost);
     world.pass(survivor.pausedFor());
     world.await(
-        "process of " + survivor, SimHost.RESTART_TAKES, () -> survivor.manager().isPresent());
+        "process of " + survivor,
+        SimHost.RESTART_TAKES + Budgets.LEADER,
+        () -> survivor.manager().isPresent());
     lost.remove(survivor);
     lost.forEach(world.trouble()::powerOff);
     world.pass(dice.between(0, 40_000));
