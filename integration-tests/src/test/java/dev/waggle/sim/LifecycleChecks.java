@@ -99,7 +99,7 @@ final class LifecycleChecks {
   void failed(RuntimeException cause) {
     if (!(cause instanceof RejectedException
         || cause instanceof RaftStartException
-        || cause instanceof IllegalStateException)) {
+        || (cause instanceof IllegalStateException && cause.getCause() == null))) {
       Invariants.Broken broken = new Invariants.Broken("a flow has thrown " + cause, world);
       broken.initCause(cause);
       throw broken;

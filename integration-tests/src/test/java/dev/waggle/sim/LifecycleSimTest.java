@@ -69,7 +69,11 @@ class LifecycleSimTest {
   /** One restore beside the running swarm, and perhaps one more during its next outage. */
   private static void restoreTwice(Simulation world, MembershipWorkload work) {
     Dice dice = world.workDice();
-    work.restore();
+    if (dice.chance(0.7)) {
+      work.restoreInPlace();
+    } else {
+      work.restore();
+    }
     world.pass(dice.between(0, 15_000));
     work.outage();
     world.pass(dice.between(1_000, 8_000));

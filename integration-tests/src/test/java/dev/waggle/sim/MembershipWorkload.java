@@ -95,10 +95,16 @@ final class MembershipWorkload {
     backup = world.state();
   }
 
+  /** At the address of a manager, which all agents know. */
+  void restoreInPlace() {
+    last = world.swarm().reinstall(dice.oneOf(world.voters()));
+    last.request(world.swarm().restoreOn(last, backup));
+  }
+
   /** The managers of one swarm are off for longer than its workers wait for them. */
   void outage() {
-    long lasts = dice.between(55_000, 80_000);
-    world.voters().forEach(manager -> powerOff(manager, lasts));
+    long lasts = dice.between(55_000, 100_000);
+    world.voters().stream().filter(SimHost::isPowered).forEach(manager -> powerOff(manager, lasts));
   }
 
   private void submit(SimHost host, String what, BiFunction<SimManager, Node, Command<?>> change) {

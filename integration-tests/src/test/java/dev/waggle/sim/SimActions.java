@@ -125,6 +125,12 @@ final class SimActions {
       throw new DamagedLogException(
           "the Raft log is " + (stored.isEmpty() ? "missing" : "damaged"));
     }
+    if (stored.isEmpty()
+        && self.stage() == Stage.ISSUED
+        && self.epoch().count() > 1
+        && self.seat().orElseThrow().isAlone()) {
+      world.discardLog(self.epoch()); // of a restore that has not ended, and has promised nothing
+    }
     SimLog log = world.logOf(self.epoch());
     if (stored.isEmpty() && log.size() == 0) {
       found(log, ClusterState.empty());

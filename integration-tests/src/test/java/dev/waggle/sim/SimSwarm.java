@@ -75,6 +75,15 @@ final class SimSwarm {
     return first;
   }
 
+  /** A new installation on that machine, for a restore that takes its node's place. */
+  SimHost reinstall(SimHost former) {
+    SimHost fresh = new SimHost(world, former.name(), former.id());
+    former.becomes(fresh);
+    world.forget(former);
+    world.add(fresh);
+    return fresh;
+  }
+
   /** {@code waggle restore}, after its check of the old swarm. */
   NodeRequest restoreOn(SimHost host, ClusterState backup) {
     RestoredState restored = new RestoredState(backup, world.wallClock());

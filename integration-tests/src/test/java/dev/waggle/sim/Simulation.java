@@ -137,6 +137,10 @@ final class Simulation {
     return logs.get(epoch);
   }
 
+  void discardLog(Epoch epoch) {
+    logs.remove(epoch);
+  }
+
   /** From now on the swarm's log is that manager's. */
   void goesOnWith(SimManager forced) {
     log = forced.log();

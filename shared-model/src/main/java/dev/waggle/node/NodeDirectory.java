@@ -152,7 +152,8 @@ public final class NodeDirectory {
     }
   }
 
-  private NodeIdentity decoded(byte[] json) {
+  /** The identity in these bytes of its file. */
+  public NodeIdentity decoded(byte[] json) {
     Path file = directory.resolve(IDENTITY);
     try {
       NodeIdentity identity = EngineJson.log().fromJson(json, NodeIdentity.class);

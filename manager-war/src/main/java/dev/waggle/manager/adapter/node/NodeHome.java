@@ -198,7 +198,7 @@ public final class NodeHome implements AutoCloseable {
                     + " leave --force\" and join it again.");
   }
 
-  /** Who this node is; empty if it is in no swarm, or {@link #lost}. */
+  /** Who this node is; empty if it is in no swarm, or {@link #lost}. Reads no file. */
   public Optional<NodeIdentity> identity() {
     if (files.lost().isPresent()) {
       return Optional.empty();
@@ -206,7 +206,7 @@ public final class NodeHome implements AutoCloseable {
     long now = changes.get();
     Known last = known;
     if (last.changes() != now) {
-      last = new Known(now, reader.identity());
+      last = new Known(now, files.get(NodeDirectory.IDENTITY).map(reader::decoded));
       known = last;
     }
     return last.identity();

@@ -51,14 +51,10 @@ final class NodeActions {
   }
 
   void perform(NodeAction action) {
-    try {
-      if (action instanceof Mark mark) {
-        steps.done(mark.step());
-      } else {
-        changeMembership(action);
-      }
-    } finally {
-      home.identity(); // reads the file if it has changed, which the loop must not do
+    if (action instanceof Mark mark) {
+      steps.done(mark.step());
+    } else {
+      changeMembership(action);
     }
   }
 

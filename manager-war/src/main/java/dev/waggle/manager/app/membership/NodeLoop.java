@@ -96,14 +96,28 @@ final class NodeLoop implements AutoCloseable {
   private void step(NodeEvent event) {
     long delay = TimeUnit.SECONDS.toNanos(1);
     try {
-      stepper.step(event).forEach(this::carryOut);
+      stepper.step(event).forEach(this::carryOutOrLog);
       delay = stepper.deadlineNanos().orElse(Long.MAX_VALUE) - facts.nanos();
     } catch (RuntimeException | Error e) {
-      LOG.log(thread.isShutdown() ? Level.DEBUG : Level.ERROR, "the node's lifecycle failed", e);
+      log(e);
     }
     alarm.ifPresent(set -> set.cancel(false));
     Runnable ring = () -> step(new NodeEvent.TimePassed());
     alarm = Optional.of(thread.schedule(ring, delay, TimeUnit.NANOSECONDS));
+  }
+
+  /** The effects after it must not be lost. */
+  private void carryOutOrLog(NodeEffect effect) {
+    try {
+      carryOut(effect);
+    } catch (RuntimeException | Error e) {
+      log(e);
+    }
+  }
+
+  private void log(Throwable failure) {
+    LOG.log(
+        thread.isShutdown() ? Level.DEBUG : Level.ERROR, "the node's lifecycle failed", failure);
   }
 
   private void carryOut(NodeEffect effect) {

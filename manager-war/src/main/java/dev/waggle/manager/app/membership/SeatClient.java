@@ -42,7 +42,7 @@ final class SeatClient {
 
   /** Whether this node votes now. */
   boolean take(NodeIdentity self) {
-    return ask(self, Paths.TAKE_SEAT);
+    return leads.getAsBoolean() || ask(self, Paths.TAKE_SEAT); // only a voter leads
   }
 
   /** Whether this node votes no more. */

@@ -22,6 +22,8 @@ record Flow(List<Flow.Op> ops) {
 
   record Enter(LocalNodeState state) implements Op {}
 
+  record Alone() implements Op {}
+
   record Show(UnaryOperator<LocalStatus> change) implements Op {}
 
   record Run(NodeAction action) implements Op {}
@@ -51,6 +53,11 @@ record Flow(List<Flow.Op> ops) {
   /** Changes the node's state, and ends whichever other flow had entered the former one. */
   Flow enter(LocalNodeState state) {
     return with(new Enter(state));
+  }
+
+  /** No other flow runs until this one enters a state or ends. */
+  Flow alone() {
+    return with(new Alone());
   }
 
   Flow show(LocalStatus.Notice notice, Optional<String> text) {

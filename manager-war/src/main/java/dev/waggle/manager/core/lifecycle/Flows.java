@@ -43,6 +43,7 @@ final class Flows {
   private final List<NodeEffect> effects = new ArrayList<>();
   private Optional<Cursor> owner;
   private Optional<Cursor> acting = Optional.empty();
+  private Optional<Cursor> alone = Optional.empty();
   private long jobs;
 
   /** A check that repeats for the life of the process. */
@@ -60,6 +61,12 @@ final class Flows {
 
   private static Cursor polling(Watch watch) {
     return new Cursor(watch::poll, OptionalLong.empty());
+  }
+
+  private Cursor resting(Watch watch) {
+    Cursor cursor = polling(watch);
+    cursor.pauseUntil(node.after(watch.period()));
+    return cursor;
   }
 
   void request(long client, Supplier<Flow> flow) {
@@ -97,8 +104,9 @@ final class Flows {
 
   /** Those that may take a step when they are due, the most urgent first. */
   private List<Cursor> admitted() {
-    if (acting.isPresent()) {
-      return List.of(acting.get());
+    Optional<Cursor> only = acting.or(() -> alone);
+    if (only.isPresent()) {
+      return List.of(only.get());
     }
     List<Cursor> all = new ArrayList<>();
     if (!(node.state() instanceof LocalNodeState.Transient)) {
@@ -146,6 +154,10 @@ final class Flows {
         goesOn = op.isPresent() && take(cursor, op.get());
       } catch (RuntimeException e) {
         failed(cursor, e);
+      } catch (Error e) { // such as a full heap: the step must not count as done
+        failed(cursor, new IllegalStateException(e.toString(), e));
+        cursor.pauseUntil(node.after(AFTER_FAILURE));
+        goesOn = false;
       }
     }
   }
@@ -165,8 +177,11 @@ final class Flows {
       cursor.pauseUntil(node.after(pause.time()));
       return false;
     } else if (op instanceof Flow.Enter enter) {
-      publish(node.status().in(enter.state()));
+      publish(node.status().in(enter.state(), node.facts().nanos()));
+      alone = Optional.empty();
       own(cursor);
+    } else if (op instanceof Flow.Alone) {
+      alone = Optional.of(cursor);
     } else if (op instanceof Flow.Show show) {
       publish(show.change().apply(node.status()));
     } else if (op instanceof Flow.Then then) {
@@ -189,7 +204,7 @@ final class Flows {
           .ifPresent(effects::add);
       owner = Optional.of(cursor);
       requests.remove(cursor);
-      watches.replaceAll((watch, its) -> its == cursor ? polling(watch) : its);
+      watches.replaceAll((watch, its) -> its == cursor ? resting(watch) : its);
     }
   }
 
@@ -221,6 +236,7 @@ final class Flows {
   private void ended(Cursor cursor) {
     cursor.reply(Optional.empty()).ifPresent(effects::add);
     requests.remove(cursor);
+    alone = Optional.empty();
     owner = owner.filter(one -> one != cursor);
     watches.forEach(
         (watch, its) -> {

@@ -50,6 +50,7 @@ final class ForceNewCluster {
   static Flow begin(LocalNode node, NodeRequest.Force request) {
     Preconditions.of(node).requireMayForce();
     return flow()
+        .alone() // a retry of the log in between would outdate the answers
         .ask(new Epochs(EpochWatch.others(node), true), told -> requireNoneBetter(node, told))
         .ask(new LockedManagers(node.self().otherManagers(), true), ForceNewCluster::requireNone)
         .ask(

@@ -19,7 +19,15 @@ import java.util.stream.Stream;
  * the leader for its seat. It retries until it votes, or is no manager any more.
  */
 final class LearnerPromotion {
+  static final String STUCK =
+      "WARNING: This manager does not vote yet: it is copying the Raft log, or reaches no leader."
+          + " Check that a quorum of the other managers runs, and that their cluster and Raft ports are"
+          + " open. The node keeps trying until you run \"docker swarm leave --force\".";
+
   private static final Duration RETRY = Duration.ofMillis(300);
+
+  /** Opening holds up all else, and the node may need a renewal first. */
+  private static final Duration REOPEN = Duration.ofSeconds(3);
 
   /** While the log is being copied: such a poll asks nobody and writes nothing. */
   private static final Duration POLL = Duration.ofMillis(25);
@@ -39,12 +47,12 @@ final class LearnerPromotion {
                     ? LogRecovery.begin(node, damage)
                     : flow()
                         .run(new Close(true))
-                        .then(() -> retry(failure))
+                        .then(() -> retry(failure, REOPEN))
                         .then(() -> open(node)));
   }
 
-  private static Flow retry(RuntimeException failure) {
-    return flow().enter(new Learner(String.valueOf(failure.getMessage()))).pause(RETRY);
+  private static Flow retry(RuntimeException failure, Duration after) {
+    return flow().enter(new Learner(String.valueOf(failure.getMessage()))).pause(after);
   }
 
   private static Flow seat(LocalNode node) {
@@ -55,7 +63,7 @@ final class LearnerPromotion {
     return (voter.equals(node.self()) ? flow() : flow().run(new Save(voter)))
         .mark(Step.VOTERS_KEPT)
         .ask(new TakeSeat(voter), taken -> taken ? seated(node) : flow().pause(RETRY))
-        .onFailure(LearnerPromotion::retry)
+        .onFailure(failure -> retry(failure, RETRY))
         .then(() -> node.state() instanceof Manager ? flow() : seat(node));
   }
 

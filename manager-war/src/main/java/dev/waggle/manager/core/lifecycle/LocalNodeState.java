@@ -36,7 +36,7 @@ public sealed interface LocalNodeState {
    *
    * @param last why the last attempt decided nothing
    */
-  record Joining(PendingJoin join, long sinceNanos, Optional<JoinAnswer.Unanswered> last)
+  record Joining(PendingJoin join, Optional<JoinAnswer.Unanswered> last)
       implements LocalNodeState {}
 
   /** A manager that waits for its unlock key. */

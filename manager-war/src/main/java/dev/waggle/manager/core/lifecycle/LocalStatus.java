@@ -10,9 +10,11 @@ import dev.waggle.manager.core.cluster.LocalSwarm.RemoteManager;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Forcing;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Founding;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Joining;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Starting;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Switching;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,14 +25,18 @@ import java.util.TreeMap;
 /**
  * All that the lifecycle publishes. {@code docker info}, the health checks and the gate read it.
  *
+ * @param sinceNanos when it entered a state of this kind
  * @param identity as it is on disk
  * @param managers as the agent knows them; empty before its first session
  */
 public record LocalStatus(
     LocalNodeState state,
+    long sinceNanos,
     Optional<NodeIdentity> identity,
     List<ManagerAddress> managers,
     Map<Notice, String> notices) {
+
+  private static final Duration SUSPICIOUS = Duration.ofSeconds(30);
 
   /** What a watch has found. It changes no state. */
   public enum Notice {
@@ -52,28 +58,35 @@ public record LocalStatus(
   }
 
   public static LocalStatus atStart(Optional<NodeIdentity> identity) {
-    return new LocalStatus(new Starting(""), identity, List.of(), Map.of());
+    return new LocalStatus(new Starting(""), 0, identity, List.of(), Map.of());
   }
 
-  LocalStatus in(LocalNodeState next) {
-    return new LocalStatus(next, identity, managers, notices);
+  LocalStatus in(LocalNodeState next, long nanos) {
+    long since = next.getClass() == state.getClass() ? sinceNanos : nanos;
+    return new LocalStatus(next, since, identity, managers, notices);
+  }
+
+  /** How many times longer it has been in this state than an election or a busy machine explain. */
+  long overdue(NodeFacts facts) {
+    return (facts.nanos() - sinceNanos) / SUSPICIOUS.toNanos();
   }
 
   /** What was found ends with the membership. */
   LocalStatus as(Optional<NodeIdentity> next) {
     return next.isPresent()
-        ? new LocalStatus(state, next, managers, notices)
-        : new LocalStatus(state, next, List.of(), Map.of());
+        ? new LocalStatus(state, sinceNanos, next, managers, notices)
+        : new LocalStatus(state, sinceNanos, next, List.of(), Map.of());
   }
 
   LocalStatus withManagers(List<ManagerAddress> current) {
-    return new LocalStatus(state, identity, List.copyOf(current), notices);
+    return new LocalStatus(state, sinceNanos, identity, List.copyOf(current), notices);
   }
 
   LocalStatus with(Notice notice, Optional<String> text) {
     Map<Notice, String> next = new TreeMap<>(notices);
     text.ifPresentOrElse(shown -> next.put(notice, shown), () -> next.remove(notice));
-    return new LocalStatus(state, identity, managers, Collections.unmodifiableMap(next));
+    return new LocalStatus(
+        state, sinceNanos, identity, managers, Collections.unmodifiableMap(next));
   }
 
   boolean isSameMembership(LocalStatus other) {
@@ -102,9 +115,10 @@ public record LocalStatus(
 
   /** Whether a manager is about to open the log that it has on disk. */
   public boolean expectsLog(NodeFacts facts) {
-    return state instanceof Starting
-        && identity.flatMap(NodeIdentity::seat).isPresent()
-        && !facts.isLocked();
+    boolean opens =
+        state instanceof Starting
+            || ((state instanceof Learner || state instanceof Forcing) && facts.log().isEmpty());
+    return opens && identity.flatMap(NodeIdentity::seat).isPresent() && !facts.isLocked();
   }
 
   /** Empty if there is none. */
@@ -141,16 +155,20 @@ public record LocalStatus(
             .isPresent();
     List<ManagerAddress> known = manager || managers.isEmpty() ? self.managers() : managers;
     return new LocalSwarm(
-        error.isEmpty() ? working : LocalSwarm.State.ERROR,
-        Optional.of(self.nodeId()),
-        host(self.listeners().advertise()),
-        manager && settled && canBeAsked,
-        error,
-        known.stream().map(one -> new RemoteManager(one.nodeId().value(), one.addr())).toList(),
-        notices.entrySet().stream()
-            .filter(notice -> notice.getKey().isWarning())
-            .map(Map.Entry::getValue)
-            .toList());
+            error.isEmpty() ? working : LocalSwarm.State.ERROR,
+            Optional.of(self.nodeId()),
+            host(self.listeners().advertise()),
+            manager && settled && canBeAsked,
+            error,
+            known.stream().map(one -> new RemoteManager(one.nodeId().value(), one.addr())).toList(),
+            notices.entrySet().stream()
+                .filter(notice -> notice.getKey().isWarning())
+                .map(Map.Entry::getValue)
+                .toList())
+        .withWarnings(
+            state instanceof Learner && overdue(facts) > 0
+                ? List.of(LearnerPromotion.STUCK)
+                : List.of());
   }
 
   private LocalSwarm outside(NodeFacts facts) {
@@ -162,7 +180,7 @@ public record LocalStatus(
           false,
           "",
           List.of(new RemoteManager("", joining.join().remote())),
-          SwarmJoin.warning(joining, facts.nanos()).stream().toList());
+          SwarmJoin.warning(joining).filter(any -> overdue(facts) > 0).stream().toList());
     }
     if (state.error().isEmpty() && !(state instanceof Founding)) {
       return LocalSwarm.INACTIVE;

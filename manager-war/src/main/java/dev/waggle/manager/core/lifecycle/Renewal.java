@@ -68,7 +68,8 @@ final class Renewal implements Flows.Watch {
     return !node.facts().isLocked()
         && node.facts()
             .identity()
-            .filter(self -> self.stage().isMember() && self.stage() != Stage.FORCING)
+            .filter(self -> self.stage() != Stage.LEAVING && self.stage() != Stage.FORCING)
+            .filter(self -> !SwarmFounding.isUnfinished(self))
             .isPresent();
   }
 
@@ -106,7 +107,7 @@ final class Renewal implements Flows.Watch {
   private Flow decide(Optional<RoleHint> told) {
     Validity certificate = held.orElseThrow();
     overdue(certificate).ifPresent(why -> timing.overdue(now(), why));
-    Optional<String> sign = signs.of(node.self(), told, node.facts().applied());
+    Optional<String> sign = signs.of(node, told);
     if (sign.isEmpty()) {
       answeredSign = sign;
     } else if (!sign.equals(answeredSign)) {

@@ -3,8 +3,9 @@ package dev.waggle.manager.core.lifecycle;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Learner;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.lifecycle.NodeQuery.RoleHint;
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,9 +28,12 @@ final class RenewalSigns {
   }
 
   /** The same text as long as the signs are the same; empty if there are none. */
-  Optional<String> of(NodeIdentity self, Optional<RoleHint> told, Optional<ClusterState> state) {
-    Optional<Node> listed = state.flatMap(known -> known.nodes().get(self.nodeId()));
+  Optional<String> of(LocalNode node, Optional<RoleHint> told) {
+    NodeIdentity self = node.self();
+    Optional<Node> listed =
+        node.facts().applied().flatMap(known -> known.nodes().get(self.nodeId()));
     return Stream.of(
+            unseated(node),
             told.filter(hint -> hint.role() != self.role())
                 .map(hint -> "told " + hint.role() + " at " + hint.stamp()),
             fence.filter(any -> followsLaterEpoch(self)).map(held -> "follows " + held.epoch()),
@@ -41,6 +45,16 @@ final class RenewalSigns {
                 .map(seen -> "not certified in " + self.epoch().count()))
         .flatMap(Optional::stream)
         .reduce((one, another) -> one + ", " + another);
+  }
+
+  /**
+   * Without log and agent, a manager that was demoted on its way to a vote learns that no other
+   * way.
+   */
+  private static Optional<String> unseated(LocalNode node) {
+    long overdue = node.status().overdue(node.facts());
+    boolean waits = node.state() instanceof Learner || node.state() instanceof Recovering;
+    return waits && overdue > 0 ? Optional.of("no seat yet " + overdue) : Optional.empty();
   }
 
   /** Whether this is a worker that has not renewed in the epoch that its agent follows. */

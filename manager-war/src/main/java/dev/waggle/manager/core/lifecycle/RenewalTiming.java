@@ -3,7 +3,6 @@ package dev.waggle.manager.core.lifecycle;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * When a node asks for its next certificate: when its part of the present one's life is over, or at
@@ -12,11 +11,11 @@ import java.util.concurrent.TimeUnit;
  * too. Confined to one thread.
  */
 final class RenewalTiming {
-  private static final long FIRST = TimeUnit.SECONDS.toNanos(5);
-  private static final long LONGEST = TimeUnit.HOURS.toNanos(1);
-  private static final long CHANGE = TimeUnit.MINUTES.toNanos(1);
-  private static final long URGENT_FIRST = TimeUnit.MILLISECONDS.toNanos(500);
-  private static final long URGENT_LONGEST = TimeUnit.SECONDS.toNanos(5);
+  private static final long FIRST = Duration.ofSeconds(5).toNanos();
+  private static final long LONGEST = Duration.ofHours(1).toNanos();
+  private static final long CHANGE = Duration.ofMinutes(1).toNanos();
+  private static final long URGENT_FIRST = Duration.ofMillis(500).toNanos();
+  private static final long URGENT_LONGEST = Duration.ofSeconds(5).toNanos();
 
   /** What the wall clock says of the present certificate. */
   enum Overdue {

@@ -29,9 +29,6 @@ final class SwarmJoin {
 
   private static final Duration RETRY = Duration.ofMillis(500);
 
-  /** Longer than lost packets, an election or a busy machine explain. */
-  static final Duration SUSPICIOUS = Duration.ofSeconds(30);
-
   private static final String STUCK =
       "WARNING: This node has not joined the swarm yet: %s. Check the addresses, and the firewalls"
           + " of both machines. The node keeps trying until you run \"docker swarm leave\".";
@@ -65,7 +62,7 @@ final class SwarmJoin {
 
   private static Flow join(
       LocalNode node, PendingJoin join, Function<RuntimeException, Flow> undone) {
-    Joining state = new Joining(join, node.facts().nanos(), Optional.empty());
+    Joining state = new Joining(join, Optional.empty());
     return flow()
         .enter(state)
         .run(new GreetAsJoining(join))
@@ -88,7 +85,7 @@ final class SwarmJoin {
   }
 
   private static Flow retry(Joining state, JoinAnswer.Unanswered answer, Duration timeout) {
-    Joining next = new Joining(state.join(), state.sinceNanos(), Optional.of(answer));
+    Joining next = new Joining(state.join(), Optional.of(answer));
     Duration longer = timeout.compareTo(LONGEST_TIMEOUT) < 0 ? timeout.multipliedBy(2) : timeout;
     return flow()
         .log(
@@ -118,10 +115,7 @@ final class SwarmJoin {
         .mark(Step.IDENTITY_KEPT);
   }
 
-  static Optional<String> warning(Joining state, long nanos) {
-    return state
-        .last()
-        .filter(any -> nanos - state.sinceNanos() >= SUSPICIOUS.toNanos())
-        .map(last -> STUCK.formatted(last.why()));
+  static Optional<String> warning(Joining state) {
+    return state.last().map(last -> STUCK.formatted(last.why()));
   }
 }
