@@ -1,0 +1,146 @@
+package dev.waggle.manager.core.lifecycle;
+
+import static dev.waggle.manager.core.lifecycle.Members.ALONE;
+import static dev.waggle.manager.core.lifecycle.Members.LEAVE;
+import static dev.waggle.manager.core.lifecycle.Members.MANAGER;
+import static dev.waggle.manager.core.lifecycle.Members.OTHER;
+import static dev.waggle.manager.core.lifecycle.Members.ROOT;
+import static dev.waggle.manager.core.lifecycle.Members.WORKER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Failed;
+import dev.waggle.manager.core.lifecycle.NodeAction.Wipe;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentRole;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
+import dev.waggle.manager.core.lifecycle.NodeQuery.RoleHint;
+import dev.waggle.manager.core.lifecycle.NodeQuery.Submit;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.spec.Role;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class RenewalTest {
+  private static void tell(NodeHarness node, Role role, Optional<String> trust) {
+    node.on(AgentRole.class, ask -> Optional.of(new RoleHint(role, trust, role + " " + trust)));
+  }
+
+  private static NodeHarness demoted(NodeIdentity self) {
+    NodeHarness node = new NodeHarness(self);
+    tell(node, Role.WORKER, Optional.empty());
+    return node;
+  }
+
+  private static int pollsPerSecond(NodeHarness node) {
+    node.pass(1);
+    node.forget();
+    node.pass(1);
+    return node.jobs(AgentRole.class).size();
+  }
+
+  @Test
+  void a_failure_is_not_the_end_of_it() {
+    NodeHarness node = demoted(MANAGER);
+    node.fail(NextCertificate.class::isInstance);
+    node.pass(1);
+
+    assertThat(node.jobs(NextCertificate.class)).hasSizeGreaterThan(1);
+    node.assertWhole();
+  }
+
+  @Test
+  void only_a_manager_with_nothing_to_renew_polls_once_a_second() {
+    assertThat(pollsPerSecond(new NodeHarness(WORKER))).isEqualTo(4);
+    assertThat(pollsPerSecond(new NodeHarness(MANAGER))).isOne();
+    assertThat(pollsPerSecond(demoted(MANAGER))).isEqualTo(4);
+  }
+
+  /** {@code swarm leave --force; swarm init --cert-expiry 1h} takes less than a second. */
+  @Test
+  void a_swarm_that_is_entered_between_two_polls_is_renewed_by_its_own_certificate() {
+    NodeHarness node = new NodeHarness(ALONE);
+    NodeIdentity next = ALONE.withNodeId(new NodeId("n".repeat(25))).withManagers(List.of());
+    node.start();
+    node.hold(Wipe.class);
+    node.request(LEAVE);
+    node.request(
+        Members.init(next, Members.credentials(node.facts.now, Duration.ofHours(1), ROOT)));
+    node.release(Wipe.class);
+    node.pass(1);
+    assertThat(node.jobs(NextCertificate.class)).isEmpty();
+
+    node.jump(Duration.ofMinutes(50));
+    assertThat(node.jobs(NextCertificate.class)).hasSize(1);
+  }
+
+  @Test
+  void in_a_root_rotation_a_worker_asks_the_managers_that_its_agent_knows() {
+    NodeHarness node = new NodeHarness(WORKER);
+    ManagerAddress today = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
+    node.on(
+        AgentNews.class,
+        ask -> new AgentReport(Optional.empty(), List.of(today), Optional.empty(), false, false));
+    tell(node, Role.WORKER, Optional.of(ROOT));
+    node.start();
+    assertThat(node.jobs(NextCertificate.class)).as("for what it has").isEmpty();
+
+    tell(node, Role.WORKER, Optional.of("next"));
+    node.jump(Duration.ofMillis(250));
+    node.jump(Duration.ofMillis(250));
+    assertThat(node.jobs(NextCertificate.class))
+        .extracting(NextCertificate::manager)
+        .containsExactly(today, OTHER);
+  }
+
+  @Test
+  void a_worker_that_goes_back_to_an_earlier_epoch_does_not_renew_in_the_later_one() {
+    NodeHarness node = new NodeHarness(WORKER.withEpoch(new Epoch(2, "later")));
+    node.on(AgentFence.class, ask -> Members.fence(2));
+    node.start();
+    node.request(new NodeRequest.GoBack(node.self(), WORKER)).assertSucceeded();
+    node.pass(5);
+
+    assertThat(node.jobs(NextCertificate.class)).isEmpty();
+  }
+
+  @Test
+  void a_manager_follows_no_root_rotation_that_its_own_log_does_not_have() {
+    NodeHarness node = new NodeHarness(MANAGER);
+    tell(node, Role.MANAGER, Optional.of("next"));
+    node.pass(5);
+
+    assertThat(node.jobs(NextCertificate.class)).isEmpty();
+  }
+
+  @Test
+  void nor_does_it_take_another_root_when_it_renews_for_another_reason() {
+    NodeHarness node = demoted(MANAGER);
+    node.on(NextCertificate.class, ask -> Members.issued(MANAGER, node.facts.now, "next"));
+    node.start();
+
+    assertThat(node.jobs(NextCertificate.class)).hasSize(1);
+    assertThat(node.facts.credentials.root()).isEqualTo(ROOT);
+  }
+
+  /** It was being demoted, and the entry that makes it a manager again is not written yet. */
+  @Test
+  void who_recreates_the_swarm_asks_for_no_role_before_that_is_done() {
+    NodeHarness node = demoted(ALONE.withStage(Stage.FORCING));
+    node.fail(Submit.class::isInstance);
+    node.pass(4);
+    assertThat(node.state()).as("the watches run").isInstanceOf(Failed.class);
+    assertThat(node.jobs(NextCertificate.class)).isEmpty();
+
+    node.fail(job -> false);
+    node.pass(2);
+    assertThat(node.jobs(NextCertificate.class)).isNotEmpty();
+  }
+}

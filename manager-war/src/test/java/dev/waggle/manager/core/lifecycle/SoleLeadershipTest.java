@@ -1,0 +1,54 @@
+package dev.waggle.manager.core.lifecycle;
+
+import static dev.waggle.manager.core.lifecycle.Members.ALONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.lifecycle.NodeHarness.Client;
+import dev.waggle.manager.core.lifecycle.NodeQuery.Submit;
+import dev.waggle.manager.core.state.Rejection;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SoleLeadershipTest {
+  private final NodeHarness node = new NodeHarness();
+
+  /** Each refusal costs the leadership. */
+  private Client init(Rejection... refusals) {
+    Deque<Rejection> left = new ArrayDeque<>(List.of(refusals));
+    node.on(
+        Submit.class,
+        ask -> {
+          if (!left.isEmpty()) {
+            node.facts.elected = false;
+            throw new RejectedException(left.pop());
+          }
+          return true;
+        });
+    return node.request(Members.init(ALONE, node.facts.credentials));
+  }
+
+  @Test
+  void leadership_that_was_lost_before_it_decided_is_awaited_again() {
+    Client client = init(Undecided.NO_LEADER, Undecided.LOST_LEADERSHIP);
+    for (int term = 1; term <= 3; term++) {
+      node.pass(1);
+      assertThat(node.jobs(Submit.class)).hasSize(term);
+      node.facts.elected = true;
+    }
+    client.assertSucceeded();
+  }
+
+  @Test
+  void a_refusal_is_final() {
+    Rejection refusal = Rejection.badParameter("no");
+
+    assertThat(init(refusal).failure())
+        .isInstanceOfSatisfying(
+            RejectedException.class, e -> assertThat(e.rejection()).isEqualTo(refusal));
+    assertThat(node.jobs(Submit.class)).hasSize(1);
+  }
+}
