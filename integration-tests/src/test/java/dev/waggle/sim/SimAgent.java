@@ -13,6 +13,7 @@ import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.RefusedRestores;
@@ -149,17 +150,15 @@ final class SimAgent {
   /** Whom its session may ask now. */
   EpochSteering.Choice steer() {
     if (steering.isReadDue(true, tick())) {
-      readRestores();
+      steering.read(Optional.of(refusals()), host.rejoin().called(), tick());
     }
     return steering.steer(host.home().identity().map(self -> self.epoch().count()), tick());
   }
 
-  private void readRestores() {
-    RefusedRestores refused =
-        world.has(Bug.REFUSALS_NOT_READ)
-            ? RefusedRestores.none(host.id())
-            : host.rejoin().refused();
-    steering.read(Optional.of(refused), host.rejoin().called(), tick());
+  private RefusedRestores refusals() {
+    return world.has(Bug.REFUSALS_NOT_READ)
+        ? RefusedRestores.none(host.id())
+        : host.rejoin().refused();
   }
 
   private Tick tick() {
@@ -217,11 +216,15 @@ final class SimAgent {
     run(tasks.left(tick()));
   }
 
-  void refusedByLaterEpoch(long epoch) {
-    steering.offered(epoch, tick());
+  void refusedByLaterEpoch(long epoch, ManagerAddress by) {
+    steering.offered(epoch, by, tick());
   }
 
   private void told(ManagerMessage message) {
+    if (steering.rejects(message, this::refusals)) {
+      session.reject();
+      return;
+    }
     if (message instanceof ManagerMessage.NodeRemoved removed) {
       if (!removed(removed)) {
         session.resync();

@@ -64,7 +64,13 @@ final class SimQueries {
       Optional<ManagerAddress> restored = host.rejoin().called().map(RestoredManager::manager);
       job.of(ask)
           .accept(
-              new AgentReport(agent.fence(), agent.managers(), restored, agent.isRemoved(), false));
+              new AgentReport(
+                  agent.fence(),
+                  agent.managers(),
+                  restored,
+                  host.rejoin().refused().epochs(),
+                  agent.isRemoved(),
+                  false));
     } else if (query instanceof MachineAddresses ask) {
       job.of(ask).accept(new Whereabouts(host.listeners(), false));
     } else if (query instanceof CheckDisk ask) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * An agent's side of its sessions, one after the other: does in virtual time what {@link
@@ -43,6 +44,7 @@ final class SimSession {
   private Optional<Session> session = Optional.empty();
   private Optional<NodeIdentity> knownAs = Optional.empty();
   private List<ManagerAddress> known = List.of();
+  private List<ManagerAddress> knownBeforeSession = List.of();
   private int attempt;
 
   private record Session(int attempt, SimHost manager, SessionId id, long[] heard) {}
@@ -94,8 +96,10 @@ final class SimSession {
     int mine = ++attempt;
     EpochSteering.Choice choice = agent.steer();
     List<ManagerAddress> candidates =
-        EpochSteering.candidates(
-            known(), choice.shunned(), host.rejoin().called().map(RestoredManager::manager));
+        Stream.concat(
+                known().stream(), host.rejoin().called().map(RestoredManager::manager).stream())
+            .distinct()
+            .toList();
     Optional<SimHost> found =
         stepper.pick(candidates, host.id()).flatMap(route -> world.hostAt(route.manager().addr()));
     if (found.isEmpty()) {
@@ -111,7 +115,7 @@ final class SimSession {
             Optional.of(host.bootId()),
             Optional.of(host.name() + PORT),
             Descriptions.of(host.name()),
-            choice.follows(),
+            choice.follows().at(manager.address()),
             Optional.empty(),
             OptionalLong.of(Cluster.FORMAT),
             agent.table().offer());
@@ -135,6 +139,12 @@ final class SimSession {
                                 () -> reply.accept(none)),
                         () -> reply.accept(none)),
             none);
+  }
+
+  /** Ends the session, and forgets the managers that it has named. */
+  void reject() {
+    remember(knownBeforeSession);
+    resync();
   }
 
   void remember(List<ManagerAddress> managers) {
@@ -171,7 +181,7 @@ final class SimSession {
       step();
     } else {
       if (message instanceof ManagerMessage.LaterLife later) {
-        agent.refusedByLaterEpoch(later.life());
+        agent.refusedByLaterEpoch(later.life(), manager.address());
       }
       ended(mine, Ending.NO_SESSION);
     }
@@ -181,6 +191,7 @@ final class SimSession {
     session = Optional.of(open);
     stepper.opened(started.heartbeatPeriod(), host.millis());
     reporter.opened(host.millis());
+    knownBeforeSession = known;
     remember(started.managers());
     agent.sessionStarted();
     askForStream(open);

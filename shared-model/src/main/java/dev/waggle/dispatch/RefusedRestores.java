@@ -43,6 +43,10 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
     return new RefusedRestores(FORMAT, self, List.of());
   }
 
+  public List<Long> epochs() {
+    return refusals.stream().map(Refusal::epoch).toList();
+  }
+
   public Optional<Refusal> of(long epoch) {
     return refusals.stream().filter(one -> one.epoch == epoch).findFirst();
   }

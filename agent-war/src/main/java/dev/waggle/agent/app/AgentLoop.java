@@ -14,6 +14,7 @@ import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeFaults;
@@ -368,7 +369,9 @@ final class AgentLoop
 
   @Override
   public void told(ManagerMessage message) {
-    if (!(message instanceof ManagerMessage.Networks table)) {
+    if (member.filter(m -> epochs.rejects(message, m.identity().nodeId())).isPresent()) {
+      swarm.reject();
+    } else if (!(message instanceof ManagerMessage.Networks table)) {
       perform(tasks.told(message, now()));
       member.ifPresent(m -> epochs.heard(m.identity().nodeId(), now()));
     } else if (!AssignmentReducer.isAdmitted(tasks.work(), table.fence())) {
@@ -385,8 +388,8 @@ final class AgentLoop
   }
 
   @Override
-  public void refusedByLaterEpoch(long epoch) {
-    epochs.offered(epoch, now());
+  public void refusedByLaterEpoch(long epoch, ManagerAddress by) {
+    epochs.offered(epoch, by, now());
   }
 
   @Override

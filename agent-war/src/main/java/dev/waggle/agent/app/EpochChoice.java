@@ -5,6 +5,7 @@ import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.BootId;
@@ -36,8 +37,13 @@ final class EpochChoice {
   }
 
   /** A manager of that later epoch answers. */
-  void offered(long epoch, Tick now) {
-    steering.offered(epoch, now);
+  void offered(long epoch, ManagerAddress by, Tick now) {
+    steering.offered(epoch, by, now);
+  }
+
+  /** Whether the message comes from a swarm that this node has refused. */
+  boolean rejects(ManagerMessage message, NodeId self) {
+    return steering.rejects(message, () -> RestoreFiles.refused(data, self));
   }
 
   /** The leader of the session has spoken. */
@@ -65,7 +71,7 @@ final class EpochChoice {
     }
     EpochSteering.Choice choice = steering.steer(self.map(node -> node.epoch().count()), now);
     swarm.follows(choice.follows());
-    swarm.shun(choice.shunned());
+
     choice.turnTo().ifPresent(this::turnTo);
     return choice.effects();
   }

@@ -2,6 +2,7 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.SessionEvents;
+import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.Fence;
@@ -10,6 +11,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.network.NetworkTable;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 
 /**
@@ -24,7 +26,11 @@ final class SessionMail implements SessionEvents, AutoCloseable {
   /** What the session goes on to say once it is closed, while it says farewell. */
   private volatile Optional<Said> last = Optional.empty();
 
-  private record Said(Optional<Hello> hello, Heartbeat heartbeat, List<ManagerAddress> managers) {}
+  private record Said(
+      Optional<Hello> hello,
+      EpochSteering.Follows follows,
+      Heartbeat heartbeat,
+      List<ManagerAddress> managers) {}
 
   SessionMail(SwarmLink link, Executor loop) {
     this.link = link;
@@ -34,7 +40,8 @@ final class SessionMail implements SessionEvents, AutoCloseable {
   /** From now on nothing is delivered, and the node says no news; on the loop's thread. */
   @Override
   public void close() {
-    last = Optional.of(new Said(link.hello(), link.heartbeat(), link.knownManagers()));
+    last =
+        Optional.of(new Said(link.hello(), link.follows(), link.heartbeat(), link.knownManagers()));
   }
 
   /** Runs this on the loop's thread, unless the session is closed by then; any thread. */
@@ -50,6 +57,11 @@ final class SessionMail implements SessionEvents, AutoCloseable {
   @Override
   public Optional<Hello> hello() {
     return last.map(Said::hello).orElseGet(link::hello);
+  }
+
+  @Override
+  public OptionalLong follows(ManagerAddress asked) {
+    return last.map(Said::follows).orElseGet(link::follows).at(asked);
   }
 
   @Override
@@ -89,8 +101,8 @@ final class SessionMail implements SessionEvents, AutoCloseable {
   }
 
   @Override
-  public void refusedByLaterEpoch(long epoch) {
-    post(() -> link.refusedByLaterEpoch(epoch));
+  public void refusedByLaterEpoch(long epoch, ManagerAddress by) {
+    post(() -> link.refusedByLaterEpoch(epoch, by));
   }
 
   @Override

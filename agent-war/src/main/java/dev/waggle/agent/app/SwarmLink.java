@@ -33,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * The loop's side of the session: what the session's threads ask is published here, what they tell
@@ -70,11 +71,11 @@ final class SwarmLink implements AutoCloseable {
   private StatusReporter reporter = new StatusReporter();
   private boolean unhurried;
   private volatile Optional<Hello> hello = Optional.empty();
-  private volatile OptionalLong follows = OptionalLong.empty();
+  private volatile EpochSteering.Follows follows = EpochSteering.Follows.ANY;
   private volatile Heartbeat heartbeat =
       new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
   private volatile List<ManagerAddress> known = List.of();
-  private volatile Set<String> shunned = Set.of();
+  private List<ManagerAddress> knownBeforeSession = List.of();
   private volatile Optional<Fence> highest = Optional.empty();
   private volatile Optional<ManagerAddress> own = Optional.empty();
 
@@ -85,7 +86,7 @@ final class SwarmLink implements AutoCloseable {
     void told(ManagerMessage message);
 
     /** A manager of a later epoch of the swarm answers. */
-    void refusedByLaterEpoch(long epoch);
+    void refusedByLaterEpoch(long epoch, ManagerAddress by);
 
     /** The managers say that this node is no longer part of the swarm. */
     void removed();
@@ -270,14 +271,20 @@ final class SwarmLink implements AutoCloseable {
     return beat.network().map(NetworkReport::applied);
   }
 
-  /** The only epoch of the swarm whose managers are asked from now on; empty if any is. */
-  void follows(OptionalLong only) {
-    follows = only;
+  void follows(EpochSteering.Follows from) {
+    follows = from;
   }
 
-  /** No manager is asked at these addresses, but for a restored one that has called. */
-  void shun(Set<String> addresses) {
-    shunned = addresses;
+  /** Any thread. */
+  EpochSteering.Follows follows() {
+    return follows;
+  }
+
+  /** Ends the session, and forgets the managers that it has named. */
+  void reject() {
+    remember(knownBeforeSession);
+    standBy();
+    resync();
   }
 
   /** Ends the session, and knows only this manager from now on. */
@@ -318,7 +325,7 @@ final class SwarmLink implements AutoCloseable {
 
   /** How this node introduces itself now; any thread. */
   Optional<Hello> hello() {
-    return hello.map(said -> said.following(follows));
+    return hello;
   }
 
   /** Any thread. */
@@ -338,7 +345,7 @@ final class SwarmLink implements AutoCloseable {
   List<ManagerAddress> knownManagers() {
     Optional<ManagerAddress> restored =
         hello.flatMap(self -> store.restoredManager(self.nodeId(), highest));
-    return EpochSteering.candidates(followedManagers(), shunned, restored);
+    return Stream.concat(followedManagers().stream(), restored.stream()).distinct().toList();
   }
 
   /** Without a restored manager that has only called: it must not reach this node's containers. */
@@ -363,8 +370,9 @@ final class SwarmLink implements AutoCloseable {
         open.route().manager().nodeId(),
         open.route().manager().addr());
     current = Optional.of(open);
-    introduced = said.map(introduction -> introduction.following(OptionalLong.empty()));
+    introduced = said;
     reporter.opened(listener.nowMillis());
+    knownBeforeSession = known;
     remember(started.managers());
     said.ifPresent(this::rememberProbe);
     noteUnlisted(false);
@@ -405,8 +413,8 @@ final class SwarmLink implements AutoCloseable {
     reporter.ended();
   }
 
-  void refusedByLaterEpoch(long epoch) {
-    listener.refusedByLaterEpoch(epoch);
+  void refusedByLaterEpoch(long epoch, ManagerAddress by) {
+    listener.refusedByLaterEpoch(epoch, by);
   }
 
   void removed() {

@@ -76,7 +76,7 @@ class SwarmLinkTest {
         }
 
         @Override
-        public void refusedByLaterEpoch(long epoch) {
+        public void refusedByLaterEpoch(long epoch, ManagerAddress by) {
           told.add("later life");
         }
 

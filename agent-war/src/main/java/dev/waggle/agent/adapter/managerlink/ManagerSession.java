@@ -238,7 +238,11 @@ public final class ManagerSession implements AutoCloseable {
       return Ending.NO_SESSION;
     }
     try {
-      AgentMessage.Hello said = hello.get().withTable(table.offer(events.heldTable()));
+      AgentMessage.Hello said =
+          hello
+              .get()
+              .following(events.follows(route.get().manager()))
+              .withTable(table.offer(events.heldTable()));
       managers.allow(SessionStepper.leeway(swarmSize()));
       ManagerMessage.SessionStarted started = managers.open(route.get(), said);
       toldSize = started.nodes().orElse(0);
@@ -248,7 +252,7 @@ public final class ManagerSession implements AutoCloseable {
     } catch (ManagerFailure.Removed e) {
       return isHeard(e) ? Ending.REMOVED : Ending.NO_SESSION;
     } catch (ManagerFailure.LaterEpoch e) {
-      events.refusedByLaterEpoch(e.epoch());
+      events.refusedByLaterEpoch(e.epoch(), route.get().manager());
       complaints.say("not connected to a manager yet: " + e.getMessage(), Level.INFO);
     } catch (ManagerFailure.Refused e) {
       complaints.say("the managers refuse this node: " + e.getMessage(), Level.ERROR);

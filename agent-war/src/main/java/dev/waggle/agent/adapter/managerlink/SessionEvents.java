@@ -7,11 +7,15 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.network.NetworkTable;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What a session asks of its node and tells it; called on the session's own threads. */
 public interface SessionEvents {
   /** How this node introduces itself now; empty while it cannot. */
   Optional<AgentMessage.Hello> hello();
+
+  /** The latest epoch in which that manager may open a session; empty if any will do. */
+  OptionalLong follows(ManagerAddress asked);
 
   /** The network table that this node has, however old. */
   default NetworkTable heldTable() {
@@ -41,7 +45,7 @@ public interface SessionEvents {
   boolean isHeard(Optional<Fence> from);
 
   /** A manager answers that is in a later epoch of the swarm than this node follows. */
-  void refusedByLaterEpoch(long epoch);
+  void refusedByLaterEpoch(long epoch, ManagerAddress by);
 
   /** A manager's state does not list this node's key. That manager may only be behind. */
   void unlisted();

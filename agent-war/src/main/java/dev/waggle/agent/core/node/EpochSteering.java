@@ -2,17 +2,19 @@ package dev.waggle.agent.core.node;
 
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.RefusedRestores;
 import dev.waggle.dispatch.RefusedRestores.Refusal;
 import dev.waggle.dispatch.RefusedRestores.WayBack;
 import dev.waggle.dispatch.RestoredManager;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Which epoch the agent follows, given what the node's manager part has decided about restores.
@@ -25,6 +27,7 @@ public final class EpochSteering {
   private final NodeTasks tasks;
   private Optional<RefusedRestores> refused = Optional.empty();
   private Optional<RestoredManager> called = Optional.empty();
+  private final Map<String, Long> offers = new HashMap<>();
   private OptionalLong offered = OptionalLong.empty();
   private long readAtMillis = Long.MIN_VALUE;
   private long noteAtMillis = Long.MIN_VALUE;
@@ -32,31 +35,32 @@ public final class EpochSteering {
   /**
    * Whom the session asks from now on.
    *
-   * @param follows the epoch that it names; empty if any will do
-   * @param shunned for {@link EpochSteering#candidates}
    * @param turnTo if the node goes back: the session ends, and only this manager is known
    * @param effects what is to be stored then
    */
-  public record Choice(
-      OptionalLong follows,
-      Set<String> shunned,
-      Optional<ManagerAddress> turnTo,
-      List<Effect> effects) {}
+  public record Choice(Follows follows, Optional<ManagerAddress> turnTo, List<Effect> effects) {}
+
+  /**
+   * The epoch that the node names when it asks for a session; empty if any will do. A manager of a
+   * later epoch opens none.
+   *
+   * @param byAddress the exceptions
+   */
+  public record Follows(OptionalLong usual, Map<String, OptionalLong> byAddress) {
+    public static final Follows ANY = new Follows(OptionalLong.empty(), Map.of());
+
+    public OptionalLong at(ManagerAddress manager) {
+      return byAddress.getOrDefault(manager.addr(), usual);
+    }
+  }
 
   public EpochSteering(NodeTasks tasks) {
     this.tasks = tasks;
   }
 
-  /** The managers to ask. A restored one that has called is never shunned. */
-  public static List<ManagerAddress> candidates(
-      List<ManagerAddress> known, Set<String> shunned, Optional<ManagerAddress> restored) {
-    Stream<ManagerAddress> followed =
-        known.stream().filter(manager -> !shunned.contains(manager.addr()));
-    return Stream.concat(followed, restored.stream()).distinct().toList();
-  }
-
   /** A manager of that later epoch answers. */
-  public void offered(long epoch, Tick now) {
+  public void offered(long epoch, ManagerAddress by, Tick now) {
+    offers.put(by.addr(), epoch);
     if (refusal(epoch).isEmpty()) {
       offered = OptionalLong.of(epoch);
       tasks.refusedByLaterEpoch(now);
@@ -84,6 +88,9 @@ public final class EpochSteering {
     readAtMillis = now.millis() + READ_MILLIS;
     refused = refusals;
     called = pending;
+    if (refusals.isEmpty()) {
+      offers.clear();
+    }
   }
 
   /**
@@ -100,10 +107,48 @@ public final class EpochSteering {
         tasks.work().highest().flatMap(held -> refusal(held.epoch())).flatMap(Refusal::back);
     List<Effect> effects = back.map(way -> tasks.goBack(way.epoch())).orElse(List.of());
     OptionalLong only = followed(ownEpoch, now);
-    // Without a limit the agent would also take a refused restore at an old manager's address.
-    Set<String> shunned = only.isEmpty() && called.isPresent() ? refusedAddresses() : Set.of();
-    return new Choice(
-        only.isPresent() ? only : named(), shunned, back.map(WayBack::manager), effects);
+    Follows follows =
+        only.isPresent() ? new Follows(only, Map.of()) : unlimited(ownEpoch.orElse(0L));
+    return new Choice(follows, back.map(WayBack::manager), effects);
+  }
+
+  /**
+   * A refused restore may answer at any known address, so each manager must first say its epoch.
+   */
+  private Follows unlimited(long ownEpoch) {
+    long held = tasks.work().highest().map(Fence::epoch).orElse(ownEpoch);
+    if (refused.stream().flatMap(all -> all.epochs().stream()).noneMatch(epoch -> epoch > held)) {
+      return new Follows(named(), Map.of());
+    }
+    return new Follows(
+        OptionalLong.of(held),
+        offers.entrySet().stream()
+            .filter(offer -> refusal(offer.getValue()).isEmpty())
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, offer -> named())));
+  }
+
+  /**
+   * Whether a message would take the node into an epoch that it has refused since it asked for the
+   * session.
+   *
+   * @param stored reads the refusals from disk; only called at a change of epochs
+   */
+  public boolean rejects(ManagerMessage message, Supplier<RefusedRestores> stored) {
+    Optional<Long> epoch = fenceOf(message).map(Fence::epoch);
+    if (epoch.isEmpty() || epoch.equals(tasks.work().highest().map(Fence::epoch))) {
+      return false;
+    }
+    refused = Optional.of(stored.get());
+    return refusal(epoch.get()).isPresent();
+  }
+
+  private static Optional<Fence> fenceOf(ManagerMessage message) {
+    if (message instanceof ManagerMessage.Complete complete) {
+      return Optional.of(complete.set().fence());
+    }
+    return message instanceof ManagerMessage.Networks table
+        ? Optional.of(table.fence())
+        : Optional.empty();
   }
 
   /** A swarm that was made anew on this node is followed at once, unless the node goes back. */
@@ -121,13 +166,6 @@ public final class EpochSteering {
     return called.filter(RestoredManager::asked).stream()
         .mapToLong(RestoredManager::epoch)
         .findFirst();
-  }
-
-  private Set<String> refusedAddresses() {
-    return refused.stream()
-        .flatMap(all -> all.refusals().stream())
-        .map(Refusal::addr)
-        .collect(Collectors.toSet());
   }
 
   private Optional<Refusal> refusal(long epoch) {

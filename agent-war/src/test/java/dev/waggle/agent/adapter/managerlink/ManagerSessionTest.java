@@ -32,6 +32,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -572,7 +573,12 @@ class ManagerSessionTest {
     public void unlisted() {}
 
     @Override
-    public void refusedByLaterEpoch(long epoch) {
+    public OptionalLong follows(ManagerAddress asked) {
+      return OptionalLong.empty();
+    }
+
+    @Override
+    public void refusedByLaterEpoch(long epoch, ManagerAddress by) {
       refusals.incrementAndGet();
     }
 

@@ -4,8 +4,10 @@ import static dev.waggle.agent.core.TestTasks.SWARM;
 import static dev.waggle.agent.core.assign.FollowedEpoch.PATIENCE_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.RefusedRestores;
 import dev.waggle.dispatch.RefusedRestores.Refusal;
 import dev.waggle.dispatch.RefusedRestores.WayBack;
@@ -46,31 +48,49 @@ class EpochSteeringTest {
 
   @Test
   void a_later_epoch_is_followed_after_a_minute_unless_it_is_refused() {
-    steering.offered(9, at(0));
-    assertThat(steer(PATIENCE_MILLIS - 1).follows()).hasValue(2);
-    assertThat(steer(PATIENCE_MILLIS).follows()).isEmpty();
+    steering.offered(9, NEW, at(0));
+    assertThat(steer(PATIENCE_MILLIS - 1).follows().at(NEW)).hasValue(2);
+    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).isEmpty();
     readRefusal(9, Optional.empty(), Optional.empty());
-    assertThat(steer(PATIENCE_MILLIS).follows()).hasValue(2);
-    steering.offered(9, at(PATIENCE_MILLIS));
-    assertThat(steer(2 * PATIENCE_MILLIS).follows()).hasValue(2);
+    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).hasValue(2);
+    steering.offered(9, NEW, at(PATIENCE_MILLIS));
+    assertThat(steer(2 * PATIENCE_MILLIS).follows().at(NEW)).hasValue(2);
   }
 
   @Test
-  void the_operators_choice_is_named_and_a_refused_address_is_shunned() {
+  void the_operators_choice_is_named() {
     readRefusal(9, Optional.empty(), Optional.of(call(10, true)));
-    steering.offered(10, at(0));
-    assertThat(steer(0).shunned()).isEmpty();
-    EpochSteering.Choice choice = steer(PATIENCE_MILLIS);
-    assertThat(choice.follows()).hasValue(10);
-    assertThat(EpochSteering.candidates(List.of(OLD), choice.shunned(), Optional.of(NEW)))
-        .containsExactly(NEW);
+    steering.offered(10, NEW, at(0));
+    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).hasValue(10);
+    assertThat(steer(PATIENCE_MILLIS).follows().at(OLD)).hasValue(2);
+  }
+
+  @Test
+  void another_later_epoch_does_not_let_the_refused_one_in() {
+    readRefusal(9, Optional.empty(), Optional.empty());
+    steering.offered(9, OLD, at(0));
+    steering.offered(3, NEW, at(0));
+    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).isEmpty();
+    assertThat(steer(PATIENCE_MILLIS).follows().at(OLD)).hasValue(2);
+  }
+
+  @Test
+  void a_refusal_that_comes_after_the_request_for_a_session_still_counts() {
+    ManagerMessage first =
+        new ManagerMessage.Complete(
+            new AssignmentSet(new Fence(SWARM, 9, 1, 1), 1, List.of(), List.of(), List.of()));
+    assertThat(steering.rejects(first, () -> NONE)).isFalse();
+    assertThat(
+            steering.rejects(
+                first, () -> NONE.with(new Refusal(9, OLD.addr(), NOW, Optional.empty()))))
+        .isTrue();
   }
 
   @Test
   void going_back_lowers_the_fence_once() {
     readRefusal(2, Optional.of(new WayBack(1, NEW)), Optional.empty());
     EpochSteering.Choice choice = steer(0);
-    assertThat(choice.follows()).hasValue(1);
+    assertThat(choice.follows().at(NEW)).hasValue(1);
     assertThat(choice.turnTo()).contains(NEW);
     assertThat(choice.effects())
         .containsExactly(new Effect.StoreFence(Optional.of(new Fence(SWARM, 1, 0, 0))));

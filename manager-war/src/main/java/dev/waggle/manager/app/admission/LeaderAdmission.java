@@ -225,11 +225,11 @@ public final class LeaderAdmission implements Admission {
   }
 
   @Override
-  public void moved(NodeId manager, AddressChange doors) {
-    requireAddress(doors.addr());
-    requireAddress(doors.raftAddr());
+  public void moved(NodeId manager, AddressChange listeners) {
+    requireAddress(listeners.addr());
+    requireAddress(listeners.raftAddr());
     if (runtime.identity().filter(self -> self.nodeId().equals(manager)).isEmpty()) {
-      missed(manager, doors.addr())
+      missed(manager, listeners.addr())
           .ifPresent(
               why -> {
                 throw new RejectedException(
@@ -237,7 +237,7 @@ public final class LeaderAdmission implements Admission {
                         "manager "
                             + manager
                             + " is not reachable at "
-                            + doors.addr()
+                            + listeners.addr()
                             + ": "
                             + why));
               });
@@ -246,7 +246,10 @@ public final class LeaderAdmission implements Admission {
         .current()
         .submit(
             RoleCommands.moved(
-                manager, Addressing.host(doors.addr()), doors.addr(), doors.raftAddr()));
+                manager,
+                Addressing.host(listeners.addr()),
+                listeners.addr(),
+                listeners.raftAddr()));
   }
 
   /** It is stored, shown, and sent to every node. */

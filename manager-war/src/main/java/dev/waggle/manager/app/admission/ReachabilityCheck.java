@@ -39,7 +39,7 @@ public final class ReachabilityCheck implements AutoCloseable {
   private static final long LONGEST_MILLIS = 15_000;
 
   private final String greeting;
-  private final List<ServerSocket> doors = new ArrayList<>();
+  private final List<ServerSocket> listeners = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
 
   private ReachabilityCheck(String greeting) {
@@ -47,10 +47,10 @@ public final class ReachabilityCheck implements AutoCloseable {
   }
 
   /**
-   * Opens both doors.
+   * Opens both listeners.
    *
    * @param raft missed only by a manager, which is told by who cannot reach it
-   * @throws RejectedException if this machine cannot listen at the cluster door
+   * @throws RejectedException if this machine cannot listen at the cluster port
    */
   public static ReachabilityCheck open(
       InetSocketAddress cluster, InetSocketAddress raft, RandomGenerator random) {
@@ -82,7 +82,7 @@ public final class ReachabilityCheck implements AutoCloseable {
     return greeter;
   }
 
-  /** Says that at one door. */
+  /** Says that at one listener. */
   public static ReachabilityCheck saying(String greeting, InetSocketAddress at) throws IOException {
     ReachabilityCheck greeter = new ReachabilityCheck(greeting);
     greeter.open(at);
@@ -90,23 +90,23 @@ public final class ReachabilityCheck implements AutoCloseable {
   }
 
   private void open(InetSocketAddress at) throws IOException {
-    ServerSocket door = new ServerSocket();
+    ServerSocket listener = new ServerSocket();
     try {
-      door.setReuseAddress(true);
-      door.bind(at);
+      listener.setReuseAddress(true);
+      listener.bind(at);
     } catch (IOException e) {
-      door.close();
+      listener.close();
       throw e;
     }
-    doors.add(door);
-    Thread thread = Threads.daemon("waggle-greeter", () -> greet(door));
+    listeners.add(listener);
+    Thread thread = Threads.daemon("waggle-greeter", () -> greet(listener));
     threads.add(thread);
     thread.start();
   }
 
-  private void greet(ServerSocket door) {
-    while (!door.isClosed()) {
-      try (Socket guest = door.accept();
+  private void greet(ServerSocket listener) {
+    while (!listener.isClosed()) {
+      try (Socket guest = listener.accept();
           OutputStream out = guest.getOutputStream()) {
         out.write(greeting.getBytes(US_ASCII));
       } catch (IOException e) {
@@ -177,9 +177,9 @@ public final class ReachabilityCheck implements AutoCloseable {
 
   @Override
   public void close() {
-    for (ServerSocket door : doors) {
+    for (ServerSocket listener : listeners) {
       try {
-        door.close();
+        listener.close();
       } catch (IOException e) {
         LOG.log(Level.DEBUG, "cannot close a listener: {0}", e.getMessage());
       }

@@ -138,8 +138,8 @@ public final class RemoteClients implements Clients, ClientIssuer {
     }
     return manager
         .known()
-        .flatMap(state -> own.get().flatMap(shown -> door(state, shown, address)))
-        .flatMap(door -> contexts.computeIfAbsent(door, this::context));
+        .flatMap(state -> own.get().flatMap(shown -> listener(state, shown, address)))
+        .flatMap(listener -> contexts.computeIfAbsent(listener, this::context));
   }
 
   /**
@@ -151,7 +151,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
         .flatMap(state -> own.get().flatMap(shown -> named(state, shown, further)));
   }
 
-  private static Optional<ClusterPortTls> door(
+  private static Optional<ClusterPortTls> listener(
       ClusterState state, NodeCertificate shown, String address) {
     List<RemoteClient> clients =
         state.cluster().map(one -> one.bookkeeping().clients()).orElse(List.of());
@@ -174,9 +174,9 @@ public final class RemoteClients implements Clients, ClientIssuer {
     return Optional.of(new ClusterPortTls(shown, ClientRules.roots(cluster.get()), hosts));
   }
 
-  private Optional<SSLContext> context(ClusterPortTls door) {
+  private Optional<SSLContext> context(ClusterPortTls listener) {
     try {
-      return Optional.of(door.context(clock));
+      return Optional.of(listener.context(clock));
     } catch (GeneralSecurityException e) {
       LOG.log(Level.WARNING, "this manager cannot serve remote clients for now: " + e.getMessage());
       return Optional.empty();

@@ -51,13 +51,13 @@ final class InitRequests {
   }
 
   NodeRequest.Found found(SwarmInitRequest request) {
-    Listeners doors = addresses.forInit(request);
+    Listeners listeners = addresses.forInit(request);
     NewCluster.Addresses networks = networks(request);
     Availability availability = NodeAvailability.parse(request.availability());
     CertificateAuthority authority =
         new Roots(runtime.clock())
             .first(request.spec().flatMap(ClusterSpec::caConfig).orElse(CaConfig.DEFAULT));
-    NodeIdentity identity = identity(doors);
+    NodeIdentity identity = identity(listeners);
     NodeCredentials credentials = credentials(authority, identity, request);
     Command<ClusterId> first =
         ClusterCommands.found(
@@ -121,7 +121,7 @@ final class InitRequests {
         NetworkRules.dataPathPort(request.dataPathPort().orElse(0L)));
   }
 
-  private NodeIdentity identity(Listeners doors) {
+  private NodeIdentity identity(Listeners listeners) {
     NodeId id = new NodeId(LeaderContext.randomId());
     String raftId = RaftSeat.raftId(id, 1);
     return new NodeIdentity(
@@ -131,9 +131,9 @@ final class InitRequests {
         Role.MANAGER,
         Stage.ISSUED,
         runtime.facts().freshEpoch(1),
-        List.of(new ManagerAddress(id, doors.advertise())),
-        Optional.of(new RaftSeat(raftId, List.of(new RaftSeat.Voter(raftId, doors.raft())))),
-        doors,
+        List.of(new ManagerAddress(id, listeners.advertise())),
+        Optional.of(new RaftSeat(raftId, List.of(new RaftSeat.Voter(raftId, listeners.raft())))),
+        listeners,
         Place.NONE);
   }
 

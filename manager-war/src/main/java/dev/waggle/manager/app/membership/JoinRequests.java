@@ -85,7 +85,7 @@ final class JoinRequests implements AutoCloseable {
       return new JoinAnswer.Granted(
           grant,
           new NodeCredentials(grant.certificate(), join.key(), granted.certificate().root().pem()),
-          addresses.doors(
+          addresses.listeners(
               join.listen(), grant.addr(), join.dataPath(), join.advertise().orElse("")));
     }
     if (outcome instanceof JoinOutcome.Unanswered<JoinGrant> unanswered) {

@@ -21,7 +21,7 @@ public final class NodeAddresses {
   private final Optional<String> advertise;
 
   /**
-   * @param listen {@code ADDR:PORT} of the cluster door; wins over what init and join ask for
+   * @param listen {@code ADDR:PORT} of the cluster port; wins over what init and join ask for
    * @param raftPort if not the cluster port + 1
    * @param advertise what others are told
    */
@@ -36,7 +36,7 @@ public final class NodeAddresses {
     return new Addresses(SystemInterfaces.read(), this.listen, advertise);
   }
 
-  /** The doors of a manager that makes a swarm. */
+  /** The listeners of a manager that makes a swarm. */
   Listeners forInit(SwarmInitRequest request) {
     Resolved resolved =
         onThisMachine()
@@ -47,7 +47,7 @@ public final class NodeAddresses {
     HostAndPort advertise = resolved.advertise().orElseThrow();
     String listen = resolved.listen().toString();
     boolean left = request.listenAddr().filter(Addresses.DEFAULT_LISTEN::equals).isPresent();
-    return doors(
+    return listeners(
         left && !has(listen) && has(advertise.toString())
             ? Addressing.withHost(listen, advertise.host())
             : listen,
@@ -70,12 +70,12 @@ public final class NodeAddresses {
   }
 
   /**
-   * The doors of a node.
+   * The listeners of a node.
    *
    * @param advertise host and port as others reach it
    * @param asked what the operator wanted to be advertised, with or without port; empty if nothing
    */
-  Listeners doors(String listen, String advertise, Optional<String> dataPath, String asked) {
+  Listeners listeners(String listen, String advertise, Optional<String> dataPath, String asked) {
     String host = Addressing.host(advertise);
     boolean ours = onThisMachine().has(host);
     String text = HostAndPort.parse(asked).map(HostAndPort::host).orElse(asked);
@@ -99,8 +99,8 @@ public final class NodeAddresses {
   }
 
   /**
-   * The doors that a node which is in a swarm already should have on this machine as it is now. An
-   * address that the machine is not known to have had stays: another one may hand on what comes
+   * The listeners that a node which is in a swarm already should have on this machine as it is now.
+   * An address that the machine is not known to have had stays: another one may hand on what comes
    * there.
    */
   Listeners now(NodeIdentity self) {
@@ -130,8 +130,8 @@ public final class NodeAddresses {
   }
 
   /** Whether others are told an address that this machine does not have. */
-  boolean isGone(Listeners doors) {
-    return !doors.elsewhere() && !onThisMachine().has(Addressing.host(doors.advertise()));
+  boolean isGone(Listeners listeners) {
+    return !listeners.elsewhere() && !onThisMachine().has(Addressing.host(listeners.advertise()));
   }
 
   private static Optional<List<String>> waysToOthers(NodeIdentity self) {
@@ -163,7 +163,7 @@ public final class NodeAddresses {
             .orElse(kept);
   }
 
-  /** The Raft door: on the advertised host, at the option's port or next to the cluster door. */
+  /** The Raft port: on the advertised host, at the option's port or next to the cluster port. */
   String raft(String listen, String advertise) {
     return Addressing.withPort(advertise, raftPort.orElseGet(() -> Addressing.port(listen) + 1));
   }

@@ -174,7 +174,7 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.shown();
   }
 
-  /** For the cluster door: any node of the swarm may show its certificate. */
+  /** For the cluster port: any node of the swarm may show its certificate. */
   public Optional<SSLContext> serverTls() {
     return runtime.serverTls();
   }
@@ -199,7 +199,7 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.clientTls();
   }
 
-  /** What a certificate opens at the cluster door. */
+  /** What a certificate opens at the cluster port. */
   public Certificates certificates() {
     return new ShownCertificates(runtime);
   }

@@ -144,6 +144,7 @@ final class NodeQueries implements NodeLoop.Answers {
         fence,
         agent.managers(),
         RestoreFiles.called(data, self, fence).map(RestoredManager::manager),
+        RestoreFiles.refused(data, self).epochs(),
         agent.isRemoved(self),
         agent.isUnlisted(self));
   }

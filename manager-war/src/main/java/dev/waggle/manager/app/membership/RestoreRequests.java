@@ -63,9 +63,11 @@ final class RestoreRequests {
 
   Prepared restore(RestoredState restored, RestoreRequest request) throws InterruptedException {
     ClusterState backup = restored.backup();
-    Listeners doors = doors(request.listenAddr(), request.advertiseAddr(), request);
+    Listeners listeners = listeners(request.listenAddr(), request.advertiseAddr(), request);
     NodeId id =
-        restored.managerAt(doors.advertise()).orElseGet(() -> new NodeId(LeaderContext.randomId()));
+        restored
+            .managerAt(listeners.advertise())
+            .orElseGet(() -> new NodeId(LeaderContext.randomId()));
     NodeCredentials credentials = credentials(backup.cluster().orElseThrow(), id);
     OldSwarm old =
         new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
@@ -76,10 +78,13 @@ final class RestoreRequests {
         runtime.facts().freshEpoch(restored.epoch(old.epochs(), runtime.clock().instant()));
     ClusterState state =
         restored.with(
-            node(backup, id, credentials, doors), epoch.count(), old.alive(), context(backup, id));
+            node(backup, id, credentials, listeners),
+            epoch.count(),
+            old.alive(),
+            context(backup, id));
     return new Prepared(
-        found(identity(state, id, epoch, doors), credentials, state),
-        report(state, doors, old.found()));
+        found(identity(state, id, epoch, listeners), credentials, state),
+        report(state, listeners, old.found()));
   }
 
   private static void refuseIf(Optional<String> why) {
@@ -90,7 +95,7 @@ final class RestoreRequests {
 
   /** It asks nobody, and by default listens on loopback only. */
   Prepared rehearse(RestoredState real, RestoreRequest request) {
-    Listeners doors = onLoopback(request);
+    Listeners listeners = onLoopback(request);
     NodeId id = new NodeId(LeaderContext.randomId());
     DecisionContext context = context(real.backup(), id);
     Rehearsal rehearsal =
@@ -100,7 +105,7 @@ final class RestoreRequests {
     RestoredState copy = rehearsal.detach(real, context);
     NodeCredentials credentials = credentials(copy.backup().cluster().orElseThrow(), id);
     Epoch epoch = runtime.facts().freshEpoch(copy.epoch(List.of(), context.wallClock()));
-    NewNode self = node(copy.backup(), id, credentials, doors);
+    NewNode self = node(copy.backup(), id, credentials, listeners);
     ClusterState state =
         Rehearsal.mark(copy.with(self, epoch.count(), Set.of(), context), id, context);
     List<RestoreReport.Found> nodes =
@@ -114,16 +119,16 @@ final class RestoreRequests {
                         Optional.of(Rehearsal.NOT_CALLED)))
             .toList();
     return new Prepared(
-        found(identity(state, id, epoch, doors).withRehearsal(true), credentials, state),
-        report(state, doors, nodes));
+        found(identity(state, id, epoch, listeners).withRehearsal(true), credentials, state),
+        report(state, listeners, nodes));
   }
 
   /** With the node's own port, so that it can run beside a real node. */
   private Listeners onLoopback(RestoreRequest request) {
     Optional<String> advertise = request.advertiseAddr().or(() -> Optional.of(LOOPBACK));
-    Listeners asked = doors(request.listenAddr(), advertise, request);
+    Listeners asked = listeners(request.listenAddr(), advertise, request);
     String listen = request.listenAddr().orElse(Addressing.withHost(asked.listen(), LOOPBACK));
-    return doors(Optional.of(listen), advertise, request);
+    return listeners(Optional.of(listen), advertise, request);
   }
 
   private static DecisionContext context(ClusterState backup, NodeId self) {
@@ -131,7 +136,7 @@ final class RestoreRequests {
   }
 
   private static NewNode node(
-      ClusterState backup, NodeId id, NodeCredentials credentials, Listeners doors) {
+      ClusterState backup, NodeId id, NodeCredentials credentials, Listeners listeners) {
     // The state lists a node's own certificate, without those that link it to a root.
     String certificate = credentials.certificate();
     String own =
@@ -144,14 +149,14 @@ final class RestoreRequests {
         Availability.ACTIVE,
         own,
         NodeDescription.EMPTY,
-        doors.advertise(),
-        Optional.of(doors.raft()));
+        listeners.advertise(),
+        Optional.of(listeners.raft()));
   }
 
   private static RestoreReport report(
-      ClusterState state, Listeners doors, List<RestoreReport.Found> nodes) {
+      ClusterState state, Listeners listeners, List<RestoreReport.Found> nodes) {
     return new RestoreReport(
-        doors.advertise(),
+        listeners.advertise(),
         state.services().size(),
         state.secrets().size(),
         state.configs().size(),
@@ -159,7 +164,7 @@ final class RestoreRequests {
         nodes);
   }
 
-  private Listeners doors(
+  private Listeners listeners(
       Optional<String> listen, Optional<String> advertise, RestoreRequest request) {
     return addresses.forInit(
         new SwarmInitRequest(
@@ -187,7 +192,7 @@ final class RestoreRequests {
   }
 
   private static NodeIdentity identity(
-      ClusterState state, NodeId id, Epoch epoch, Listeners doors) {
+      ClusterState state, NodeId id, Epoch epoch, Listeners listeners) {
     Roster roster = Roster.of(state);
     return new NodeIdentity(
         NodeIdentity.FORMAT,
@@ -198,7 +203,7 @@ final class RestoreRequests {
         epoch,
         roster.managers(),
         Optional.of(new RaftSeat(roster.voters().get(0).raftId(), roster.voters())),
-        doors,
+        listeners,
         NodeIdentity.Place.NONE);
   }
 

@@ -60,11 +60,11 @@ final class SeatClient {
   }
 
   /** Whether the leader took this node's new addresses. */
-  boolean moved(NodeIdentity self, AddressChange doors) {
+  boolean moved(NodeIdentity self, AddressChange listeners) {
     if (leads.getAsBoolean()) {
-      return movedHere(self, doors);
+      return movedHere(self, listeners);
     }
-    byte[] body = EngineJson.api().toJsonBytes(doors);
+    byte[] body = EngineJson.api().toJsonBytes(listeners);
     return granted(self, Paths.SEAT_ADDRESS, HttpRequest.BodyPublishers.ofByteArray(body))
         .isPresent();
   }

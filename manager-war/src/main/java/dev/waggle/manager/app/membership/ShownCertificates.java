@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** What the certificates of other nodes open at the cluster door. */
+/** What the certificates of other nodes open at the cluster port. */
 record ShownCertificates(NodeRuntime runtime) implements Certificates {
   @Override
   public Worth of(X509Certificate shown) {

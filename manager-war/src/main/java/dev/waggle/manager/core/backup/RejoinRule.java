@@ -53,8 +53,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
 
   /** The next restore takes a higher number, so no refusal applies to it. */
   public long highestEpoch() {
-    return refused.refusals().stream()
-        .map(Refusal::epoch)
+    return refused.epochs().stream()
         .reduce(called.map(RestoredManager::epoch).orElse(held), Math::max);
   }
 
@@ -121,6 +120,9 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
 
   /** Rejects unless the node's own swarm is lost. It is repeated while a call is pending. */
   public Decision check(RestoredManager restored, Sighting own, Instant now) {
+    if (restored.epoch() <= held) {
+      return Decision.NOTHING; // the agent has followed it while the managers were asked
+    }
     if (own.led().isPresent()) {
       return refuse(restored.epoch(), restored.manager().addr(), Optional.empty(), now)
           .conflict(

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>While an action runs nothing is decided, and afterwards its flow goes first.
  *   <li>The flow that has entered the state owns it. Another flow that enters a state ends it.
- *   <li>In a transient state only the owner runs.
- *   <li>When node id, epoch or raft id change, all watches and waiting requests start over. So no
- *       answer meets another membership than the one that has asked.
+ *   <li>In a transient state only the owner runs. A flow may also ask to run {@link Flow#alone}.
+ *   <li>When node id, epoch or raft id change, all watches start over. So no answer meets another
+ *       membership than the one that has asked.
  * </ol>
  */
 final class Flows {
@@ -91,15 +91,10 @@ final class Flows {
   }
 
   private Optional<Cursor> awaiting(long job) {
-    return Stream.concat(owner.stream(), others().stream())
+    return Stream.of(owner.stream(), requests.stream(), watches.values().stream())
+        .flatMap(all -> all)
         .filter(cursor -> cursor.job().equals(OptionalLong.of(job)))
         .findFirst();
-  }
-
-  private List<Cursor> others() {
-    List<Cursor> all = new ArrayList<>(requests);
-    all.addAll(watches.values());
-    return all;
   }
 
   /** Those that may take a step when they are due, the most urgent first. */
@@ -212,7 +207,7 @@ final class Flows {
     LocalStatus before = node.status();
     publish(before.as(node.facts().identity()));
     if (!node.status().isSameMembership(before)) {
-      for (Cursor other : others()) {
+      for (Cursor other : watches.values()) {
         if (other != changer) {
           cancel(other);
           other.rewind();

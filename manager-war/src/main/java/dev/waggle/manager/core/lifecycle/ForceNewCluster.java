@@ -26,7 +26,8 @@ import dev.waggle.manager.core.lifecycle.NodeAction.OpenClusterPort;
 import dev.waggle.manager.core.lifecycle.NodeAction.PutLogBack;
 import dev.waggle.manager.core.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.lifecycle.NodeAction.StartLog;
-import dev.waggle.manager.core.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.lifecycle.NodeQuery.Epochs;
 import dev.waggle.manager.core.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.lifecycle.NodeQuery.MachineAddresses;
@@ -90,13 +91,13 @@ final class ForceNewCluster {
 
   private static Flow force(LocalNode node, Listeners listeners) {
     return requireWholeLog(node)
-        .ask(new AgentFence(), fence -> store(node, alone(node, listeners, fence)));
+        .ask(new AgentNews(node.self()), agent -> store(node, alone(node, listeners, agent)));
   }
 
-  private static NodeIdentity alone(LocalNode node, Listeners listeners, Optional<Fence> fence) {
+  private static NodeIdentity alone(LocalNode node, Listeners listeners, AgentReport agent) {
     NodeIdentity self = node.self();
     RaftSeat seat = self.seat().orElseThrow();
-    return self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : nextEpoch(node, fence))
+    return self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : nextEpoch(node, agent))
         .withStage(Stage.FORCING)
         .withListeners(listeners)
         .withManagers(List.of(new ManagerAddress(self.nodeId(), listeners.advertise())))
@@ -104,7 +105,7 @@ final class ForceNewCluster {
   }
 
   /** Without a leader this node's agent could not report a later epoch that it has followed. */
-  private static Epoch nextEpoch(LocalNode node, Optional<Fence> fence) {
+  private static Epoch nextEpoch(LocalNode node, AgentReport agent) {
     NodeIdentity self = node.self();
     NodeFacts facts = node.facts();
     long highest =
@@ -112,10 +113,17 @@ final class ForceNewCluster {
                 self.notOurs().stream().map(Epoch::count).max(Long::compare),
                 facts.applied().flatMap(ClusterState::cluster).map(c -> c.bookkeeping().epoch()),
                 facts.log().map(OpenLog::highestEpoch),
-                fence.filter(held -> held.swarm().equals(self.clusterId())).map(Fence::epoch))
+                agent
+                    .fence()
+                    .filter(held -> held.swarm().equals(self.clusterId()))
+                    .map(Fence::epoch))
             .flatMap(Optional::stream)
             .reduce(self.epoch().count(), Math::max);
-    return facts.freshEpoch(highest + 1);
+    long next = highest + 1;
+    while (agent.refused().contains(next)) { // agents know an epoch only by its number
+      next++;
+    }
+    return facts.freshEpoch(next);
   }
 
   private static Flow store(LocalNode node, NodeIdentity next) {

@@ -124,12 +124,14 @@ public sealed interface NodeQuery<A> {
    *
    * @param managers the current ones; a worker's identity has only those of its last renewal
    * @param restored a restored manager that the node is about to follow
+   * @param refused the epochs of the restores that the node has refused
    * @param unlisted whether a manager has refused the node's key
    */
   record AgentReport(
       Optional<Fence> fence,
       List<ManagerAddress> managers,
       Optional<ManagerAddress> restored,
+      List<Long> refused,
       boolean removed,
       boolean unlisted) {}
 }

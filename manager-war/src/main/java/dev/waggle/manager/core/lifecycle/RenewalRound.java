@@ -28,6 +28,7 @@ final class RenewalRound {
   private final Validity held;
   private final RenewalSigns signs;
   private final RenewalTiming timing;
+  private List<Long> refused = List.of();
   private Optional<Issued> usable = Optional.empty();
 
   RenewalRound(LocalNode node, Validity held, RenewalSigns signs, RenewalTiming timing) {
@@ -42,7 +43,12 @@ final class RenewalRound {
     return flow()
         .ask(
             new NextKey(signs.followsLaterEpoch(node.self())),
-            key -> flow().ask(new AgentNews(node.self()), news -> ask(inTurn(news), key)));
+            key -> flow().ask(new AgentNews(node.self()), news -> begin(news, key)));
+  }
+
+  private Flow begin(AgentReport news, SigningRequest key) {
+    refused = news.refused();
+    return ask(inTurn(news), key);
   }
 
   /** The result of {@link #ask}. If it is empty, the next attempt is scheduled. */
@@ -156,7 +162,9 @@ final class RenewalRound {
             ? node.facts().hasLeader()
             : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
                 && !(hasExpired() && timing.isLeftToOthers(node.facts().nanos()));
-    return led || self.notOurs().contains(offered);
+    return led
+        || (self.seat().isEmpty() && refused.contains(offered.count()))
+        || self.notOurs().contains(offered);
   }
 
   /** Never with a certificate that is not valid: its log cannot go on without the next one. */

@@ -49,9 +49,14 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
     return kept.raftId().flatMap(id -> kept.raftAddr().map(addr -> new RaftSeat.Voter(id, addr)));
   }
 
-  /** The identity with this roster; empty when it says the same already. */
+  /**
+   * The identity with this roster; empty when it says the same already, or does not seat this
+   * manager. A demoted one votes until it is evicted, and must stay among the voters on its disk:
+   * only then a lost log counts as damaged. A learner's old state may name only managers that are
+   * gone.
+   */
   Optional<NodeIdentity> changed(NodeIdentity identity) {
-    if (managers.isEmpty()) {
+    if (identity.seat().filter(seat -> seat.withVoters(voters).includesSelf()).isEmpty()) {
       return Optional.empty();
     }
     NodeIdentity moved = identity.withManagers(managers);

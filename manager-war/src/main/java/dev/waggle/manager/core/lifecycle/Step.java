@@ -9,7 +9,7 @@ public enum Step {
   JOIN_KEPT,
   /** Identity and certificate are on the disk. */
   IDENTITY_KEPT,
-  /** The doors and, of a manager, the log are open. */
+  /** The listeners and, of a manager, the log are open. */
   OPENED,
   /** The founder leads its log of one. */
   LEADERSHIP_HELD,
@@ -25,7 +25,7 @@ public enum Step {
   LEAVING_KEPT,
   /** This node votes no more. */
   SEAT_LEFT,
-  /** Doors and log are shut. */
+  /** Listeners and log are shut. */
   CLOSED,
   /** Nothing of the membership is left. */
   WIPED,

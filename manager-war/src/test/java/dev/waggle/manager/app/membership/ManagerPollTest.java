@@ -28,12 +28,12 @@ class ManagerPollTest {
 
   @Test
   void a_locked_manager_that_answers_late_still_forbids_a_forced_new_cluster() throws Exception {
-    try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      ManagerAddress slow = new ManagerAddress(LOCKED, "127.0.0.1:" + door.getLocalPort());
+    try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      ManagerAddress slow = new ManagerAddress(LOCKED, "127.0.0.1:" + listener.getLocalPort());
       CompletableFuture<Optional<String>> why =
           CompletableFuture.supplyAsync(() -> forbidForce(List.of(off, slow)));
 
-      try (Socket asked = door.accept()) {
+      try (Socket asked = listener.accept()) {
         Thread.sleep(LATE.toMillis());
         asked
             .getOutputStream()

@@ -28,32 +28,32 @@ class NodeAddressesTest {
             .withListeners(kept));
   }
 
-  private static Listeners doors(String listen, String told, Optional<String> asked) {
+  private static Listeners listeners(String listen, String told, Optional<String> asked) {
     return new Listeners(
         listen + ":2377", told + ":2377", told + ":2378", Optional.empty(), asked, false);
   }
 
   @Test
   void an_address_of_an_older_version_that_may_never_have_been_the_machines_stays() {
-    Listeners kept = doors("0.0.0.0", NOT_HERE, Optional.empty());
+    Listeners kept = listeners("0.0.0.0", NOT_HERE, Optional.empty());
     assertThat(now(kept)).isEqualTo(kept);
   }
 
   @Test
   void one_that_the_machine_has_is_its_own_from_now_on() {
-    assertThat(now(doors("0.0.0.0", HERE, Optional.empty())))
-        .isEqualTo(doors("0.0.0.0", HERE, Optional.of(HERE)));
+    assertThat(now(listeners("0.0.0.0", HERE, Optional.empty())))
+        .isEqualTo(listeners("0.0.0.0", HERE, Optional.of(HERE)));
   }
 
   @Test
   void a_door_on_one_address_waits_for_that_while_it_is_away() {
-    Listeners kept = doors(NOT_HERE, HERE, Optional.of(HERE));
+    Listeners kept = listeners(NOT_HERE, HERE, Optional.of(HERE));
     assertThat(now(kept)).isEqualTo(kept);
   }
 
   @Test
   void a_door_on_the_address_that_others_are_told_goes_with_it() {
-    assertThat(now(doors(NOT_HERE, NOT_HERE, Optional.of(HERE))))
-        .isEqualTo(doors(HERE, HERE, Optional.of(HERE)));
+    assertThat(now(listeners(NOT_HERE, NOT_HERE, Optional.of(HERE))))
+        .isEqualTo(listeners(HERE, HERE, Optional.of(HERE)));
   }
 }

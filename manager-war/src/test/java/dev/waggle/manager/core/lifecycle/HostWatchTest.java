@@ -15,7 +15,9 @@ class HostWatchTest {
   private List<String> warnings(boolean unlisted) {
     node.on(
         AgentNews.class,
-        ask -> new AgentReport(Optional.empty(), List.of(), Optional.empty(), false, unlisted));
+        ask ->
+            new AgentReport(
+                Optional.empty(), List.of(), Optional.empty(), List.of(), false, unlisted));
     node.pass(5);
     return node.info().warnings();
   }

@@ -60,7 +60,7 @@ class LogRecoveryTest {
     assertThat(node.self()).isEqualTo(LEARNER.withStage(Stage.SEATING));
 
     node.fail(job -> false);
-    node.pass(1);
+    node.pass(5);
     node.assertWhole();
   }
 

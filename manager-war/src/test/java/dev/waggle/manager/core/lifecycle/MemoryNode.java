@@ -121,7 +121,8 @@ public final class MemoryNode implements NodeFacts {
     } else if (query instanceof NextKey) {
       return new SigningRequest("key", "request");
     } else if (query instanceof AgentNews) {
-      return new AgentReport(Optional.empty(), List.of(), Optional.empty(), false, false);
+      return new AgentReport(
+          Optional.empty(), List.of(), Optional.empty(), List.of(), false, false);
     } else if (query instanceof Epochs || query instanceof LockedManagers) {
       return Map.of();
     } else if (query instanceof SurveyManagers) {

@@ -13,17 +13,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.manager.core.cluster.LocalSwarm;
+import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.lifecycle.NodeHarness.Client;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AskToJoin;
-import dev.waggle.manager.core.lifecycle.NodeQuery.Epochs;
 import dev.waggle.manager.core.lifecycle.NodeQuery.LeaveSeat;
 import dev.waggle.manager.core.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.lifecycle.NodeQuery.NewSeat;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.model.id.NodeId;
 import java.util.List;
@@ -123,18 +126,6 @@ class NodeStepperTest {
   }
 
   @Test
-  void a_waiting_request_starts_over_in_another_membership() {
-    start(MANAGER);
-    node.hold(Epochs.class);
-    Client force = node.request(FORCE);
-    node.request(LEAVE).assertSucceeded();
-    node.release(Epochs.class);
-
-    assertThat(force.failure()).hasMessageContaining(LocalSwarm.IN_NO_SWARM);
-    assertOutside();
-  }
-
-  @Test
   void a_refused_request_performs_no_action() {
     NodeRequest init = Members.init(ALONE, node.facts.credentials);
     node.start();
@@ -210,5 +201,53 @@ class NodeStepperTest {
       assertThat(node.jobs(LeaveSeat.class)).hasSize(1);
       assertThat(join.replies()).hasSize(1);
     }
+  }
+
+  @Test
+  void a_forced_epoch_skips_the_number_of_a_restore_that_the_node_has_refused() {
+    NodeHarness manager = new NodeHarness(Members.MANAGER);
+    manager.on(
+        AgentNews.class,
+        ask ->
+            new AgentReport(
+                Members.fence(1), List.of(), Optional.empty(), List.of(2L), false, false));
+    manager.start();
+
+    manager.request(Members.FORCE).assertSucceeded();
+
+    assertThat(manager.self().epoch().count()).isEqualTo(3);
+  }
+
+  @Test
+  void no_retry_of_the_log_comes_between_the_check_of_a_force_and_the_force() {
+    NodeHarness manager = new NodeHarness(Members.MANAGER);
+    manager.fail(StartLog.class::isInstance);
+    manager.start();
+    manager.hold(AgentNews.class);
+    manager.request(Members.FORCE);
+    manager.forget();
+
+    manager.pass(10);
+
+    assertThat(manager.jobs(StartLog.class)).isEmpty();
+  }
+
+  @Test
+  void a_manager_that_gets_no_vote_says_so_and_learns_that_it_was_demoted() {
+    NodeHarness learner = new NodeHarness(Members.LEARNER.withStage(Stage.ISSUED));
+    learner.on(TakeSeat.class, ask -> false);
+    learner.start();
+    learner.pass(29);
+    assertThat(learner.info().warnings()).isEmpty();
+    learner.pass(2);
+    assertThat(learner.info().warnings()).singleElement().asString().contains("does not vote yet");
+
+    learner.on(
+        NextCertificate.class,
+        ask -> Members.issued(Members.WORKER, learner.facts.now, Members.ROOT));
+    learner.pass(10);
+
+    assertThat(learner.state()).isEqualTo(new Worker());
+    learner.assertWhole();
   }
 }

@@ -7,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.lifecycle.NodeQuery.TryCertificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -122,5 +126,22 @@ class RenewalClocksTest {
 
     node.jump(Duration.ofMinutes(1));
     assertThat(held().until()).isAfter(now());
+  }
+
+  @Test
+  void but_not_to_a_restore_that_it_has_refused() {
+    node.on(AgentFence.class, ask -> Members.fence(1));
+    node.on(
+        AgentNews.class,
+        ask ->
+            new AgentReport(
+                Members.fence(1), List.of(), Optional.empty(), List.of(2L), false, false));
+    leads = new Epoch(2, "def");
+    moveWallClock(LIFE.plusDays(1));
+
+    node.pass(120);
+
+    assertThat(node.self().epoch()).isEqualTo(WORKER.epoch());
+    assertThat(node.info().error()).contains("certificate has expired");
   }
 }

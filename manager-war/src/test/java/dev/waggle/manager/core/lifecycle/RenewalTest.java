@@ -87,7 +87,9 @@ class RenewalTest {
     ManagerAddress today = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
     node.on(
         AgentNews.class,
-        ask -> new AgentReport(Optional.empty(), List.of(today), Optional.empty(), false, false));
+        ask ->
+            new AgentReport(
+                Optional.empty(), List.of(today), Optional.empty(), List.of(), false, false));
     tell(node, Role.WORKER, Optional.of(ROOT));
     node.start();
     assertThat(node.jobs(NextCertificate.class)).as("for what it has").isEmpty();
