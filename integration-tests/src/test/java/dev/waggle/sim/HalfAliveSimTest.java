@@ -49,7 +49,7 @@ class HalfAliveSimTest {
         budget,
         () ->
             world.hosts().stream()
-                .filter(SimHost::isUp)
+                .filter(host -> host.agent().isPresent())
                 .allMatch(host -> host.kernel().balancedTo(task).size() == addresses));
   }
 

@@ -73,7 +73,7 @@ final class SimNetwork {
 
   /** A kernel answers though its processes do not. */
   boolean answersProbe(SimHost judge, SimHost host) {
-    return judge.isUp() && host.isPowered() && isWired(judge, host) && isWired(host, judge);
+    return judge.listens() && host.isPowered() && isWired(judge, host) && isWired(host, judge);
   }
 
   long delay() {

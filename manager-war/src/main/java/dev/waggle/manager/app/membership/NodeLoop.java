@@ -16,6 +16,7 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,16 +95,21 @@ final class NodeLoop implements AutoCloseable {
   }
 
   private void step(NodeEvent event) {
-    long delay = TimeUnit.SECONDS.toNanos(1);
+    OptionalLong deadline;
     try {
       stepper.step(event).forEach(this::carryOutOrLog);
-      delay = stepper.deadlineNanos().orElse(Long.MAX_VALUE) - facts.nanos();
+      deadline = stepper.deadlineNanos();
     } catch (RuntimeException | Error e) {
       log(e);
+      deadline = OptionalLong.of(facts.nanos() + TimeUnit.SECONDS.toNanos(1));
     }
     alarm.ifPresent(set -> set.cancel(false));
-    Runnable ring = () -> step(new NodeEvent.TimePassed());
-    alarm = Optional.of(thread.schedule(ring, delay, TimeUnit.NANOSECONDS));
+    // Never Long.MAX_VALUE for none: that overflows in the executor's queue, which then stalls.
+    if (deadline.isPresent()) {
+      Runnable ring = () -> step(new NodeEvent.TimePassed());
+      long delay = deadline.getAsLong() - facts.nanos();
+      alarm = Optional.of(thread.schedule(ring, delay, TimeUnit.NANOSECONDS));
+    }
   }
 
   /** The effects after it must not be lost. */
