@@ -6,10 +6,11 @@ import { icon } from "../parts/icons.js";
 import { number, text, visible } from "../parts/text.js";
 import { toasts } from "../parts/toast.js";
 import { redraw, redrawAndFocus } from "../redraw.js";
-import { PAGES, SLOTS } from "../registry.js";
+import { PAGES } from "../registry.js";
 import { href, route } from "../router.js";
 import { may, signOut } from "../session.js";
 import { bands } from "./bands.js";
+import { clock } from "./clock.js";
 import { showKeys } from "./keys.js";
 import { search } from "./search.js";
 
@@ -87,7 +88,7 @@ export function frame(page, who) {
           >${word}</span
         >
         ${button(paused ? "Resume" : "Pause", () => pause(!paused), { ...quietIcon, icon: paused ? "play" : "pause" })}
-        ${SLOTS.clock?.()}
+        ${clock()}
       </section>
       <section aria-label="Notices">
         ${bands(who)} ${toasts()}

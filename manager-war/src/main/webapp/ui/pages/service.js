@@ -6,13 +6,26 @@ import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
 import { refused, skeleton } from "../parts/states.js";
 import { text, titled } from "../parts/text.js";
-import { SERVICE_TABS } from "../registry.js";
 import { href, listQuery } from "../router.js";
 import { may } from "../session.js";
+import { definitionTab } from "./definition.js";
+import { historyTab } from "./history.js";
+import { logsTab } from "./logs.js";
 import { remove, restart, rollBack, scale, update } from "./service-changes.js";
 import { tasksTab } from "./tasks.js";
 
 /** @typedef {import("../types.js").Service} Service */
+
+/**
+ * The tabs after that of the tasks.
+ * @type {{path: string, title: string, role?: import("../session.js").Role,
+ *   draw: (route: import("../router.js").Route, service: Service) => unknown}[]}
+ */
+const TABS = [
+  { path: "logs", title: "Logs", draw: logsTab },
+  { path: "history", title: "History", draw: historyTab },
+  { path: "definition", title: "Definition", role: "administrator", draw: definitionTab },
+];
 
 /** The buttons keep their places: one that does not apply is off, not absent. @param {Service} service */
 function actions(service) {
@@ -43,7 +56,7 @@ function status({ Health, Update, Why }, summary) {
 
 /** @param {import("../router.js").Route} route */
 export function servicePage(route) {
-  const tabs = SERVICE_TABS.filter(({ role }) => may(role));
+  const tabs = TABS.filter(({ role }) => may(role));
   const tab = tabs.find(({ path }) => path === route.tab);
   const source = view(
     `services/${encodeURIComponent(route.id)}`,

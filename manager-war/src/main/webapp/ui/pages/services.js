@@ -6,9 +6,9 @@ import { mark } from "../parts/mark.js";
 import { pager, table } from "../parts/table.js";
 import { text, titled, visible } from "../parts/text.js";
 import { ago } from "../parts/time.js";
-import { SERVICE_ACTIONS } from "../registry.js";
 import { href, listQuery } from "../router.js";
 import { restart, rollBack, scale } from "./service-changes.js";
+import { createService } from "./service-create.js";
 import { servicePage } from "./service.js";
 
 /** @typedef {import("../types.js").Service} Service */
@@ -87,10 +87,7 @@ export function servicesPage(route) {
   const stacks = (source.data?.Stacks ?? []).map((/** @type {string} */ name) => [name, name]);
   const { q, state, stack, node } = route.query;
   const allWell = state === "trouble" && !q && !stack && !node;
-  return html`${pageHead(
-      "Services",
-      SERVICE_ACTIONS.map((draw) => draw()),
-    )}
+  return html`${pageHead("Services", createService())}
     <div class="toolbar">
       ${filterBox("Filter services")} ${choice("State", "state", STATES)}
       ${stacks.length || stack ? choice("Stack", "stack", [["", "Any stack"], ...stacks]) : nothing}
