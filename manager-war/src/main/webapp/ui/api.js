@@ -23,7 +23,7 @@ export function storeKey(key) {
   else localStorage.removeItem(KEY);
 }
 
-/** @param {string} path @param {Record<string, string | number | boolean | undefined>} [query] */
+/** @template {string} P @param {P} path @param {Record<string, string | number | boolean | undefined>} [query] @returns {P | `${P}?${string}`} */
 export function url(path, query = {}) {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
@@ -65,9 +65,25 @@ export async function open(method, path, body, { signal, headers } = {}) {
   throw new Refusal(response.status, message.replace(/^rpc error: code = \w+ desc = /, ""));
 }
 
-/** @param {string} method @param {string} path @param {unknown} [body] @param {Options} [options] @returns {Promise<any>} */
+/**
+ * @template {string} M @template {string} P
+ * @param {M} method @param {P} path @param {import("./types.js").Body<P>} [body] @param {Options} [options]
+ * @returns {Promise<import("./types.js").Answer<M, P>>}
+ */
 export async function request(method, path, body, options) {
   const response = await open(method, path, body, options);
   const answer = await response.text().catch((error) => Promise.reject(asRefusal(error)));
-  return answer ? JSON.parse(answer) : undefined;
+  return JSON.parse(answer || "null");
+}
+
+/**
+ * Reads a view once; with `at` in the query, as it was then.
+ * @template {string} N @param {N} name @param {Record<string, string | number | undefined>} query @param {Options} [options]
+ */
+export function readView(name, query, options) {
+  /** @type {string} */
+  const address = url(`/waggle/v1/${query.at ? "past" : "view"}/${name}`, query);
+  return /** @type {Promise<import("./types.js").View<N>>} */ (
+    request("GET", address, undefined, options)
+  );
 }

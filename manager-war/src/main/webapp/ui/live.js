@@ -13,7 +13,7 @@ const HIDDEN_MS = 10_000;
 /**
  * The newest answer, or why there is none. While `earlier` is set, `data` is still the answer to
  * the previous filter or page, so that a list does not blink.
- * @template [T=any]
+ * @template T
  * @typedef {{data?: T, error?: import("./api.js").Refusal, earlier?: boolean}} Source
  */
 /** @typedef {import("./router.js").Query} Query */
@@ -28,10 +28,14 @@ export const connection = {
   frame: undefined,
 };
 
+/** Every view has a frame, and no other answer has. @param {unknown} answer */
+const frameOf = (answer) =>
+  /** @type {import("./types.js").View<"frame"> | undefined} */ (answer)?.Frame;
+
 class Feed {
-  /** @type {any} */ data;
-  /** @type {any} What came during a pause. */ held;
-  /** @type {Source["error"]} */ error;
+  /** @type {unknown} */ data;
+  /** @type {unknown} What came during a pause. */ held;
+  /** @type {Source<unknown>["error"]} */ error;
   earlier = false;
   failures = 0;
   running = new AbortController();
@@ -65,11 +69,11 @@ class Feed {
     }
   }
 
-  /** @param {any} answer */
+  /** @param {unknown} answer */
   take(answer) {
     this.failures = 0;
     if (this.every === "stream") {
-      Object.assign(connection, { lostAt: "", frame: answer.Frame });
+      Object.assign(connection, { lostAt: "", frame: frameOf(answer) });
       for (const feed of feeds.values()) if (feed.address.includes("/view/")) feed.wake();
     }
     if (connection.paused && this.data && !this.earlier) this.held = answer;
@@ -102,7 +106,11 @@ let asked = new Map();
 
 const streaming = () => [...asked.values()].find((feed) => feed.every === "stream" && !feed.error);
 
-/** @param {string} path @param {Query} query @param {number | "stream"} every @returns {Source} */
+/**
+ * Calls with one address share a feed. A new address inherits the answer of the feed that had the
+ * same page, path and position among the calls in the last drawing.
+ * @template T @param {string} path @param {Query} query @param {number | "stream"} every
+ */
 function ask(path, query, every) {
   const address = url(path, query);
   const key = `${every} ${address}`;
@@ -114,10 +122,14 @@ function ask(path, query, every) {
     feed.run();
   }
   asked.set(key, feed);
-  return feed;
+  return /** @type {Source<T>} */ (feed);
 }
 
-/** A view of the managers, now or at the time in the address. @param {string} name @param {Query} [query] */
+/**
+ * A view of the managers, now or at the time in the address.
+ * @template {string} N @param {N} name @param {Query} [query]
+ * @returns {Source<import("./types.js").View<N>>}
+ */
 export function view(name, query = {}) {
   const { at } = route().query;
   if (at) return ask(`/waggle/v1/past/${name}`, { ...query, at }, 0);
@@ -125,7 +137,11 @@ export function view(name, query = {}) {
   return ask(`/waggle/v1/view/${name}`, query, first ? "stream" : 2000);
 }
 
-/** Any other GET, polled; with `everyMs` 0 it is read once. @param {string} path @param {Query} [query] */
+/**
+ * Any other GET, polled; with `everyMs` 0 it is read once.
+ * @template {string} P @param {P} path @param {Query} [query]
+ * @returns {Source<import("./types.js").Answer<"GET", P>>}
+ */
 export function read(path, query = {}, { everyMs = 2000 } = {}) {
   return ask(path, query, everyMs);
 }
@@ -137,8 +153,7 @@ export function followSwarm() {
 
 /** The swarm as the page's own answer has it, which in the past or in a pause is not the newest. */
 export function shownFrame() {
-  const own = [...asked.values()].find((feed) => feed.data?.Frame)?.data.Frame;
-  return /** @type {typeof connection.frame} */ (own ?? connection.frame);
+  return [...asked.values()].map((feed) => frameOf(feed.data)).find(Boolean) ?? connection.frame;
 }
 
 /** Ends a drawing. */

@@ -13,8 +13,8 @@ import { stacksPage } from "./pages/stacks.js";
 
 /**
  * `count` names one of the frame's counts.
- * @type {{path: string, title: string, icon: import("./parts/icons.js").IconName, count?: string,
- *   role?: Role, draw: (route: Route) => unknown}[]}
+ * @type {{path: string, title: string, icon: import("./parts/icons.js").IconName,
+ *   count?: keyof import("./types.js").Frame["Counts"], role?: Role, draw: (route: Route) => unknown}[]}
  */
 export const PAGES = [
   { path: "", title: "Overview", icon: "layout-dashboard", draw: overviewPage },

@@ -5,8 +5,8 @@ import { redraw } from "./redraw.js";
 const PATH = "/waggle/v1/console/session";
 const ROLES = ["viewer", "operator", "administrator"];
 
-/** @typedef {"viewer" | "operator" | "administrator"} Role */
-/** @typedef {{ID: string, Name: string, Role: Role, ExpiresAt: string, Local: boolean, Hostname: string, lowered?: boolean}} Session */
+/** @typedef {import("./types.js").Answer<"GET", typeof PATH> & {lowered?: boolean}} Session */
+/** @typedef {Session["Role"]} Role */
 
 /** @type {Session | undefined} It outlasts its end, so that the page stays as it was. */
 let current;
@@ -46,7 +46,7 @@ export async function openLink(link) {
       Secure: location.protocol === "https:",
       Loopback: onLoopback,
     });
-    storeKey(Key);
+    storeKey(Key ?? null);
     begin(begun);
   } catch (error) {
     const { status, message } = asRefusal(error);

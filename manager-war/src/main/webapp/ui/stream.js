@@ -6,7 +6,7 @@ const SILENCE_MS = 15_000;
 
 /**
  * Passes on each answer until the stream breaks or is aborted, and then throws.
- * @param {string} address @param {AbortSignal} signal @param {(answer: any) => void} take
+ * @param {string} address @param {AbortSignal} signal @param {(answer: unknown) => void} take
  */
 export async function follow(address, signal, take) {
   const silent = new AbortController();

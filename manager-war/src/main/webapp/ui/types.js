@@ -1,29 +1,51 @@
-// The parts of the managers' answers that the frame and its pages read. OpenAPI has them all.
+// The types of the API. `.ci/lint-ui` generates "#openapi" from the managers' OpenAPI document.
 
-/** @typedef {"ok" | "busy" | "warn" | "bad" | "idle"} Health */
-/** @typedef {{ID: string, Name: string}} Ref */
-/** @typedef {{Reserved: number, Total: number, Text: string}} Amount */
+/** @typedef {import("#openapi").components["schemas"]} Schemas */
+/** @typedef {import("#openapi").paths} Paths */
+/** @typedef {Schemas["Views"]} Views */
+
 /**
- * @typedef {{Swarm: string, Manager: string, Health: Health, Headline: string,
- *   Counts: Record<string, number>, Leaderless?: {Since: string, Text: string},
- *   Rehearsal?: string}} Frame
- * @typedef {Ref & {Stack?: string, Mode: string, Health: Health, Running: number, Wanted: number,
- *   Replicas?: number, Count: string, Image: string, Why?: string, RollBackTo?: string,
- *   Update?: {State: string, Done: number, Total: number, Text: string}, Ports: string[],
- *   Changed: string, ChangedBy?: string}} Service
- * @typedef {Ref & {Service: string, Slot: number, Health: Health, State: string, Node?: string,
- *   Image: string, Since: string, Why?: string, Chain?: string}} Task
- * @typedef {Ref & {Health: Health, Role: string, State: string, Cpu: Amount, Memory: Amount,
- *   Tasks: number}} NodeLoad
- * @typedef {NodeLoad & {Availability: string, Address?: string, Waggle?: string, Engine?: string,
- *   Platform?: string, Labels: string[], Why?: string, Since?: string}} SwarmNode
- * @typedef {Ref & {Before: number, After: number, Start: number, Stop: number, Fate?: string}} Shift
- * @typedef {{At: string, Summary: string[], Action: string, Destructive: boolean, Empty: boolean,
- *   Changes: {Type: string, Name: string, Action: string, Field?: string, From?: string, To?: string}[],
- *   ChangesTotal: number, Services: Shift[], ServicesTotal: number, Nodes: Shift[], NodesTotal: number,
- *   NodesExact: boolean, Waiting: {Text: string}[], Warnings: string[],
- *   Managers?: {Quorum: boolean, MayFail: number, Text: string},
- *   Versions: (Ref & {Type: string, Version: number})[]}} Plan
+ * "a/{id}?q" is ["a", string].
+ * @template P
+ * @typedef {P extends `${infer Path}?${string}` ? Segments<Path>
+ *   : P extends `${infer First}/${infer Rest}` ? [...Segments<First>, ...Segments<Rest>]
+ *   : P extends `{${string}}` ? [string] : [P]} Segments
  */
+
+/**
+ * What a table with keys like "services/{id}" has for a path. An exact key wins.
+ * @template Table, P
+ * @typedef {P extends keyof Table ? Table[P]
+ *   : {[K in keyof Table]: Segments<P> extends Segments<K> ? Table[K] : never}[keyof Table]} Match
+ */
+
+/** @template T @typedef {T extends {content: {"application/json": infer Body}} ? Body : never} Json */
+/** @template T, K @typedef {T extends unknown ? T[K & keyof T] : never} Member */
+/** `never` would fit everywhere. @template T @typedef {[T] extends [never] ? unknown : T} Known */
+/** @template {string} M @template P @typedef {Member<Match<Paths, P>, Lowercase<M>>} Operation */
+
+/**
+ * The answer to a method and a path.
+ * @template {string} M @template P
+ * @typedef {Known<Json<Member<Member<Operation<M, P>, "responses">, 200 | 201>>>} Answer
+ */
+
+/** A request may leave out any field. @template T @typedef {T extends object ? {[K in keyof T]?: Sent<T[K]>} : T} Sent */
+/** What a POST to a path takes. @template P @typedef {Sent<Known<Json<Member<Operation<"POST", P>, "requestBody">>>>} Body */
+
+/**
+ * A view by its name, now or in the past.
+ * @template N
+ * @typedef {Known<Match<Views, N>> & Answer<"GET", "/waggle/v1/past/{view}">} View
+ */
+/** @template {Exclude<keyof Views, "frame">} N @typedef {Views[N]["Rows"][number]} Row */
+
+/** @typedef {Views["frame"]["Frame"]} Frame */
+/** @typedef {Frame["Health"]} Health */
+/** @typedef {Row<"services">} Service */
+/** @typedef {Row<"tasks">} Task */
+/** @typedef {Row<"nodes">} SwarmNode */
+/** @typedef {Pick<Service, "ID" | "Name">} Ref */
+/** @typedef {Answer<"POST", "/waggle/v1/plan">} Plan */
 
 export {};

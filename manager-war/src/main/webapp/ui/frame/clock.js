@@ -1,5 +1,5 @@
 // The time that all pages show. It is in the address, so that it can be sent to somebody else.
-import { asRefusal, request, url } from "../api.js";
+import { asRefusal, readView } from "../api.js";
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
 import { button } from "../parts/controls.js";
@@ -44,7 +44,7 @@ async function travel(ms) {
     Object.assign(panel, { error, busy: true });
     redraw();
     const at = new Date(ms).toISOString().replace(".000", "");
-    error = await request("GET", url("/waggle/v1/past/frame", { at })).then(
+    error = await readView("frame", { at }).then(
       () => "",
       (thrown) => asRefusal(thrown).message,
     );
@@ -129,7 +129,6 @@ export function clock() {
 
 /** What the history cannot tell of the moment that is shown. */
 export function notKnown() {
-  /** @type {string[]} */
   const sentences = view("frame").data?.Past?.Unknown ?? [];
   if (!sentences.length) return nothing;
   return html`<details id="past-unknown" class="band past">

@@ -23,9 +23,9 @@ function setMenu(open) {
 }
 
 function navigation() {
-  const counts = shownFrame()?.Counts ?? {};
+  const counts = shownFrame()?.Counts;
   const link = (/** @type {typeof PAGES[0]} */ page) => {
-    const total = counts[page.count ?? ""];
+    const total = page.count && counts?.[page.count];
     return html`<a
       href=${href([page.path])}
       aria-current=${page.path === route().page ? "page" : nothing}

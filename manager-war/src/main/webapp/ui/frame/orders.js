@@ -20,7 +20,7 @@ const ORDERS = [
     label: "Logs of",
     kind: "service",
     needsLeader: false,
-    run: ({ Name }) => go(["services", Name, "logs"]),
+    run: (/** @type {import("../types.js").Ref} */ { Name }) => go(["services", Name, "logs"]),
   },
   {
     verb: /^drain$/,

@@ -1,5 +1,5 @@
 // One field that finds pages and objects, and takes orders. The manager ranks the objects.
-import { asRefusal, request, url } from "../api.js";
+import { asRefusal, readView } from "../api.js";
 import { html, live, nothing } from "../lit.js";
 import { icon } from "../parts/icons.js";
 import { text } from "../parts/text.js";
@@ -23,12 +23,8 @@ let nothingFound = "";
 /** Ends when `options` are those of `typed`. */
 let finding = Promise.resolve();
 
-/** @param {string} name @param {import("../router.js").Query} query @returns {Promise<any[]>} */
-async function rows(name, query) {
-  const { at } = route().query;
-  return (await request("GET", url(`/waggle/v1/${at ? "past" : "view"}/${name}`, { ...query, at })))
-    .Rows;
-}
+/** @template {string} N @param {N} name @param {string} q */
+const matches = (name, q) => readView(name, { q, at: route().query.at });
 
 /** @param {string} path */
 const iconOf = (path) => PAGES.find((page) => page.path === path)?.icon ?? "search";
@@ -37,14 +33,14 @@ const iconOf = (path) => PAGES.find((page) => page.path === path)?.icon ?? "sear
 async function find(input) {
   const { order, name, amount } = parseOrder(input);
   if (order) {
-    const path = `${order.kind}s`;
+    const path = /** @type {const} */ (`${order.kind}s`);
     const off = may(order.role)
       ? (order.needsLeader ?? whyOff())
       : `This needs the role ${order.role}.`;
     // The list also matches images and addresses, but an order is only ever for a name.
     const rank = (/** @type {{Name: string}} */ { Name }) =>
       Name.toLowerCase().indexOf(name.toLowerCase()) * 1000 + Name.length;
-    const named = (await rows(path, { q: name })).filter((row) =>
+    const named = (await matches(path, name)).Rows.filter((row) =>
       row.Name.toLowerCase().includes(name.toLowerCase()),
     );
     return named
@@ -59,7 +55,7 @@ async function find(input) {
   const pages = PAGES.filter(
     ({ title, role }) => may(role) && title.toLowerCase().startsWith(name.toLowerCase()),
   );
-  const objects = await rows("search", { q: name });
+  const objects = (await matches("search", name)).Rows;
   return [
     ...objects.map(({ Kind, Name, Text }) => ({
       icon: iconOf(`${Kind}s`),

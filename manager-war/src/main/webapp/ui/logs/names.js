@@ -1,5 +1,5 @@
 // A line has the id of its task. People know the task by its name and its colour.
-import { request, url } from "../api.js";
+import { readView } from "../api.js";
 
 const HUES = 6;
 const PAGE = 500;
@@ -24,12 +24,7 @@ export class TaskNames {
   async load(signal, pages = MOST_PAGES) {
     for (let page = 1; page <= pages; page++) {
       const query = { service: this.service, state: "all", sort: "since", limit: PAGE, page };
-      const { Rows, Window } = await request(
-        "GET",
-        url("/waggle/v1/view/tasks", query),
-        undefined,
-        { signal },
-      );
+      const { Rows, Window } = await readView("tasks", query, { signal });
       for (const { ID, Name } of Rows) this.#byId.set(ID, Name);
       this.total = Window.Total;
       if (page >= Window.Pages) break;

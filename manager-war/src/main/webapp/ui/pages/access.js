@@ -12,20 +12,14 @@ import { ago, clockTime, dateTime, duration } from "../parts/time.js";
 import { toast } from "../parts/toast.js";
 import { onLoopback, session } from "../session.js";
 
-/**
- * @typedef {import("../session.js").Session & {CreatedAt: string, CreatedBy: string, Opened: boolean,
- *   Made?: string[]}} Session
- * @typedef {{Name: string, State: string, CreatedAt: string, ExpiresAt: string}} Client
- */
+/** @typedef {import("../types.js").Answer<"GET", typeof SESSIONS>[0]} Session */
+/** @typedef {import("../types.js").Answer<"GET", typeof CLIENTS>[0]} Client */
 
 const SESSIONS = "/waggle/v1/console/sessions";
 const CLIENTS = "/waggle/v1/clients";
 
-/** A list as the source of a table. @param {string} path */
-function rows(path) {
-  const { data, error } = read(path);
-  return { data: data && { Rows: data }, error };
-}
+/** A list as the source of a table. @template R @param {import("../live.js").Source<R[]>} list */
+const rows = ({ data, error }) => ({ data: data && { Rows: data }, error });
 
 /** @param {string} iso */
 function expiry(iso) {
@@ -161,7 +155,7 @@ const SESSION_COLUMNS = [
 export const sessions = () =>
   table({
     label: "Sessions",
-    source: rows(SESSIONS),
+    source: rows(read(SESSIONS)),
     columns: SESSION_COLUMNS,
     empty: { title: "No sessions", command: "waggle console" },
   });
@@ -203,7 +197,7 @@ const CLIENT_COLUMNS = [
 
 /** A certificate outlasts every session, so the console makes none. */
 export function clients() {
-  const source = rows(CLIENTS);
+  const source = rows(read(CLIENTS));
   const add = "waggle client add NAME";
   return html`${table({
     label: "Remote clients",

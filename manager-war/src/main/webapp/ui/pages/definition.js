@@ -43,7 +43,7 @@ function edit({ ID, Name }, base) {
     requests: async ({ Spec = "" }) => {
       const edited = parsed(Spec);
       const newest = await request("GET", `/services/${ID}`);
-      const Body = /** @type {object} */ (merge(base, edited, newest.Spec));
+      const Body = /** @type {Record<string, unknown>} */ (merge(base, edited, newest.Spec));
       return [
         { Method: "POST", Path: `/services/${ID}/update?version=${newest.Version.Index}`, Body },
       ];

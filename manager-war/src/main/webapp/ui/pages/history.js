@@ -9,11 +9,9 @@ import { number, text, titled } from "../parts/text.js";
 import { clockTime, dateTime } from "../parts/time.js";
 import { go, href, hrefWith } from "../router.js";
 
-/**
- * @typedef {{Key: {Epoch: {Count: number}, Index: number, Position: number}, At: string, Type: string,
- *   Text: string, Who?: string, Trouble: boolean, Tasks?: {Total: number, Text: string, Lines: string[]}}} Story
- * @typedef {import("../router.js").Route} Route
- */
+/** @typedef {import("../types.js").Schemas["StoryStoryPage"]} Stories */
+/** @typedef {Stories["Rows"][0]} Story */
+/** @typedef {import("../router.js").Route} Route */
 
 const ROWS = "50";
 const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
@@ -101,7 +99,10 @@ function list(route, types, place, service) {
     cursor: page,
     until: at,
   };
-  const source = read("/waggle/v1/history", query, { everyMs: page || at ? 0 : 2000 });
+  // With `fold` the rows are stories.
+  const source = /** @type {import("../live.js").Source<Stories>} */ (
+    read("/waggle/v1/history", query, { everyMs: page || at ? 0 : 2000 })
+  );
   const then = (/** @type {Story} */ { At }) =>
     html`<a
       class="button quiet history-then"

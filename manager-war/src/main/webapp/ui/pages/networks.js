@@ -10,16 +10,9 @@ import { capital, number, text, titled } from "../parts/text.js";
 import { ago } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
 
-/**
- * @typedef {import("../parts/names.js").Some} Some
- * @typedef {import("../types.js").Ref & {Health: import("../types.js").Health, Driver: string,
- *   Subnets: string[], Used: number, Size: number, Ingress: boolean, Attachable: boolean,
- *   Internal: boolean, Encrypted: boolean, Services: Some, Why?: string, Stack?: string,
- *   Created: string}} Network
- * @typedef {{Published: number, Target: number, Protocol: string, Mode: string, Service: string,
- *   Text: string}} Port
- * @typedef {{Kind: string, Name: string, Service?: string, Node?: string, Address?: string}} Member
- */
+/** @typedef {import("../types.js").Row<"networks">} Network */
+/** @typedef {import("../types.js").View<"networks">["Ports"][0]} Port */
+/** @typedef {import("../types.js").Row<"networks/{id}">} Member */
 /** @template R @typedef {import("../parts/table.js").Column<R>[]} Columns */
 
 /** @param {string | undefined} value */
@@ -96,7 +89,6 @@ const MEMBERS = [
 /** @param {import("../router.js").Route} route */
 function networkPage(route) {
   const source = view(`networks/${encodeURIComponent(route.id)}`, listQuery(route));
-  /** @type {Network | undefined} */
   const network = source.data?.Network;
   const head = objectHead("networks", "Networks", network?.Name ?? route.id);
   if (source.error && !network) return html`${head}${refused(source.error)}`;

@@ -29,7 +29,7 @@ export function setAvailability({ ID, Name }, Availability) {
   });
 }
 
-/** @param {string} title @param {object} question */
+/** @param {string} title @param {import("../types.js").Body<typeof WHAT_IF>} question */
 async function ask(title, question) {
   /** @type {unknown} */
   let answer = skeleton(4);

@@ -101,7 +101,7 @@ export function nodesPage(route) {
       label: "Nodes",
       source,
       columns: COLUMNS,
-      detail: (node) => detail(node, source.data.Rows.length === 1),
+      detail: (node) => detail(node, source.data?.Rows.length === 1),
       empty: { icon: "server", title: "No nodes" },
     })}
     <p class="more muted small">

@@ -11,9 +11,9 @@ import { count, number, sentence, text, visible } from "../parts/text.js";
 import { since } from "../parts/time.js";
 import { href, listQuery, route, setQuery } from "../router.js";
 
-/** @typedef {import("../types.js").Health} Health */
-/** @typedef {{ID: string, Kind: string, Name: string, Health: Health, Text: string, Since?: string}} Problem */
-/** @typedef {{Name: string, Count: number, Health: Health, Chosen?: boolean}} Chip */
+/** @typedef {import("../types.js").View<"overview">} Overview */
+/** @typedef {Overview["Problems"][0]} Problem */
+/** @typedef {Overview["Rows"][0]["Chips"][0]} Chip */
 
 /** @param {import("../types.js").Frame} frame */
 function headline({ Health, Headline }) {
@@ -54,7 +54,7 @@ function folded(all) {
   });
 }
 
-/** @param {{Frame: import("../types.js").Frame, Problems: Problem[], MoreProblems: number}} overview */
+/** @param {Overview} overview */
 function problems({ Frame, Problems, MoreProblems }) {
   if (Problems.length) {
     return html`<section class="section">
@@ -86,7 +86,7 @@ function chip({ Name, Count, Health, Chosen = false }) {
   </button>`;
 }
 
-/** @param {import("../types.js").NodeLoad & {Chips: Chip[], MoreChips: number}} node */
+/** @param {Overview["Rows"][0]} node */
 function box({ Name, Health, Role, State, Cpu, Memory, Tasks, Chips, MoreChips }) {
   // The manager puts the chosen service first, which would move it away under the pointer.
   const byName = Chips.toSorted((a, b) => a.Name.localeCompare(b.Name));
@@ -115,17 +115,17 @@ function box({ Name, Health, Role, State, Cpu, Memory, Tasks, Chips, MoreChips }
 /** @param {import("../router.js").Route} now */
 export function overviewPage(now) {
   const source = view("overview", listQuery(now, "service"));
-  const content = (/** @type {any} */ overview) =>
+  const content = (/** @type {Overview} */ overview) =>
     html`${headline(overview.Frame)} ${problems(overview)}
       <section id="map" class="section">
         <div class="toolbar">
           <h2>Where it runs</h2>
           ${pager(source)}
-          ${choice("Highlight a service", "service", [["", "All services"], ...overview.Services.map((/** @type {string} */ name) => [name, name])])}
+          ${choice("Highlight a service", "service", [["", "All services"], ...overview.Services.map((name) => [name, name])])}
           ${now.query.service ? html`<a class="button" href=${href(["services", now.query.service])}>Open service</a>` : nothing}
         </div>
         <ul class="nodes">
-          ${repeat(overview.Rows, (/** @type {any} */ node) => node.ID, box)}
+          ${repeat(overview.Rows, (node) => node.ID, box)}
         </ul>
         <p class="more muted small">The bars show what tasks have reserved, not what they use.</p>
       </section>`;

@@ -11,11 +11,8 @@ import { href, listQuery } from "../router.js";
 import { may } from "../session.js";
 import { create, decoded, remove, replace } from "./payload-changes.js";
 
-/**
- * @typedef {import("./payload-changes.js").Kind} Kind
- * @typedef {import("../types.js").Ref & {Stack?: string, Labels: string[], Bytes?: number,
- *   UsedBy: import("../parts/names.js").Some, Text: string, Created: string}} Payload
- */
+/** @typedef {import("./payload-changes.js").Kind} Kind */
+/** @typedef {import("../types.js").Row<"secrets" | "configs">} Payload */
 
 const role = "administrator";
 const STACK_LABEL = "com.docker.stack.namespace";
@@ -98,7 +95,7 @@ function list(kind, title, route) {
     })}`;
 }
 
-/** Line breaks and tabs lay the text out; all other control characters are shown. @param {string} base64 */
+/** Line breaks and tabs lay the text out; all other control characters are shown. @param {string} [base64] */
 function content(base64) {
   const shown = decoded(base64)?.replace(/[^\n\t]+/g, visible);
   return shown === undefined
@@ -108,10 +105,7 @@ function content(base64) {
 
 /** @param {import("../router.js").Route} route */
 function configPage({ id, query }) {
-  /** @type {Payload | undefined} */
-  const row = view("configs", { q: id, limit: "500" }).data?.Rows.find(
-    (/** @type {Payload} */ { Name }) => Name === id,
-  );
+  const row = view("configs", { q: id, limit: "500" }).data?.Rows.find(({ Name }) => Name === id);
   const buttons =
     row &&
     html`<div class="row">

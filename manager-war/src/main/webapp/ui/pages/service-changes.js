@@ -5,7 +5,7 @@ import { go } from "../router.js";
 
 /** @typedef {import("../types.js").Service} Service */
 
-/** @param {Service} service @param {object} Body */
+/** @param {Service} service @param {import("../types.js").Body<"/waggle/v1/services/{id}/update">} Body */
 const adjust = ({ ID }, Body) => [
   { Method: "POST", Path: `/waggle/v1/services/${ID}/update`, Body },
 ];

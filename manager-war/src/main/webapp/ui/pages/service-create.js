@@ -1,5 +1,5 @@
 // The administrator's short form for a new service. For all else it shows the `docker` command.
-import { request } from "../api.js";
+import { readView } from "../api.js";
 import { html } from "../lit.js";
 import { command } from "../parts/command.js";
 import { action } from "../parts/controls.js";
@@ -42,8 +42,7 @@ const fields = (networks) => [
 
 async function create() {
   // Without the list the form is still of use, and the plan says why the manager is silent.
-  /** @type {{Rows: {Name: string, Ingress: boolean}[]}} */
-  const { Rows } = await request("GET", "/waggle/v1/view/networks?limit=500").catch(() => ({
+  const { Rows } = await readView("networks", { limit: 500 }).catch(() => ({
     Rows: [],
   }));
   let name = "";

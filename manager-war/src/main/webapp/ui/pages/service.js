@@ -62,8 +62,8 @@ export function servicePage(route) {
     `services/${encodeURIComponent(route.id)}`,
     tab ? {} : listQuery(route, "state"),
   );
-  /** @type {Service | undefined} */
-  const service = source.data?.Service;
+  const { data } = source;
+  const service = data?.Service;
   const crumb = html`<a class="crumb" href=${href(["services"])}>Services</a
     >${icon("chevron-right")}`;
   const head = html`<div class="service-head">
@@ -78,9 +78,9 @@ export function servicePage(route) {
     >`;
   if (source.error && !service) return html`${head}${refused(source.error)}`;
   return html`${head}
-    ${service ? status(service, source.data.Detail.Summary) : html`<p class="status"></p>`}
+    ${data ? status(data.Service, data.Detail.Summary) : html`<p class="status"></p>`}
     <nav class="tabs" aria-label="Service">
       ${[{ path: "", title: "Tasks" }, ...tabs].map(link)}
     </nav>
-    ${!service ? skeleton() : tab ? tab.draw(route, service) : tasksTab(source)}`;
+    ${!data ? skeleton() : tab ? tab.draw(route, data.Service) : tasksTab(source, data)}`;
 }

@@ -84,7 +84,7 @@ const STATES = [
 export function servicesPage(route) {
   if (route.id) return servicePage(route);
   const source = view("services", listQuery(route, "state", "stack", "node"));
-  const stacks = (source.data?.Stacks ?? []).map((/** @type {string} */ name) => [name, name]);
+  const stacks = (source.data?.Stacks ?? []).map((name) => [name, name]);
   const { q, state, stack, node } = route.query;
   const allWell = state === "trouble" && !q && !stack && !node;
   return html`${pageHead("Services", createService())}

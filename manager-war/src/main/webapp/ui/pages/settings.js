@@ -103,8 +103,7 @@ const MANAGER_COLUMNS = [
 
 function managers() {
   const { data, error } = view("nodes", { sort: "role", limit: "20" });
-  /** @type {SwarmNode[]} */
-  const Rows = data?.Rows.filter((/** @type {SwarmNode} */ { Role }) => Role !== "worker") ?? [];
+  const Rows = data?.Rows.filter(({ Role }) => Role !== "worker") ?? [];
   const mixed = Rows.some(({ Waggle }) => Waggle && Waggle !== "current");
   return html`${table({
     label: "Managers",

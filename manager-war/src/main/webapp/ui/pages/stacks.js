@@ -1,5 +1,5 @@
 // Stacks: whatever carries the label that `docker stack deploy` sets.
-import { request, url } from "../api.js";
+import { readView } from "../api.js";
 import { html } from "../lit.js";
 import { view } from "../live.js";
 import { quoted } from "../parts/command.js";
@@ -11,25 +11,19 @@ import { count, number, text, titled } from "../parts/text.js";
 import { ago } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
 
-/**
- * @typedef {import("../parts/names.js").Some} Some
- * @typedef {import("../types.js").Ref & {Health: import("../types.js").Health, Text: string,
- *   Running: number, Wanted: number, Services: Some, Networks: Some, Secrets: Some, Configs: Some,
- *   Unused: Some, Changed?: string}} Stack
- */
+/** @typedef {import("../types.js").Row<"stacks">} Stack */
 
 /** As many as `apply` takes. */
 const MOST_REQUESTS = 100;
 
-/** Services first: the rest cannot be removed while they use it. @param {Stack} stack */
+/** Services first: the rest cannot be removed while they use it. */
+const KINDS = /** @type {const} */ (["services", "secrets", "configs", "networks"]);
+
+/** @param {Stack} stack */
 async function removals({ ID, Name }) {
   const lists = await Promise.all(
-    ["services", "secrets", "configs", "networks"].map(async (kind) => {
-      /** @type {{Rows: {ID: string, Stack?: string}[]}} */
-      const { Rows } = await request(
-        "GET",
-        url(`/waggle/v1/view/${kind}`, { stack: ID, limit: 500 }),
-      );
+    KINDS.map(async (kind) => {
+      const { Rows } = await readView(kind, { stack: ID, limit: 500 });
       return Rows.filter(({ Stack }) => Stack === Name).map((row) => `/${kind}/${row.ID}`);
     }),
   );

@@ -13,7 +13,7 @@ import { href } from "../router.js";
 import { whatIfAnother } from "./node-changes.js";
 
 /** @typedef {import("../types.js").Task} Task */
-/** @typedef {import("../types.js").Ref} Ref */
+/** @typedef {import("../types.js").View<"services/{id}">} ServiceView */
 
 /** @param {string} state */
 const stateName = (state) => capital(state === "waiting" ? "pending" : state);
@@ -119,7 +119,7 @@ const columns = (image) => [
   { title: "Details", actions: true, size: "xxs", cell: toggle },
 ];
 
-/** @param {import("../types.js").Service} service @param {{Help: string[], Refusals: {Node: Ref, Text: string}[], MoreRefusals: number}} detail */
+/** @param {import("../types.js").Service} service @param {ServiceView["Detail"]} detail */
 function diagnosis({ Health, Why }, { Help, Refusals, MoreRefusals }) {
   if (Health !== "bad" && Health !== "warn") return nothing;
   const reason = html`<div>
@@ -156,7 +156,7 @@ function diagnosis({ Health, Why }, { Help, Refusals, MoreRefusals }) {
   </section>`;
 }
 
-/** @param {import("../types.js").Service} service @param {any} detail */
+/** @param {import("../types.js").Service} service @param {ServiceView["Detail"]} detail */
 function facts(service, detail) {
   const links = (/** @type {string} */ page, /** @type {{Name: string}[]} */ refs) =>
     refs.length
@@ -174,20 +174,12 @@ function facts(service, detail) {
     ["Mode", capital(service.Mode)],
     ["Stack", links("stacks", service.Stack ? [{ Name: service.Stack }] : [])],
     ["Ports", service.Ports.join(", ")],
-    ...detail.Facts.map((/** @type {{Name: string, Text: string}} */ fact) => [
-      fact.Name,
-      text(fact.Text),
-    ]),
+    ...detail.Facts.map((fact) => [fact.Name, text(fact.Text)]),
     ["Networks", links("networks", detail.Networks)],
     ["Secrets", links("secrets", detail.Secrets)],
     ["Configs", links("configs", detail.Configs)],
     ["Environment", names(detail.Environment)],
-    [
-      "Labels",
-      names(
-        detail.Labels.filter((/** @type {string} */ name) => !name.startsWith("com.docker.stack.")),
-      ),
-    ],
+    ["Labels", names(detail.Labels.filter((name) => !name.startsWith("com.docker.stack.")))],
     [
       "Changed",
       html`${ago(service.Changed)}${service.ChangedBy ? html` by ${text(service.ChangedBy)}` : nothing}`,
@@ -214,9 +206,8 @@ const STATES = [
   ["all", "With ended tasks"],
 ];
 
-/** @param {import("../live.js").Source} source */
-export function tasksTab(source) {
-  const { Service, Detail, Rows } = source.data;
+/** @param {import("../live.js").Source<ServiceView>} source @param {ServiceView} data */
+export function tasksTab(source, { Service, Detail, Rows }) {
   nameRows(Rows);
   return html`<div class="split">
     <div>

@@ -42,7 +42,7 @@ function changes({ Changes, ChangesTotal }) {
   </div>`;
 }
 
-/** @param {string} title @param {import("../types.js").Shift[]} rows @param {number} total */
+/** @param {string} title @param {Plan["Nodes"] | (Plan["Services"][0] & {Fate?: undefined})[]} rows @param {number} total */
 function shifts(title, rows, total) {
   if (!rows.length) return nothing;
   const signed = (/** @type {string} */ sign, /** @type {number} */ value) =>

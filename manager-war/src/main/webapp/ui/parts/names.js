@@ -5,7 +5,7 @@ import { pageHead } from "./controls.js";
 import { icon } from "./icons.js";
 import { number, text, visible } from "./text.js";
 
-/** The first names of a longer list. @typedef {{Total: number, Names: string[]}} Some */
+/** The first names of a longer list. @typedef {import("../types.js").Row<"networks">["Services"]} Some */
 
 /** Links to the first few services. @param {Some} some @param {string} none */
 export function serviceLinks({ Total, Names }, none) {

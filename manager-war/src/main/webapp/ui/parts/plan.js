@@ -16,11 +16,11 @@ import { toast } from "./toast.js";
 const TYPING_MS = 350;
 
 /**
- * @typedef {{Method: string, Path: string, Body?: object}} Change
+ * @typedef {{Method: string, Path: string, Body?: Record<string, unknown>}} Change
  * @typedef {import("./form.js").Values} Values
  * @typedef {{title: string, confirm: string, danger?: boolean, wide?: boolean, intro?: unknown,
  *   fields?: import("./form.js").Field[], requests: (values: Values) => Change[] | Promise<Change[]>,
- *   fieldOf?: (message: string) => string | undefined, done?: (answer: any) => void,
+ *   fieldOf?: (message: string) => string | undefined, done?: (answer: unknown) => void,
  *   secret?: boolean, below?: (values: Values) => unknown}} Proposal
  */
 
@@ -72,7 +72,8 @@ class PlanDialog {
       const requests = await this.proposal.requests(this.values);
       const plan = await request("POST", "/waggle/v1/plan", { Requests: requests }, { signal });
       if (signal.aborted) return;
-      Object.assign(this, { made: { plan, requests }, current: true, refusal: undefined });
+      this.made = { plan, requests };
+      Object.assign(this, { current: true, refusal: undefined });
       if (insisted) redrawAndFocus(this.changedMeanwhile ? "#changed-meanwhile" : "#confirm");
     } catch (error) {
       if (!signal.aborted) this.refuse(error, insisted);

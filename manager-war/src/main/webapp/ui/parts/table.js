@@ -16,6 +16,8 @@ import { number } from "./text.js";
  *   size?: "xxs" | "xs" | "s" | "m" | "l" | "xl", actions?: boolean, number?: boolean, wide?: boolean}} Column
  */
 
+/** @template R @typedef {import("../live.js").Source<{Rows: R[]} & Partial<Pick<import("../types.js").View<"nodes">, "Window">>>} Listing */
+
 /** What each table showed last, and for which address. @type {Map<string, {address: string, rows: any[]}>} */
 const drawn = new Map();
 
@@ -78,10 +80,12 @@ function nothingMatches() {
 
 /**
  * `detail` may give a row a second line over all columns. `noMatch` replaces "Nothing matches".
- * @template [R=any]
- * @param {{label: string, source: import("../live.js").Source, columns: Column<R>[],
+ * Rows without an `ID` need a `key`.
+ * @template R
+ * @param {{label: string, source: Listing<R>, columns: Column<R>[],
  *   empty: import("./states.js").Empty, noMatch?: import("./states.js").Empty,
- *   key?: (row: R) => string, detail?: (row: R) => unknown}} list
+ *   key?: (row: R) => string, detail?: (row: R) => unknown}
+ *   & (R extends {ID: string} ? unknown : {key: (row: R) => string})} list
  */
 export function table({
   label,
@@ -92,7 +96,6 @@ export function table({
   detail,
   key = (/** @type {any} */ row) => row.ID,
 }) {
-  /** @type {R[]} */
   const newest = source.data?.Rows ?? [];
   const address = source.earlier ? place() : location.hash;
   const last = drawn.get(label);
@@ -147,7 +150,7 @@ export function table({
 /** A span over a hidden column would add an empty one. @param {Column<any>} column */
 const fits = (column) => !column.wide || !matchMedia("(700px <= width < 1100px)").matches;
 
-/** @param {import("../live.js").Source} source */
+/** @param {Listing<unknown>} source */
 export function pager({ data }) {
   const { From = 0, To = 0, Total = 0, Page = 1, Pages = 1 } = data?.Window ?? {};
   if (Pages < 2) return nothing;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The schemas (OpenAPI 3.0) of what {@link EngineJson#api} reads and writes, told from the codec's
- * own forms. No field is required: the codec takes an absent one for empty. For one thread.
+ * own forms. For one thread.
  */
 public final class ApiSchemas {
   private static final Map<Class<?>, Map<String, Object>> SCALARS =
@@ -35,6 +35,21 @@ public final class ApiSchemas {
 
   private final Map<String, Class<?>> owners = new HashMap<>();
   private final Map<String, Object> named = new TreeMap<>();
+  private final boolean answersOnly;
+
+  /** For requests and answers. No field is required: the codec takes an absent one for empty. */
+  public ApiSchemas() {
+    this(false);
+  }
+
+  private ApiSchemas(boolean answersOnly) {
+    this.answersOnly = answersOnly;
+  }
+
+  /** For answers only: the fields that the codec always writes are required. */
+  public static ApiSchemas ofAnswers() {
+    return new ApiSchemas(true);
+  }
 
   /**
    * The schema of a type; that of a record is a reference into {@link #components}.
@@ -94,7 +109,10 @@ public final class ApiSchemas {
       Map<String, Object> schema = of(field.type(), field.component());
       properties.put(field.name(), field.isNullWhenAbsent() ? orNull(schema) : schema);
     }
-    return Map.of("type", "object", "properties", properties);
+    List<String> required = record.named().stream().filter(Field::isAlwaysAnswered).map(Field::name).toList();
+    return answersOnly && !required.isEmpty()
+        ? Map.of("type", "object", "properties", properties, "required", required)
+        : Map.of("type", "object", "properties", properties);
   }
 
   /** A reference can have nothing beside it, so what it names is written out. */

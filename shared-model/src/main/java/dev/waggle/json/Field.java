@@ -50,6 +50,12 @@ final class Field {
     return nullWhenAbsent;
   }
 
+  /** Whether every answer has this field, if only as null. */
+  boolean isAlwaysAnswered() {
+    boolean optional = declared.getType() == Optional.class || declared.getType() == OptionalLong.class;
+    return !leftOutWhenZero && (nullWhenAbsent || !optional);
+  }
+
   boolean isExtra() {
     return isExtra;
   }

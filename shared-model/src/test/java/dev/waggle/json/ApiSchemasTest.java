@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The schemas say what the codec writes. */
 class ApiSchemasTest {
   private final ObjectMapper json = new ObjectMapper();
-  private final ApiSchemas schemas = new ApiSchemas();
+  private final ApiSchemas schemas = ApiSchemas.ofAnswers();
 
   @ParameterizedTest
   @MethodSource({
@@ -48,6 +48,7 @@ class ApiSchemasTest {
       value.forEach(
           item -> assertFits(item, schema.get("additionalProperties"), document, where + ".*"));
     } else if (schema.has("properties")) {
+      assertThat(schema.path("required")).as(where).allMatch(name -> value.has(name.asText()));
       value.properties().stream()
           .filter(field -> !field.getKey().equals("X-New"))
           .forEach(

@@ -20,16 +20,22 @@ public final class OpenApi {
       `waggle client add`. Every manager answers for the swarm. With the header \
       `X-Waggle-Read: stale`, it answers a read from its own copy, without the leader.""";
 
-  private final ApiSchemas schemas = new ApiSchemas();
+  private final ApiSchemas schemas;
   private final Map<String, Map<String, Object>> paths = new TreeMap<>();
   private final List<Object> tags = new ArrayList<>();
   private String section = "";
 
-  private OpenApi() {}
+  private OpenApi(ApiSchemas schemas) {
+    this.schemas = schemas;
+  }
 
   /** A new document in OpenAPI 3.0, of maps and lists; the same text each time it is written. */
   public static Map<String, Object> document() {
-    OpenApi api = new OpenApi();
+    return document(new ApiSchemas());
+  }
+
+  static Map<String, Object> document(ApiSchemas schemas) {
+    OpenApi api = new OpenApi(schemas);
     SwarmOperations.addTo(api);
     HostOperations.addTo(api);
     WriteOperations.addTo(api);

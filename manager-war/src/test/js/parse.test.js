@@ -1,0 +1,57 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { LogParser } from "#ui/logs/parse.js";
+
+const TIME = "2026-01-02T03:04:05.000000006Z";
+const LINE = { time: TIME, task: "t1", stream: 1, cut: 0, warning: false };
+
+/** @param {string} text */
+const raw = (text) =>
+  new TextEncoder().encode(
+    `${TIME} com.docker.swarm.node.id=n1,com.docker.swarm.task.id=t1 ${text}\n`,
+  );
+
+/** @param {number} stream @param {string} text */
+function frame(stream, text) {
+  const bytes = Uint8Array.of(stream, 0, 0, 0, 0, 0, 0, 0, ...raw(text));
+  new DataView(bytes.buffer).setUint32(4, bytes.length - 8);
+  return bytes;
+}
+
+test("frames give the same lines wherever the network splits them", () => {
+  const bytes = Uint8Array.of(...frame(1, "grüß 🐝"), ...frame(2, "a\nb"));
+  for (let at = 0; at <= bytes.length; at++) {
+    const parser = new LogParser(true);
+    const lines = [...parser.take(bytes.slice(0, at)), ...parser.take(bytes.slice(at))];
+    assert.deepEqual(lines, [
+      { ...LINE, text: "grüß 🐝" },
+      { ...LINE, stream: 2, text: "a\nb" },
+    ]);
+  }
+});
+
+test("a terminal's line waits for its line break", () => {
+  const parser = new LogParser(false);
+  assert.deepEqual(parser.take(raw("one\r").slice(0, -1)), []);
+  assert.deepEqual(parser.take(Uint8Array.of(10)), [{ ...LINE, text: "one" }]);
+});
+
+test("a long line is cut between characters, and counts the bytes left out", () => {
+  const text = "x".repeat(1999);
+  assert.deepEqual(new LogParser(true).take(frame(1, `${text}🐝yz`)), [{ ...LINE, text, cut: 6 }]);
+});
+
+test("a line longer than the buffer leaves the next one whole", () => {
+  const parser = new LogParser(true);
+  assert.equal(parser.take(frame(1, "x".repeat(20_000)))[0].text.length, 2000);
+  assert.deepEqual(parser.take(frame(1, "next")), [{ ...LINE, text: "next" }]);
+});
+
+test("only stderr carries the manager's warnings", () => {
+  const text = "warning: incomplete logs: n2 is down";
+  const parser = new LogParser(true);
+  assert.deepEqual(parser.take(frame(1, text)), [{ ...LINE, text }]);
+  assert.deepEqual(parser.take(frame(2, text)), [
+    { ...LINE, stream: 2, text: "incomplete logs: n2 is down", warning: true },
+  ]);
+});
