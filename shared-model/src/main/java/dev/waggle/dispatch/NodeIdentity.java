@@ -30,7 +30,7 @@ public record NodeIdentity(
     Epoch epoch,
     List<ManagerAddress> managers,
     Optional<RaftSeat> seat,
-    Doors doors,
+    Listeners listeners,
     Place place,
     List<Epoch> notOurs,
     boolean rehearsal)
@@ -61,15 +61,15 @@ public record NodeIdentity(
    *
    * @param listen what the cluster port is bound to
    * @param advertise what others are told
-   * @param raft the Raft door that others are told
+   * @param raft the Raft port that others are told
    * @param dataPath for containers' traffic; empty if it is the advertised host
    * @param asked what is to be advertised whenever this machine has it, an address or an interface:
    *     what the operator asked for, else where this machine's own choice was found. Absent in
    *     directories of older versions
-   * @param elsewhere whether the advertised address never was one of this machine's: another one
-   *     hands on what comes there
+   * @param elsewhere whether the advertised address never was one of this machine's: another
+   *     machine forwards its traffic
    */
-  public record Doors(
+  public record Listeners(
       String listen,
       String advertise,
       String raft,
@@ -78,12 +78,12 @@ public record NodeIdentity(
       boolean elsewhere) {
 
     /** As an older version wrote them down. */
-    public Doors(String listen, String advertise, String raft, Optional<String> dataPath) {
+    public Listeners(String listen, String advertise, String raft, Optional<String> dataPath) {
       this(listen, advertise, raft, dataPath, Optional.empty(), false);
     }
 
     /**
-     * The cluster door as this machine itself reaches it, whatever others are told: host and port.
+     * The cluster port as this machine itself reaches it, whatever others are told: host and port.
      */
     public String fromHere() {
       int colon = listen.lastIndexOf(':');
@@ -124,10 +124,10 @@ public record NodeIdentity(
       Epoch epoch,
       List<ManagerAddress> managers,
       Optional<RaftSeat> seat,
-      Doors doors,
+      Listeners listeners,
       Place place) {
     this(
-        format, nodeId, clusterId, role, stage, epoch, managers, seat, doors, place, List.of(),
+        format, nodeId, clusterId, role, stage, epoch, managers, seat, listeners, place, List.of(),
         false);
   }
 

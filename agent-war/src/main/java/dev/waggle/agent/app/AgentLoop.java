@@ -4,7 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.app.AgentPorts.Link;
 import dev.waggle.agent.app.Membership.Member;
-import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.node.Effect;
 import dev.waggle.agent.core.node.NodeTasks;
@@ -15,6 +15,7 @@ import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
@@ -22,7 +23,6 @@ import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentSocket.Condition;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -79,7 +79,7 @@ final class AgentLoop
   private Optional<Link> link = Optional.empty();
   private final List<Effect> wanted = new ArrayList<>();
   private boolean knowsMembership;
-  private long lookAtMembershipMillis = Long.MIN_VALUE;
+  private long pollMembershipAtMillis = Long.MIN_VALUE;
   private long turnAtMillis = nowMillis();
   private volatile boolean closed;
 
@@ -132,7 +132,7 @@ final class AgentLoop
   private void run() {
     Optional<Throwable> fault = Optional.empty();
     try {
-      lookAtMembership();
+      pollMembership();
       perform(tasks.resume(now()));
       flush();
       while (!closed) {
@@ -174,7 +174,7 @@ final class AgentLoop
       told.forEach(Runnable::run);
       flush();
     }
-    if (lookAtMembership() || first != null || nowMillis() >= turnAtMillis) {
+    if (pollMembership() || first != null || nowMillis() >= turnAtMillis) {
       step();
     } else {
       engine.tick(nowMillis(), tasks);
@@ -195,16 +195,16 @@ final class AgentLoop
   }
 
   private long waitMillis() {
-    return Math.max(1, Math.min(lookAtMembershipMillis, turnAtMillis) - nowMillis());
+    return Math.max(1, Math.min(pollMembershipAtMillis, turnAtMillis) - nowMillis());
   }
 
   /** Returns whether something was found. */
-  private boolean lookAtMembership() {
-    if (nowMillis() < lookAtMembershipMillis) {
+  private boolean pollMembership() {
+    if (nowMillis() < pollMembershipAtMillis) {
       return false;
     }
-    lookAtMembershipMillis = nowMillis() + MEMBERSHIP_MILLIS;
-    Optional<Membership.Found> found = membership.look();
+    pollMembershipAtMillis = nowMillis() + MEMBERSHIP_MILLIS;
+    Optional<Membership.Found> found = membership.poll();
     found.ifPresent(news -> follow(news.member()));
     return found.isPresent();
   }
@@ -290,7 +290,7 @@ final class AgentLoop
       ports
           .networks()
           .node(
-              member.map(m -> NetworkDesk.Self.of(m.identity())),
+              member.map(m -> NetworkCoordinator.Self.of(m.identity())),
               swarm.hasSession(),
               tasks.tasks().values());
     }

@@ -6,8 +6,8 @@ import dev.waggle.agent.app.Membership.Member;
 import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.node.BootId;
-import dev.waggle.node.NodeCredentials;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -43,7 +43,7 @@ final class SelfDescription implements AutoCloseable {
             member.identity().nodeId(),
             processId,
             BootId.read(),
-            Optional.of(probe.address(member.identity().doors().advertise())),
+            Optional.of(probe.address(member.identity().listeners().advertise())),
             NodeDescriber.describe(facts, config, link.tls()))
         .withTrust(member.credentials().map(NodeCredentials::trust));
   }

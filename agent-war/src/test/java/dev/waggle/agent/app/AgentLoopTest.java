@@ -11,7 +11,7 @@ import dev.waggle.agent.adapter.managerlink.PlainManagers;
 import dev.waggle.agent.adapter.managerlink.TestManager;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
-import dev.waggle.agent.app.network.NetworkDesk;
+import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.AgentMessage.Hello;
@@ -23,6 +23,8 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RefusedRestores.Refusal;
+import dev.waggle.dispatch.RefusedRestores.WayBack;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
@@ -32,21 +34,19 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.object.TlsInfo;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.FileTarget;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.spec.SecretReference;
 import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.FileTarget;
+import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.LastLeader;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
-import dev.waggle.node.RefusedRestores;
-import dev.waggle.node.RefusedRestores.Refusal;
-import dev.waggle.node.RefusedRestores.WayBack;
+import dev.waggle.node.RestoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -75,7 +75,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The whole agent but for CDI: real processes, real files, HTTP to a manager of the test's. */
 @EnabledOnOs(OS.LINUX)
 class AgentLoopTest {
-  private final NetworkDesk networks = new NetworkDesk();
+  private final NetworkCoordinator networks = new NetworkCoordinator();
 
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static final int FIRST =
@@ -278,10 +278,11 @@ class AgentLoopTest {
     try (TestManager original = new TestManager('b')) {
       manager.answerFromLaterLife(9);
       Optional<WayBack> back = Optional.of(new WayBack(1, original.address()));
-      RefusedRestores.read(data, NODE)
-          .with(new Refusal(9, manager.address().addr(), Instant.now(), back))
-          .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty()))
-          .write(data);
+      RestoreFiles.write(
+          data,
+          RestoreFiles.refused(data, NODE)
+              .with(new Refusal(9, manager.address().addr(), Instant.now(), back))
+              .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty())));
       await().atMost(BUDGET).until(() -> !original.heartbeats.isEmpty());
       assertThat(original.hellos.get(0).life()).hasValue(1);
       original.say(

@@ -9,25 +9,26 @@ import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.agent.core.session.Door;
+import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
-import dev.waggle.node.NodeCredentials;
-import dev.waggle.node.RestoredManager;
+import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.ToldRole;
 import dev.waggle.testing.NetworkFixtures;
 import java.io.IOException;
@@ -140,7 +141,7 @@ class SwarmLinkTest {
         following(
             new OneSession() {
               @Override
-              public ManagerMessage.SessionStarted open(Door door, Hello hello) {
+              public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
                 return new ManagerMessage.SessionStarted(
                     1, new SessionId("s".repeat(25)), Duration.ofHours(1), List.of(MANAGER));
               }
@@ -202,7 +203,7 @@ class SwarmLinkTest {
     ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
     SwarmLink following = following(new OneSession());
     following.holds(Optional.of(new Fence(TestTasks.SWARM, 1, 1, 1)));
-    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false).write(data);
+    RestoreFiles.write(data, new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false));
     assertThat(following.knownManagers()).containsExactly(MANAGER, restored);
 
     following.holds(Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1)));
@@ -213,7 +214,7 @@ class SwarmLinkTest {
   void a_restored_manager_cannot_reach_the_containers_of_a_node_that_follows_another()
       throws Exception {
     ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
-    new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false).write(data);
+    RestoreFiles.write(data, new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false));
     List<ManagerAddress> callers = new ArrayList<>();
     following(
         new OneSession() {
@@ -353,7 +354,7 @@ class SwarmLinkTest {
   /** Opens, tells a role and goes on for ever. */
   private static class OneSession implements ManagerClient {
     @Override
-    public ManagerMessage.SessionStarted open(Door door, Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
       return new ManagerMessage.SessionStarted(
           1,
           new SessionId("s".repeat(25)),
@@ -402,7 +403,7 @@ class SwarmLinkTest {
   /** Says that the node is no longer part of the swarm. */
   private static final class Removing extends OneSession {
     @Override
-    public ManagerMessage.SessionStarted open(Door door, Hello hello) {
+    public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
       throw new ManagerFailure.Removed(Optional.empty());
     }
   }

@@ -15,6 +15,7 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.node.SocketGroup;
 import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.app.admission.RemoteClients;
 import dev.waggle.manager.app.console.ConsoleCertificate;
 import dev.waggle.manager.app.console.ConsolePort;
 import dev.waggle.manager.app.console.KnownSessions;
@@ -23,16 +24,15 @@ import dev.waggle.manager.app.console.Reception;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
-import dev.waggle.manager.app.membership.RemoteClients;
 import dev.waggle.manager.app.membership.Steps;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.cluster.Admission;
-import dev.waggle.manager.core.cluster.ClientDesk;
+import dev.waggle.manager.core.cluster.ClientIssuer;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.monitor.ManagerCondition;
 import dev.waggle.manager.core.monitor.Metric;
 import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.ConsoleDesk;
+import dev.waggle.manager.core.session.ConsoleLogins;
 import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.node.SharedSocket;
 import java.io.IOException;
@@ -86,7 +86,7 @@ final class ManagerNode implements AutoCloseable {
             this::gate,
             this.history,
             steps,
-            config.acceptCut(),
+            new NodeMembership.Options(config.joinRequest(), config.acceptCut()),
             clock);
     this.host = new LocalHost(config.engineSocket(), config.hostname(), home.directory());
     this.clients = membership.newClients();
@@ -163,7 +163,7 @@ final class ManagerNode implements AutoCloseable {
   /** Takes up the membership, and opens the local socket once the application answers. */
   void open() {
     config.metrics().map(Addressing::socketAddress).ifPresent(gate::openMetrics);
-    membership.start(config.joinRequest());
+    membership.start();
     gate.openLocal(home.socket(), home.socketGroup())
         .whenComplete(
             (opened, failure) -> {
@@ -242,16 +242,16 @@ final class ManagerNode implements AutoCloseable {
     return membership.admission();
   }
 
-  BackupDesk backups() {
+  BackupService backups() {
     return membership.backups();
   }
 
-  ClientDesk clients() {
+  ClientIssuer clients() {
     return clients;
   }
 
-  /** The console's desk for one request. */
-  ConsoleDesk console(Asker asker) {
+  /** The console's links and sessions, for one request. */
+  ConsoleLogins console(Asker asker) {
     return new Reception(console, asker);
   }
 
@@ -264,8 +264,8 @@ final class ManagerNode implements AutoCloseable {
   }
 
   /**
-   * Doors shut first, then leadership handed over, then the log closed and the rest of the history
-   * written, then the directory left.
+   * Listeners closed first, then leadership handed over, then the log closed and the rest of the
+   * history written, then the directory left.
    */
   @Override
   public void close() {

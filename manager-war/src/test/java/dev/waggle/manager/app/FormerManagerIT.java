@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.json.SummedJson;
 import dev.waggle.manager.adapter.node.Addressing;
@@ -14,10 +15,10 @@ import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.app.manager.ReplicatedState;
-import dev.waggle.manager.app.membership.Step;
 import dev.waggle.manager.core.cluster.EpochRule;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.Step;
 import dev.waggle.manager.core.raft.Leadership;
 import dev.waggle.manager.core.raft.RaftStartException;
 import dev.waggle.manager.core.state.Applied;
@@ -25,7 +26,6 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.HttpAnswer;
-import dev.waggle.node.NodeCredentials;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -313,7 +313,7 @@ class FormerManagerIT {
                 FreePorts.address(),
                 "waggle-" + led.clusterId() + "-" + led.epoch())
             .withVoters(leader.current().log().voters())
-            .withManagers(List.of(Addressing.socketAddress(led.doors().raft())))
+            .withManagers(List.of(Addressing.socketAddress(led.listeners().raft())))
             .withTls(shown);
     RaftGroup.open(config, LogCipher.of(Map.of(1, KEY)), new ReplicatedState(new Nobody())).close();
   }

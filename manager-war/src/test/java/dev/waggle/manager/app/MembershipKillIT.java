@@ -7,17 +7,17 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.manager.app.membership.Step;
 import dev.waggle.manager.core.cluster.LocalSwarm.State;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.Step;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ContainerSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -84,15 +84,15 @@ class MembershipKillIT {
   }
 
   /** One kill of the change, or its whole course; what is checked holds in both cases. */
-  private interface Course {
+  private interface Scenario {
     /** Runs the change on a node that dies after so many steps; whether it died. */
     boolean run(int steps) throws Exception;
   }
 
-  private void killAfterEachStep(Course course, Step... steps) throws Exception {
+  private void killAfterEachStep(Scenario scenario, Step... steps) throws Exception {
     killedAfter.clear();
     for (int step = 1; step <= MORE_THAN_ANY_CHANGE_HAS; step++) {
-      if (!course.run(step)) {
+      if (!scenario.run(step)) {
         assertThat(killedAfter).as("every step of the change").contains(steps);
         return;
       }

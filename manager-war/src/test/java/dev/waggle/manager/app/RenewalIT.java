@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftGroup;
@@ -15,11 +16,10 @@ import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.RootCommands;
 import dev.waggle.manager.core.cluster.TokenRotation;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.NodeDescription;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.NodeCredentials;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.node.ToldRole;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -210,7 +210,7 @@ class RenewalIT {
         .until(() -> other.home().credentials().orElseThrow(), now -> !now.equals(before));
   }
 
-  /** What the node's cluster door shows to a new connection of the other one. */
+  /** What the node's cluster port shows to a new connection of the other one. */
   private Certificate shown(LoopbackNode node) throws Exception {
     SSLContext client = (node == leader ? other : leader).clientTls();
     try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket()) {

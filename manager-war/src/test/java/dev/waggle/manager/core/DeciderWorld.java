@@ -26,15 +26,15 @@ import dev.waggle.manager.core.update.RollingUpdater;
 import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.JobIteration;
-import dev.waggle.model.object.JobStatus;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.service.JobIteration;
+import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.util.ArrayList;
@@ -155,7 +155,7 @@ final class DeciderWorld {
     throw new AssertionError("still deciding after " + MOST_ROUNDS + " rounds");
   }
 
-  /** What a new leader, who looks at everything and remembers nothing, would still change now. */
+  /** What a new leader, who checks everything and remembers nothing, would still change now. */
   Draft secondThoughts() {
     Draft draft = Clusters.draftOf(state);
     Scheduler fresh = new Scheduler(sessions::contains, state -> true);

@@ -14,12 +14,12 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.UpdateRun;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.TaskSpec;
-import dev.waggle.model.spec.UpdateConfig;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.SeedShare;
 import java.time.Duration;
@@ -55,7 +55,7 @@ class RollingUpdatePropertyTest {
   private final Set<String> withoutNode = new TreeSet<>();
 
   /** Nodes that were lost and have not been told since what to stop. */
-  private final Set<NodeId> outOfSight = new TreeSet<>();
+  private final Set<NodeId> unreachable = new TreeSet<>();
 
   static LongStream seeds() {
     return SeedShare.current().of(1, 40);
@@ -143,7 +143,7 @@ class RollingUpdatePropertyTest {
 
   private void lose(String node) {
     world.loseNode(node);
-    outOfSight.add(Clusters.nodeId(node));
+    unreachable.add(Clusters.nodeId(node));
   }
 
   private Availability anyAvailability() {
@@ -161,7 +161,7 @@ class RollingUpdatePropertyTest {
   private void maybeStep(NodeId node) {
     if (random.nextBoolean() && world.isReachable(node)) {
       world.agentStep(node);
-      outOfSight.remove(node);
+      unreachable.remove(node);
     }
   }
 
@@ -214,7 +214,7 @@ class RollingUpdatePropertyTest {
         wanted.computeIfAbsent(place, p -> new ArrayList<>()).add(task);
       }
       if (world.containers().containsKey(task.id())
-          && task.nodeId().filter(node -> !outOfSight.contains(node)).isPresent()) {
+          && task.nodeId().filter(node -> !unreachable.contains(node)).isPresent()) {
         live.computeIfAbsent(place, p -> new ArrayList<>()).add(task.id());
       }
     }

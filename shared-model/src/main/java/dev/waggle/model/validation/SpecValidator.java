@@ -6,17 +6,17 @@ import static dev.waggle.model.validation.Violation.bad;
 import static dev.waggle.model.validation.Violation.invalid;
 
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.Driver;
-import dev.waggle.model.spec.ExternalCa;
-import dev.waggle.model.spec.NetworkSpec;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.cluster.ExternalCa;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.template.Template;
 import dev.waggle.model.template.TemplateException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /**
  * Says the first fault of a spec that a client sent, in Docker's order and words. Only the spec
- * itself is looked at: whether names are taken and references exist is decided against the state.
+ * itself is checked: whether names are taken and references exist is decided against the state.
  */
 public final class SpecValidator {
   /** Label of the networks that exist by themselves; users cannot set it. */
@@ -81,7 +81,7 @@ public final class SpecValidator {
   }
 
   /**
-   * Docker looks at a template only where it is used, so what is wrong with one is said there; what
+   * Docker checks a template only where it is used, so what is wrong with one is said there; what
    * would be right in Docker and is not supported here is refused at once.
    */
   private static Optional<Violation> template(Optional<Driver> driver, Optional<Payload> data) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.Violation.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -98,7 +98,7 @@ class SpecTemplatesTest {
   }
 
   @Test
-  void bytes_are_looked_at_for_what_is_not_supported_only() {
+  void bytes_are_checked_for_what_is_not_supported_only() {
     assertThat(
             SpecValidator.secret(EngineJson.api().fromJson(templated("{{ bad"), SecretSpec.class)))
         .isEmpty();

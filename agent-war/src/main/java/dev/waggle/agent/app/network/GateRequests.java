@@ -3,7 +3,7 @@ package dev.waggle.agent.app.network;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.gate.GateSocket.Answer;
 import dev.waggle.agent.adapter.gate.GateSocket.Endpoint;
-import dev.waggle.agent.core.lease.Admission;
+import dev.waggle.agent.core.lease.AttachAnswer;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.Attach;
 import dev.waggle.dispatch.network.Attach.Step;
@@ -26,7 +26,8 @@ import java.util.function.Consumer;
  *
  * @param provider creates a network with a local driver; throws {@link EngineFailure}
  */
-public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Network> provider) {
+public record GateRequests(
+    NetworkCoordinator coordinator, LeaseKeeper leases, Consumer<Network> provider) {
   /** Docker waits as long for an attachment. */
   private static final Duration BRIDGE = Duration.ofSeconds(20);
 
@@ -49,7 +50,7 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
         AgentSocket.ATTACH,
         body -> attach(EngineJson.log().fromJson(body, Attach.class)),
         AgentSocket.NAMES,
-        body -> Answer.ok(Map.of("ready", desk.awaitContainers(START))),
+        body -> Answer.ok(Map.of("ready", coordinator.awaitContainers(START))),
         AgentSocket.STARTING,
         body -> starting(EngineJson.log().fromJson(body, Starting.class)),
         AgentSocket.STARTED,
@@ -59,25 +60,26 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
   }
 
   private NetworkTable table() {
-    return desk.known().map(Site::table).orElse(NetworkTable.EMPTY);
+    return coordinator.known().map(Site::table).orElse(NetworkTable.EMPTY);
   }
 
-  private Answer attach(Attach wish) throws InterruptedException {
+  private Answer attach(Attach attach) throws InterruptedException {
     String ticket = UUID.randomUUID().toString().replace("-", "");
-    Admission admission = leases.admit(ticket, wish);
-    if (admission instanceof Admission.Refused refused) {
+    AttachAnswer admission = leases.admit(ticket, attach);
+    if (admission instanceof AttachAnswer.Refused refused) {
       return Answer.error(refused.status(), refused.message());
     }
     // With a bridge the container joins, though the mesh has a fault: it may need only its machine.
-    boolean hasBridge = leases.hasBridge(wish.network());
-    Optional<String> fault = desk.awaitBridge(wish.network(), hasBridge ? START : BRIDGE);
+    boolean hasBridge = leases.hasBridge(attach.network());
+    Optional<String> fault = coordinator.awaitBridge(attach.network(), hasBridge ? START : BRIDGE);
     if (fault.isPresent() && !hasBridge) {
       leases.done(ticket);
-      return Answer.error(503, "Could not attach to network " + nameOf(wish) + ": " + fault.get());
+      return Answer.error(
+          503, "Could not attach to network " + nameOf(attach) + ": " + fault.get());
     }
-    Optional<String> ip = ((Admission.Granted) admission).ip();
-    if (wish.step() != Step.CREATE && ip.isPresent()) {
-      desk.awaitRoutes(wish.network(), ip.get(), START);
+    Optional<String> ip = ((AttachAnswer.Granted) admission).ip();
+    if (attach.step() != Step.CREATE && ip.isPresent()) {
+      coordinator.awaitRoutes(attach.network(), ip.get(), START);
     }
     return Answer.ok(new Attached(ticket, ip));
   }
@@ -98,12 +100,12 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
   }
 
   private Answer starting(Starting start) throws InterruptedException {
-    desk.expect(start.container(), start.pid());
-    return Answer.ok(Map.of("ready", desk.awaitContainers(START)));
+    coordinator.expect(start.container(), start.pid());
+    return Answer.ok(Map.of("ready", coordinator.awaitContainers(START)));
   }
 
   private Answer started(Starting start) {
-    desk.started(start.container());
+    coordinator.started(start.container());
     return Answer.ok(Map.of());
   }
 
@@ -112,11 +114,11 @@ public record GateRequests(NetworkDesk desk, LeaseKeeper leases, Consumer<Networ
     return Answer.ok(Map.of());
   }
 
-  private String nameOf(Attach wish) {
+  private String nameOf(Attach attach) {
     return table().networks().stream()
-        .filter(row -> row.id().equals(wish.network()))
+        .filter(row -> row.id().equals(attach.network()))
         .findFirst()
         .map(NetworkRow::name)
-        .orElse(wish.network().value());
+        .orElse(attach.network().value());
   }
 }

@@ -1,13 +1,13 @@
 package dev.waggle.agent.core.lease;
 
-import dev.waggle.agent.core.lease.Admission.Granted;
-import dev.waggle.agent.core.lease.Admission.Refused;
-import dev.waggle.agent.core.lease.Admission.Waiting;
+import dev.waggle.agent.core.lease.AttachAnswer.Granted;
+import dev.waggle.agent.core.lease.AttachAnswer.Refused;
+import dev.waggle.agent.core.lease.AttachAnswer.Waiting;
 import dev.waggle.dispatch.network.Attach;
 import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -30,7 +30,7 @@ final class Ticket {
   static final int MOST_ABANDONED = 16;
 
   private final String id;
-  private final Attach wish;
+  private final Attach attach;
   private final long openedMillis;
   private OptionalLong refusedMillis = OptionalLong.empty();
   private Optional<Granted> granted = Optional.empty();
@@ -46,27 +46,28 @@ final class Ticket {
    */
   record Circumstances(boolean led, boolean firm, long starting, boolean full, long nowMillis) {}
 
-  Ticket(String id, Attach wish, long nowMillis) {
+  Ticket(String id, Attach attach, long nowMillis) {
     this.id = id;
-    this.wish = wish;
+    this.attach = attach;
     this.openedMillis = nowMillis;
   }
 
-  Admission decide(Addresses network, Circumstances now) {
+  AttachAnswer decide(Addresses network, Circumstances now) {
     if (refusedMillis.isEmpty()
         && (now.full()
             || network.row().leasing().filter(l -> l.refused().contains(id)).isPresent())) {
       refusedMillis = OptionalLong.of(now.nowMillis());
     }
-    Admission admission =
+    AttachAnswer admission =
         network
             .leases()
             .filter(lease -> lease.answers(id))
             .findFirst()
-            .<Admission>map(lease -> new Granted(lease.addressOn(wish.network())))
+            .<AttachAnswer>map(lease -> new Granted(lease.addressOn(attach.network())))
             .orElseGet(
                 () ->
-                    wish.ip()
+                    attach
+                        .ip()
                         .map(ip -> chosen(network, ip, now))
                         .orElseGet(() -> any(network, now)));
     granted = admission instanceof Granted yes ? Optional.of(yes) : Optional.empty();
@@ -74,21 +75,21 @@ final class Ticket {
     return admission;
   }
 
-  private Admission chosen(Addresses network, String ip, Circumstances now) {
+  private AttachAnswer chosen(Addresses network, String ip, Circumstances now) {
     if (!network.isHostAddress(ip)) {
       return new Refused(
           400,
           "invalid config for network %s: invalid endpoint settings:\nno configured subnet or ip-range contain the IP address %s"
               .formatted(network.row().name(), ip));
     }
-    if (wish.step() == Step.START && network.tenancy().isContested(ip)) {
+    if (attach.step() == Step.START && network.tenancy().isContested(ip)) {
       return refused(409, network, "Address already in use: a container of this node has " + ip);
     }
     // A lease that nothing here uses may have ended in a report that is on its way.
     if (network.slice().filter(slice -> slice.contains(Ipv4.number(ip))).isPresent()
         || (now.firm()
             && (network.isInSlice(ip) || network.leases().anyMatch(one -> network.has(one, ip))))) {
-      return new Granted(wish.ip());
+      return new Granted(attach.ip());
     }
     Optional<String> lasting = network.lastingHolder(ip);
     if (mayAsk(network, now) && (lasting.isEmpty() || refusedMillis.isEmpty())) {
@@ -98,14 +99,14 @@ final class Ticket {
         .or(() -> network.otherHolder(ip))
         .or(() -> Optional.of("the swarm").filter(any -> refusedMillis.isPresent()))
         .map(holder -> refused(409, network, "Address already in use: " + holder + " has " + ip))
-        .orElse(new Granted(wish.ip()));
+        .orElse(new Granted(attach.ip()));
   }
 
   /** A container that is only created needs no address yet: its start asks again. */
-  private Admission any(Addresses network, Circumstances now) {
-    boolean fits = wish.step() == Step.CREATE || network.room() > 0;
+  private AttachAnswer any(Addresses network, Circumstances now) {
+    boolean fits = attach.step() == Step.CREATE || network.room() > 0;
     boolean prefersSlice =
-        switch (wish.step()) {
+        switch (attach.step()) {
           case CREATE -> network.tenancy().abandoned() >= MOST_ABANDONED;
           case CONNECT -> false;
           case START -> network.room() > now.starting();
@@ -119,7 +120,7 @@ final class Ticket {
     }
     String why =
         now.full()
-            ? "this node has " + LeaseWishes.MOST + " addresses: remove containers that have ended"
+            ? "this node has " + LeaseClaims.MOST + " addresses: remove containers that have ended"
             : refusedMillis.isPresent()
                 ? "remove containers that have ended, or create the network with a larger --subnet"
                 : leases
@@ -139,16 +140,16 @@ final class Ticket {
         : now.nowMillis() >= openedMillis + ANSWER_MILLIS;
   }
 
-  private static Admission refused(int status, Addresses network, String why) {
+  private static AttachAnswer refused(int status, Addresses network, String why) {
     return new Refused(status, "Could not attach to network " + network.row().name() + ": " + why);
   }
 
   NetworkId network() {
-    return wish.network();
+    return attach.network();
   }
 
   Optional<String> wanted() {
-    return wish.ip();
+    return attach.ip();
   }
 
   long openedMillis() {
@@ -161,10 +162,11 @@ final class Ticket {
   }
 
   boolean startsInSlice() {
-    return wish.step() != Step.CREATE && granted.isPresent() && held().isEmpty();
+    return attach.step() != Step.CREATE && granted.isPresent() && held().isEmpty();
   }
 
-  Optional<LeaseWishes.Request> request() {
-    return Optional.of(new LeaseWishes.Request(id, wish.network(), wish.ip())).filter(any -> asks);
+  Optional<LeaseClaims.Request> request() {
+    return Optional.of(new LeaseClaims.Request(id, attach.network(), attach.ip()))
+        .filter(any -> asks);
   }
 }

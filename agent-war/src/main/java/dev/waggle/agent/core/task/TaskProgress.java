@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.task;
 
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.PortStatus;
 import dev.waggle.model.task.TaskState;
@@ -68,7 +68,7 @@ public final class TaskProgress {
       StepOutcome.Failed failed,
       EngineView engine,
       Instant now) {
-    // A task that may still run is never called ended: looking and stopping go on until they
+    // A task that may still run is never called ended: checking and stopping go on until they
     // succeed.
     boolean mayRun =
         action instanceof TaskAction.Await

@@ -2,9 +2,9 @@ package dev.waggle.agent.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.lease.Admission.Granted;
-import dev.waggle.agent.core.lease.Admission.Refused;
-import dev.waggle.agent.core.lease.Admission.Waiting;
+import dev.waggle.agent.core.lease.AttachAnswer.Granted;
+import dev.waggle.agent.core.lease.AttachAnswer.Refused;
+import dev.waggle.agent.core.lease.AttachAnswer.Waiting;
 import dev.waggle.agent.core.lease.Tenancy.State;
 import dev.waggle.agent.core.lease.Tenancy.Tenant;
 import dev.waggle.agent.core.network.IdleNetworks;
@@ -18,7 +18,7 @@ import dev.waggle.dispatch.network.NetworkRow.Leasing;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Lease;
-import dev.waggle.model.net.LeaseWishes;
+import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,22 +70,22 @@ class LeaseBookTest {
     leases.add(MemberRow.of(Shop.node(node), new Lease(FRONT, ip, request)));
   }
 
-  private Admission open(String id, String ip, Step step) {
+  private AttachAnswer open(String id, String ip, Step step) {
     book.open(
         id, new Attach(FRONT.value(), Optional.of(ip).filter(one -> !one.isEmpty()), step), 0);
     return decide(id, 0);
   }
 
-  private Admission decide(String id, long millis) {
+  private AttachAnswer decide(String id, long millis) {
     return book.decide(id, Optional.of(site()), led, millis);
   }
 
-  private LeaseWishes wishes() {
-    return book.wishes(site(), Optional.of(site())).orElseThrow();
+  private LeaseClaims claims() {
+    return book.claims(site(), Optional.of(site())).orElseThrow();
   }
 
   private List<String> kept() {
-    return wishes().kept().stream().flatMap(one -> one.ips().stream()).toList();
+    return claims().kept().stream().flatMap(one -> one.ips().stream()).toList();
   }
 
   private static Tenant at(String ip, State state) {
@@ -100,7 +100,7 @@ class LeaseBookTest {
         .toList();
   }
 
-  private static String why(Admission admission) {
+  private static String why(AttachAnswer admission) {
     return admission instanceof Refused no
         ? no.status() + " " + no.message()
         : admission.toString();
@@ -109,10 +109,10 @@ class LeaseBookTest {
   @Test
   void an_address_is_held_from_its_grant_until_a_list_that_began_after_the_create() {
     assertThat(open("t", "", Step.CREATE)).isInstanceOf(Waiting.class);
-    assertThat(wishes().requests()).map(LeaseWishes.Request::id).containsExactly("t");
+    assertThat(claims().requests()).map(LeaseClaims.Request::id).containsExactly("t");
     lease(3, IP, "t");
     assertThat(decide("t", 1)).isEqualTo(new Granted(Optional.of(IP)));
-    assertThat(wishes().requests()).isEmpty();
+    assertThat(claims().requests()).isEmpty();
 
     Set<String> beforeTheCreate = book.ending(2);
     book.done("t");
@@ -129,7 +129,7 @@ class LeaseBookTest {
     open("t", "", Step.CREATE);
     assertThat(book.ending(LeaseBook.TICKET_MILLIS - 1)).isEmpty();
     assertThat(book.ending(LeaseBook.TICKET_MILLIS)).containsExactly("t");
-    assertThat(new LeaseBook().wishes(site(), Optional.empty())).isEmpty();
+    assertThat(new LeaseBook().claims(site(), Optional.empty())).isEmpty();
   }
 
   @Test
@@ -247,18 +247,18 @@ class LeaseBookTest {
     base = Shop.TABLE.withMembers(List.of());
     Site beforeTheRecall = site();
     leasing(true, List.of(), List.of());
-    assertThat(wishes().returned()).as("the engine has it").isEmpty();
+    assertThat(claims().returned()).as("the engine has it").isEmpty();
     assertThat(Slices.toBegin(site(), row)).isEmpty();
 
     range = Optional.empty();
     engine(List.of(at("10.200.1.249", State.CREATED)));
-    assertThat(wishes().returned()).as("a container has an address of it").isEmpty();
+    assertThat(claims().returned()).as("a container has an address of it").isEmpty();
     engine(List.of());
-    assertThat(book.wishes(site(), Optional.of(beforeTheRecall)).orElseThrow().returned())
+    assertThat(book.claims(site(), Optional.of(beforeTheRecall)).orElseThrow().returned())
         .isEmpty();
-    assertThat(wishes().returned()).containsExactly(FRONT);
+    assertThat(claims().returned()).containsExactly(FRONT);
     base = Shop.TABLE;
-    assertThat(wishes().returned()).as("the engine may be creating the network").isEmpty();
+    assertThat(claims().returned()).as("the engine may be creating the network").isEmpty();
   }
 
   @Test

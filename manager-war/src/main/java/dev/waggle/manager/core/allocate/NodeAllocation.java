@@ -9,7 +9,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeNetwork;
+import dev.waggle.model.object.node.NodeNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +92,7 @@ record NodeAllocation(Draft draft, Pools pools) {
   }
 
   private static boolean isReturned(NodeNetwork part, NetworkId id) {
-    return part.reported().leases().filter(wishes -> wishes.returned().contains(id)).isPresent();
+    return part.reported().leases().filter(claims -> claims.returned().contains(id)).isPresent();
   }
 
   /**

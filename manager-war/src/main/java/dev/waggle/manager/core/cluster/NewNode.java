@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.cluster;
 
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.Optional;
  * A machine that becomes a node.
  *
  * @param id the one in its certificate
- * @param clusterAddr host and port of its cluster door
+ * @param clusterAddr host and port of its cluster port
  * @param raftAddr host and port of its part of the log; only of managers
  */
 public record NewNode(

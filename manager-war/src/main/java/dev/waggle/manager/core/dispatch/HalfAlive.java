@@ -2,13 +2,13 @@ package dev.waggle.manager.core.dispatch;
 
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.nettable.Lapses;
+import dev.waggle.manager.core.nettable.Impairments;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
  *   <li>away → Down: its tasks have missed a change of their networks for ten times {@code grace}
  * </ul>
  */
-final class HalfAlive implements Lapses.Presence {
+final class HalfAlive implements Impairments.Presence {
   /** Stored: by it any leader knows that a session alone does not make the node Ready. */
   private static final String ENGINE_AWAY =
       "the node's engine does not answer: start or restart it";
@@ -38,7 +38,7 @@ final class HalfAlive implements Lapses.Presence {
 
   private final Sessions sessions;
   private final NodeLiveness liveness;
-  private final Lapses lapses = new Lapses(this);
+  private final Impairments impairments = new Impairments(this);
   private final Map<NodeId, NodeFaults> faults = new HashMap<>();
   private final Map<NodeId, Long> changedMillis = new HashMap<>();
   private final Map<NodeId, Long> engineAwaySince = new HashMap<>();
@@ -52,8 +52,8 @@ final class HalfAlive implements Lapses.Presence {
     this.liveness = liveness;
   }
 
-  Lapses lapses() {
-    return lapses;
+  Impairments impairments() {
+    return impairments;
   }
 
   static boolean lacksEngine(Node node) {
@@ -68,14 +68,14 @@ final class HalfAlive implements Lapses.Presence {
     lost.clear();
     back.clear();
     settling = true;
-    lapses.newTerm(state, clusterMillis);
+    impairments.newTerm(state, clusterMillis);
   }
 
   void opened(ClusterState state, Node node, long atMillis) {
     faults.remove(node.id());
     engineAwaySince.remove(node.id());
     lost.remove(node.id());
-    lapses.opened(state, node, atMillis);
+    impairments.opened(state, node, atMillis);
   }
 
   /** Takes a heartbeat of the node's session. */
@@ -89,7 +89,7 @@ final class HalfAlive implements Lapses.Presence {
       }
       faults.put(node, said);
       changedMillis.put(node, atMillis);
-      lapses.reported(node);
+      impairments.reported(node);
       if (!said.engineAway()) {
         engineAwaySince.remove(node);
         lost.remove(node);
@@ -112,13 +112,13 @@ final class HalfAlive implements Lapses.Presence {
   void tick(ClusterState state, boolean isSettling, long clusterMillis) {
     settling = isSettling;
     nowMillis = clusterMillis;
-    lapses.tick(state, clusterMillis);
-    lapses.missed().forEach(this::bound);
+    impairments.tick(state, clusterMillis);
+    impairments.missed().forEach(this::bound);
     lost.keySet().removeIf(id -> NodeStanding.isLost(state, id));
     back.removeIf(id -> state.nodes().get(id).filter(HalfAlive::lacksEngine).isEmpty());
   }
 
-  private void bound(NodeId node, Lapses.Missed missed) {
+  private void bound(NodeId node, Impairments.Missed missed) {
     // A node with a session can miss a change, too. That time does not count against it.
     long since = Math.max(missed.sinceMillis(), liveness.silentSince(node).orElse(nowMillis));
     if (!sessions.has(node) && nowMillis - since >= liveness.timeouts().stoppedMillis()) {
@@ -134,11 +134,11 @@ final class HalfAlive implements Lapses.Presence {
             : "; they are replaced after "
                 + liveness.timeouts().stoppedMillis() / 1_000
                 + " s at most, unless the node is back";
-    return Optional.ofNullable(lapses.missed().get(node)).map(missed -> missed.text() + end);
+    return Optional.ofNullable(impairments.missed().get(node)).map(missed -> missed.text() + end);
   }
 
   boolean wantsRound() {
-    return !lost.isEmpty() || !back.isEmpty() || lapses.wantsRound();
+    return !lost.isEmpty() || !back.isEmpty() || impairments.wantsRound();
   }
 
   void write(Draft draft, DecisionContext context) {
@@ -149,7 +149,7 @@ final class HalfAlive implements Lapses.Presence {
         .filter(HalfAlive::lacksEngine)
         .forEach(node -> draft.put(ready(node).withUpdatedAt(context.wallClock())));
     back.clear();
-    lapses.write(draft, context.clusterMillis());
+    impairments.write(draft, context.clusterMillis());
   }
 
   private static Node ready(Node node) {

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Node.ProbeTarget;
-import dev.waggle.model.object.NodeState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -90,7 +90,7 @@ final class NodeLiveness {
         .ifPresent(watch -> watch.result(result, me.filter(result.judge()::equals).isPresent()));
   }
 
-  /** Looks at the clock; returns whether this process was paused since the last look. */
+  /** Checks the clock; returns whether this process was paused since the last check. */
   boolean tick(ClusterState state, NodeId leader, long nowMillis) {
     if (!heardOfProbe
         && judgedMillis.isPresent()
@@ -362,7 +362,7 @@ final class NodeLiveness {
     return due;
   }
 
-  /** When to look again: every beat while there is anybody to look at. */
+  /** When to check again: every beat while there is anybody to check. */
   long nextTickMillis() {
     return watches.isEmpty()
         ? Long.MAX_VALUE

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.dispatch;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
 import dev.waggle.manager.core.state.Applied;
@@ -74,7 +74,7 @@ public final class SessionFeeds {
   /** Without any stream yet. */
   public SessionFeeds(Dispatcher dispatcher) {
     this.dispatcher = dispatcher;
-    this.tables = new TableFeeds(dispatcher.reports(), dispatcher.lapses(), dispatcher);
+    this.tables = new TableFeeds(dispatcher.reports(), dispatcher.impairments(), dispatcher);
   }
 
   /** Streams of another term are over. */

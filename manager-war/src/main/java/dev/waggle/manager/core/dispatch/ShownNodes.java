@@ -4,8 +4,8 @@ import dev.waggle.manager.core.nettable.NodeReports;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeState;
-import dev.waggle.model.object.NodeStatus;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.node.NodeStatus;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -39,7 +39,7 @@ record ShownNodes(
     state.nodes().stream()
         .filter(node -> liveness.isLocked(node, nowMillis))
         .forEach(node -> shown.put(node.id(), LOCKED));
-    for (NodeId id : halfAlive.lapses().missed().keySet()) {
+    for (NodeId id : halfAlive.impairments().missed().keySet()) {
       Optional<NodeStatus> stored = state.nodes().get(id).map(Node::status);
       if (stored.filter(status -> status.state() != NodeState.DOWN).isPresent()) {
         ShownStatus before =

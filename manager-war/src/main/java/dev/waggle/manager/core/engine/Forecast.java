@@ -98,7 +98,8 @@ public final class Forecast {
   /** Through a round of the leader's kind, so that its limits refuse what they would refuse. */
   private <R> Draft decided(Command<R> command, DecisionContext context) {
     List<Verdict<R>> answer = new ArrayList<>();
-    Waiting<R> waiting = new Waiting<>(command, answer::add, Optional.empty(), Long.MAX_VALUE);
+    WaitingCommand<R> waiting =
+        new WaitingCommand<>(command, answer::add, Optional.empty(), Long.MAX_VALUE);
     Round round =
         new Round(new Draft(state), context, around.limits(), new EntrySizes(around.size()));
     CommandQueue queue = new CommandQueue();
@@ -112,8 +113,8 @@ public final class Forecast {
   private Effects effects(Playback future, boolean goesOnUnasked) {
     Playback anyway = new Playback(state, around);
     if (goesOnUnasked) {
-      anyway.playOnly(future.course().inPlay());
+      anyway.playOnly(future.trace().inPlay());
     }
-    return new Effects(future.course(), anyway.course());
+    return new Effects(future.trace(), anyway.trace());
   }
 }

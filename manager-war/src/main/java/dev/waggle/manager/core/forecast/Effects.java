@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 public final class Effects {
   private static final int NAMED_TASKS = 5;
 
-  private final Course asked;
-  private final Course anyway;
+  private final ForecastTrace asked;
+  private final ForecastTrace anyway;
   private final List<ServiceEffect> services;
 
   /**
@@ -38,7 +38,7 @@ public final class Effects {
    *
    * @param anyway the same services without the request
    */
-  public Effects(Course asked, Course anyway) {
+  public Effects(ForecastTrace asked, ForecastTrace anyway) {
     this.asked = asked;
     this.anyway = anyway;
     Map<ServiceId, List<Task>> waiting = asked.waiting();
@@ -46,18 +46,18 @@ public final class Effects {
     this.services =
         asked.services().stream()
             .map(
-                course ->
+                trace ->
                     ServiceEffect.of(
-                        course,
+                        trace,
                         asked,
                         anyway,
-                        waiting.getOrDefault(course.service().id(), List.of()),
-                        waitingAnyway.getOrDefault(course.service().id(), List.of())))
+                        waiting.getOrDefault(trace.service().id(), List.of()),
+                        waitingAnyway.getOrDefault(trace.service().id(), List.of())))
             .filter(effect -> effect.touchesTasks() || asked.names(effect.service().id()))
             .sorted(
                 Comparator.comparingInt((ServiceEffect effect) -> -effect.waiting().size())
                     .thenComparingInt(effect -> -effect.lost(asked.last()))
-                    .thenComparingInt(effect -> effect.course().fewest())
+                    .thenComparingInt(effect -> effect.trace().fewest())
                     .thenComparing(effect -> effect.service().name()))
             .toList();
   }
@@ -99,10 +99,10 @@ public final class Effects {
         cut(services.stream().flatMap(this::waits).toList()),
         waiting(),
         isExact(),
-        isExact() && asked.races().leaveNodesAlone(),
+        isExact() && asked.determinism().leaveNodesAlone(),
         fewest(),
         takes(),
-        ending() == Course.Ending.SETTLED,
+        ending() == ForecastTrace.Ending.SETTLED,
         Warnings.of(this, answers),
         managers,
         changes.versions());
@@ -113,8 +113,8 @@ public final class Effects {
   }
 
   private List<PlannedNode> nodes() {
-    Map<NodeId, Long> before = count(effect -> effect.course().ranAtFirst().stream());
-    Map<NodeId, Long> after = count(effect -> effect.course().running().stream());
+    Map<NodeId, Long> before = count(effect -> effect.trace().ranAtFirst().stream());
+    Map<NodeId, Long> after = count(effect -> effect.trace().running().stream());
     Map<NodeId, Long> start = count(effect -> effect.starts().map(Move::node));
     Map<NodeId, Long> stop = count(effect -> effect.stops().map(Move::node));
     ClusterState first = asked.first();
@@ -153,7 +153,7 @@ public final class Effects {
 
   private int runningAtFirst(NodeId node) {
     ClusterState first = asked.first();
-    return (int) first.tasksOn(node).stream().filter(t -> ServiceCourse.runs(first, t)).count();
+    return (int) first.tasksOn(node).stream().filter(t -> ServiceTrace.runs(first, t)).count();
   }
 
   private String fateOf(NodeId node) {
@@ -201,7 +201,7 @@ public final class Effects {
                             group.getKey())));
   }
 
-  Course asked() {
+  ForecastTrace asked() {
     return asked;
   }
 
@@ -223,7 +223,7 @@ public final class Effects {
 
   /** Each service may have its worst moment when the others have theirs. */
   int fewest() {
-    return services.stream().mapToInt(effect -> effect.course().fewest()).sum();
+    return services.stream().mapToInt(effect -> effect.trace().fewest()).sum();
   }
 
   Duration takes() {
@@ -233,19 +233,21 @@ public final class Effects {
             .mapToLong(Move::doneMillis)
             .max()
             .orElse(asked.beginMillis());
-    return Duration.ofMillis(Math.min(last - asked.beginMillis(), Course.HORIZON_MILLIS));
+    return Duration.ofMillis(Math.min(last - asked.beginMillis(), ForecastTrace.HORIZON_MILLIS));
   }
 
   /** The worse of both futures': a future without the request that is cut short hides less. */
-  Course.Ending ending() {
+  ForecastTrace.Ending ending() {
     return Collections.max(List.of(asked.ending(), anyway.ending()));
   }
 
   boolean isBusy() {
-    return anyway.services().stream().anyMatch(course -> !course.moves().isEmpty());
+    return anyway.services().stream().anyMatch(trace -> !trace.moves().isEmpty());
   }
 
   private boolean isExact() {
-    return ending() == Course.Ending.SETTLED && !isBusy() && asked.races().leaveCountsAlone();
+    return ending() == ForecastTrace.Ending.SETTLED
+        && !isBusy()
+        && asked.determinism().leaveCountsAlone();
   }
 }

@@ -5,8 +5,8 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.MountType;
-import dev.waggle.model.spec.VolumeOptions;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class Warnings {
               "The plan is incomplete: there was time for the first steps only. More tasks may"
                   + " start, stop or wait than it says.");
       case SETTLED ->
-          effects.asked().races().leaveCountsAlone()
+          effects.asked().determinism().leaveCountsAlone()
               ? Optional.empty()
               : Optional.of(
                   "Room is scarce. How many tasks find a node may depend on the order in which"
@@ -93,11 +93,11 @@ final class Warnings {
                     Words.count(effect.after(), "task"),
                     name + (effect.after() == 1 ? " runs" : " run"),
                     effect.after() + lost));
-      } else if (effect.course().fewest() == 0) {
+      } else if (effect.trace().fewest() == 0) {
         all.add("No task of " + name + " runs for a while.");
       }
     }
-    if (effects.ending() == Course.Ending.SETTLED
+    if (effects.ending() == ForecastTrace.Ending.SETTLED
         && effects.asked().names(service.id())
         && last.updatingServices().contains(service.id())) {
       all.add("The update of " + name + " would not finish while its new tasks wait for a node.");

@@ -6,9 +6,9 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.RestartCondition;
-import dev.waggle.model.spec.RestartPolicy;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.spec.service.RestartPolicy;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Comparator;
@@ -144,7 +144,8 @@ public final class RestartRule {
 
   /**
    * Whether the task was evicted and told to stop, and its node has yet to say that it has. It
-   * keeps its state when that comes; that its status is newer than the wish is how it is known.
+   * keeps its state when that comes; that its status is newer than the desired state is how it is
+   * known.
    */
   public static boolean isEndAwaited(Task task) {
     Task.Bookkeeping b = task.bookkeeping();

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.update;
 
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.UpdateState;
-import dev.waggle.model.object.UpdateStatus;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import java.util.Optional;
 
 /**
@@ -51,7 +51,7 @@ final class UpdateStatuses {
         .orElse(moved);
   }
 
-  /** Who looks only afterwards must still learn why the service went back by itself. */
+  /** A user who inspects it later must still learn why the service went back by itself. */
   private static String cause(Service rollingBack) {
     return rollingBack
         .updateStatus()

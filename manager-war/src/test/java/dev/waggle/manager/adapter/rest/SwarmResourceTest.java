@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.JoinTokens;
-import dev.waggle.model.spec.ClusterSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import jakarta.ws.rs.QueryParam;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -25,29 +25,29 @@ class SwarmResourceTest {
     private static final long serialVersionUID = 1L;
   }
 
-  private final Desk desk = new Desk(cluster());
+  private final CommandRunner runner = new CommandRunner(cluster());
 
   private final Proposals proposals =
       new Proposals() {
         @Override
         public <R> R submit(Command<R> command) {
-          desk.done(command);
+          runner.done(command);
           throw new Decided();
         }
 
         @Override
         public ClusterState read() {
-          return desk.state();
+          return runner.state();
         }
 
         @Override
         public ClusterState stale() {
-          return desk.state();
+          return runner.state();
         }
       };
 
   private Cluster swarm() {
-    return desk.state().cluster().orElseThrow();
+    return runner.state().cluster().orElseThrow();
   }
 
   /** As the server calls it: each parameter by its name in the query. */

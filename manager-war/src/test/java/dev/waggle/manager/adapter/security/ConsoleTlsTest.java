@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.cluster.ClientRules;
-import dev.waggle.node.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 class ConsoleTlsTest {
   private final RotatingSwarm swarm = new RotatingSwarm();
 
-  private DoorTls named(NodeCredentials own, String... hosts) {
-    return new DoorTls(NodeCertificate.of(own), ClientRules.roots(swarm.cluster()), List.of(hosts));
+  private ClusterPortTls named(NodeCredentials own, String... hosts) {
+    return new ClusterPortTls(
+        NodeCertificate.of(own), ClientRules.roots(swarm.cluster()), List.of(hosts));
   }
 
   @Test

@@ -1,8 +1,9 @@
 package dev.waggle.manager.adapter.security;
 
 import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.cluster.ClusterCommands;
 import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.cluster.NewNode;
@@ -14,12 +15,11 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.model.object.NodeDescription;
+import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.CaConfig;
-import dev.waggle.model.spec.ClusterSpec;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.NodeCredentials;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class RotatingSwarm {
   static final Roots ROOTS = new Roots(Swarm.CLOCK);
   static final NodeId FOUNDER = Clusters.nodeId("founder");
 
-  final Desk desk = new Desk();
+  final CommandRunner runner = new CommandRunner();
 
   RotatingSwarm() {
     CertificateAuthority first = ROOTS.first(CaConfig.DEFAULT);
@@ -41,7 +41,7 @@ final class RotatingSwarm {
             root.pem(),
             root.tlsInfo(),
             JoinToken.createPair(root, new SecureRandom()));
-    desk.done(
+    runner.done(
         ClusterCommands.found(
             new NewCluster(
                 Swarm.CLUSTER,
@@ -62,7 +62,7 @@ final class RotatingSwarm {
   }
 
   Cluster cluster() {
-    return desk.state().cluster().orElseThrow();
+    return runner.state().cluster().orElseThrow();
   }
 
   CaConfig settings() {
@@ -87,7 +87,7 @@ final class RotatingSwarm {
   }
 
   void decide() {
-    desk.done(
+    runner.done(
         (draft, context) -> {
           new RootRotator().decide(draft, context);
           return Verdict.accepted(true);

@@ -25,22 +25,22 @@ import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.object.CsiInfo;
-import dev.waggle.model.object.EngineDescription;
-import dev.waggle.model.object.Lapse;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.NodeDescription;
-import dev.waggle.model.object.NodeState;
-import dev.waggle.model.object.PluginDescription;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.TlsInfo;
+import dev.waggle.model.object.node.CsiInfo;
+import dev.waggle.model.object.node.EngineDescription;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.node.PluginDescription;
+import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Availability;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.EndpointSpec;
 import dev.waggle.model.spec.GenericResource.NamedResourceSpec;
 import dev.waggle.model.spec.Platform;
-import dev.waggle.model.spec.PortConfig;
 import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.PortStatus;
 import dev.waggle.model.task.TaskState;
@@ -84,9 +84,10 @@ class DispatcherTest {
     world.open(node("w1"));
     assertThat(draftOfASession().concernsDeciders()).isFalse();
     Node known = world.stored("w1");
-    Lapse sealed = Lapse.NONE.withLastTable(Optional.of(new Lapse.LastTable(1, 0, true, Map.of())));
+    Impairment sealed =
+        Impairment.NONE.withLastTable(Optional.of(new Impairment.LastTable(1, 0, true, Map.of())));
     Draft away = new Draft(world.state);
-    away.put(known.withBookkeeping(known.bookkeeping().withLapse(Optional.of(sealed))));
+    away.put(known.withBookkeeping(known.bookkeeping().withImpairment(Optional.of(sealed))));
     world.commit(away);
 
     assertThat(draftOfASession().concernsDeciders()).isTrue();
@@ -349,7 +350,7 @@ class DispatcherTest {
   }
 
   @Test
-  void a_new_leader_waits_five_seconds_at_most_and_then_looks_at_what_waits() {
+  void a_new_leader_waits_five_seconds_at_most_and_then_checks_what_waits() {
     world.open(node("w1"));
     world.open(node("w2"));
     world.dispatcher.newTerm(world.state, world.now);

@@ -18,7 +18,7 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.ContainerSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -200,7 +200,7 @@ class DelayedStartTest {
   }
 
   @Test
-  void says_when_to_look_again() {
+  void says_when_to_check_again() {
     ClusterState state = slotWith(node("n1"), stopping());
     assertThat(nextMillis(state, 0)).isEqualTo(START);
     assertThat(nextMillis(state, START)).isEqualTo(LIMIT);

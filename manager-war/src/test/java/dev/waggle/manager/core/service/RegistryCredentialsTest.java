@@ -3,13 +3,13 @@ package dev.waggle.manager.core.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.Desk;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ContainerSpec;
-import dev.waggle.model.spec.ServiceMode;
-import dev.waggle.model.spec.ServiceSpec;
-import dev.waggle.model.spec.TaskSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Base64;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class RegistryCredentialsTest {
     FROM_PREVIOUS_SPEC
   }
 
-  private final Desk desk = new Desk();
+  private final CommandRunner runner = new CommandRunner();
 
   private static Optional<String> login(String user, String password) {
     String json = "{\"username\":\"%s\",\"password\":\"%s\"}".formatted(user, password);
@@ -41,7 +41,7 @@ class RegistryCredentialsTest {
   }
 
   private Service web() {
-    return desk.state().serviceNamed("web").orElseThrow();
+    return runner.state().serviceNamed("web").orElseThrow();
   }
 
   private ServiceUpdate request(ServiceSpec spec, Optional<String> auth, AuthFrom from) {
@@ -49,13 +49,13 @@ class RegistryCredentialsTest {
   }
 
   private void deployed(String first, Optional<String> older, String next, Optional<String> newer) {
-    desk.done(ServiceCommands.create(spec(first), older));
-    desk.done(ServiceCommands.update("web", request(spec(next), newer, AuthFrom.SPEC)));
+    runner.done(ServiceCommands.create(spec(first), older));
+    runner.done(ServiceCommands.update("web", request(spec(next), newer, AuthFrom.SPEC)));
   }
 
   private Optional<String> after(Way way) {
     ServiceSpec previous = web().previousSpec().orElseThrow();
-    desk.done(
+    runner.done(
         switch (way) {
           case ROLLBACK_PARAMETER ->
               ServiceCommands.rollback("web", request(web().spec(), NONE, AuthFrom.SPEC));
@@ -121,14 +121,15 @@ class RegistryCredentialsTest {
   @Test
   void those_that_come_with_the_rollback_are_the_newest() {
     deployed("a.example/app:1", OLD, "a.example/app:2", NONE);
-    desk.done(ServiceCommands.rollback("web", request(web().spec(), NEW, AuthFrom.SPEC)));
+    runner.done(ServiceCommands.rollback("web", request(web().spec(), NEW, AuthFrom.SPEC)));
     assertThat(web().bookkeeping().registryAuth()).isEqualTo(NEW);
   }
 
   @Test
   void an_update_back_to_the_previous_registry_gets_its_credentials() {
     deployed("a.example/app:1", OLD, "b.example/app:2", NEW);
-    desk.done(ServiceCommands.update("web", request(spec("a.example/app:3"), NONE, AuthFrom.SPEC)));
+    runner.done(
+        ServiceCommands.update("web", request(spec("a.example/app:3"), NONE, AuthFrom.SPEC)));
     assertThat(web().bookkeeping().registryAuth()).isEqualTo(OLD);
   }
 }

@@ -31,7 +31,7 @@ import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.object.Network;
-import dev.waggle.model.spec.PortConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -301,7 +301,8 @@ class NetworksEngineIT {
 
   private static int reconnects(TaskAliases aliases, MemberRow.Duty duty) {
     Site site = LocalSites.web(List.of(), LocalSites.member(5, duty));
-    List<TaskAliases.Reconnect> steps = AliasPlan.steps(site, aliases.look(site.table().members()));
+    List<TaskAliases.Reconnect> steps =
+        AliasPlan.steps(site, aliases.connections(site.table().members()));
     steps.forEach(step -> assertThat(aliases.reconnect(step)).isEmpty());
     return steps.size();
   }

@@ -35,7 +35,7 @@ public final class OriginGuard {
   }
 
   /** Why a manager's request that was let in would be refused now; empty for other callers. */
-  public static Optional<Route.Refused> lapsed(Caller caller, HttpRequest request, Trust trust) {
+  public static Optional<Route.Refused> expired(Caller caller, HttpRequest request, Trust trust) {
     if (!caller.isManager()) {
       return Optional.empty();
     }
@@ -49,7 +49,7 @@ public final class OriginGuard {
   }
 
   static Optional<Route.Refused> refusal(Caller caller, HttpRequest request) {
-    return Routes.of(caller, request.method().name(), request.uri(), Routes.Wish.NOTHING)
+    return Routes.of(caller, request.method().name(), request.uri(), Routes.Preference.NOTHING)
             instanceof Route.Refused refused
         ? Optional.of(refused)
         : Optional.empty();

@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.backup.BackupDesk;
+import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
@@ -27,23 +27,24 @@ import java.io.UncheckedIOException;
 @Path("/")
 public class BackupResource {
   private final Proposals proposals;
-  private final BackupDesk desk;
+  private final BackupService backups;
 
   @Inject
-  public BackupResource(Proposals proposals, BackupDesk desk) {
+  public BackupResource(Proposals proposals, BackupService backups) {
     this.proposals = proposals;
-    this.desk = desk;
+    this.backups = backups;
   }
 
   @POST
   @Path(Paths.BACKUP)
   public Response take(byte[] body) {
-    BackupDesk.Taken taken = desk.take(RequestBody.decode(body, BackupRequest.class), proposals);
+    BackupService.Taken taken =
+        backups.take(RequestBody.decode(body, BackupRequest.class), proposals);
     StreamingOutput file = out -> send(taken, out);
     return Response.ok(file, MediaType.APPLICATION_OCTET_STREAM_TYPE).build();
   }
 
-  private static void send(BackupDesk.Taken taken, OutputStream out) throws IOException {
+  private static void send(BackupService.Taken taken, OutputStream out) throws IOException {
     try {
       taken.writeTo(
           bytes -> {
@@ -61,39 +62,39 @@ public class BackupResource {
   @POST
   @Path(Paths.RESTORE_PARTS)
   public Response receive(byte[] body) {
-    desk.receive(RequestBody.decode(body, BackupPart.class));
+    backups.receive(RequestBody.decode(body, BackupPart.class));
     return Response.noContent().build();
   }
 
   @POST
   @Path(Paths.RESTORE)
   public RestoreReport restore(byte[] body) {
-    return desk.restore(RequestBody.decode(body, RestoreRequest.class), proposals);
+    return backups.restore(RequestBody.decode(body, RestoreRequest.class), proposals);
   }
 
   @POST
   @Path(Paths.REHEARSE)
   public RestoreReport rehearse(byte[] body) {
-    return desk.rehearse(RequestBody.decode(body, RestoreRequest.class), proposals);
+    return backups.rehearse(RequestBody.decode(body, RestoreRequest.class), proposals);
   }
 
   @POST
   @Path(Paths.REJOIN)
   public Response rejoin(byte[] body) {
-    desk.rejoin(RequestBody.decode(body, RejoinRequest.class));
+    backups.rejoin(RequestBody.decode(body, RejoinRequest.class));
     return Response.noContent().build();
   }
 
   @GET
   @Path(Paths.FOLLOWED)
   public Followed followed() {
-    return desk.followed();
+    return backups.followed();
   }
 
   @POST
   @Path(Paths.FOLLOWED)
   public Response follow(byte[] body) {
-    desk.follow(RequestBody.decode(body, Followed.Call.class));
+    backups.follow(RequestBody.decode(body, Followed.Call.class));
     return Response.noContent().build();
   }
 }

@@ -16,7 +16,7 @@ import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
-import dev.waggle.manager.core.dispatch.AgentDesk.Stream;
+import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Packing;
@@ -159,9 +159,9 @@ class AssignmentStreamsTest {
     try (TestNode follower = new TestNode()) {
       follower.tls = Optional.of(ca.manager("f".repeat(25)));
       follower.leaders.other(new LeaderView.Leader(address, "m".repeat(25)));
-      InetSocketAddress door = follower.openCluster();
+      InetSocketAddress clusterPort = follower.openCluster();
       String relay = Headers.RELAY + ": leader";
-      try (Wire wire = Wire.tls(door, ca.worker(NODE.value()))) {
+      try (Wire wire = Wire.tls(clusterPort, ca.worker(NODE.value()))) {
         wire.request("GET", PATH + "?packed=1", relay);
         Stream stream = streams.take();
         stream.offer(TABLE);
@@ -171,7 +171,7 @@ class AssignmentStreamsTest {
         stream.close();
         assertThat(line(wire)).isEqualTo("0");
       }
-      try (Wire other = Wire.tls(door, ca.worker("o".repeat(25)))) {
+      try (Wire other = Wire.tls(clusterPort, ca.worker("o".repeat(25)))) {
         assertThat(other.get(PATH, relay, FOR_NODE).status()).isEqualTo(404);
       }
     }

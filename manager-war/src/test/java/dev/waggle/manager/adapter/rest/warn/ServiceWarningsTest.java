@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.ServiceSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.OlderApi;
 import dev.waggle.testing.SpecFields;
 import java.util.List;
@@ -44,7 +44,7 @@ class ServiceWarningsTest {
   }
 
   @Test
-  void the_zeros_that_go_sends_are_no_wishes() {
+  void the_zeros_that_go_sends_are_no_settings() {
     String zeros = "{'OomScoreAdj':0,'Privileges':{'NoNewPrivileges':false},'Future':''}";
     assertThat(warnings(spec("TaskTemplate.ContainerSpec", zeros), 30)).isEmpty();
   }

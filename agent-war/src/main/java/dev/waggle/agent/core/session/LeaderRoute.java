@@ -1,0 +1,11 @@
+package dev.waggle.agent.core.session;
+
+import dev.waggle.dispatch.ManagerAddress;
+
+/**
+ * A way to the leader.
+ *
+ * @param manager the manager that the agent connects to
+ * @param relay whether that manager must forward to the leader, which cannot be reached from here
+ */
+public record LeaderRoute(ManagerAddress manager, boolean relay) {}
