@@ -52,6 +52,12 @@ abstract class JobScenes {
                 assertThat(shop.running("web"))
                     .extracting(task -> task.at("/Spec/ContainerSpec/Image").asText())
                     .containsExactly(image, image, image));
+    // The end of the update gives the service a new version, which would outdate the next plan.
+    soon("the end of the update")
+        .untilAsserted(
+            () ->
+                assertThat(shop.swarm.get("/services/web").at("/UpdateStatus/State").asText())
+                    .endsWith("completed"));
   }
 
   @Test
