@@ -23,19 +23,18 @@ public final class ClusterListener {
   private static final Pattern CIPHERS =
       Pattern.compile("TLS_(ECDHE_ECDSA_WITH_)?(AES_\\d+_GCM|CHACHA20_POLY1305)_SHA\\d+");
 
-  private final Channel listening;
-  private final FrontInitializer front;
+  private final TcpPort port;
 
-  private ClusterListener(Channel listening, FrontInitializer front) {
-    this.listening = listening;
-    this.front = front;
+  private ClusterListener(TcpPort port) {
+    this.port = port;
   }
 
   /** Binds without accepting anyone: who connects already waits in the kernel's queue. */
   public static ClusterListener bind(
       InetSocketAddress listen, GateContext context, EventLoopGroup accepting, EventLoopGroup io) {
-    FrontInitializer front = FrontInitializer.cluster(context);
-    return new ClusterListener(TcpPort.bind(listen, "--listen", front, accepting, io), front);
+    TcpPort port = FrontInitializer.clusterPort(context);
+    port.bind(listen, "--listen", accepting, io);
+    return new ClusterListener(port);
   }
 
   /** The server's side of TLS for a connection; empty while the node has no certificate. */
@@ -59,15 +58,14 @@ public final class ClusterListener {
   }
 
   public InetSocketAddress address() {
-    return (InetSocketAddress) listening.localAddress();
+    return port.address();
   }
 
   public void letIn() {
-    listening.config().setAutoRead(true);
+    port.letIn();
   }
 
   public void close() {
-    listening.close().awaitUninterruptibly();
-    front.closeAll();
+    port.close();
   }
 }

@@ -4,17 +4,10 @@ import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
-import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -25,12 +18,10 @@ import javax.net.ssl.SSLEngine;
 public final class ConsoleListener {
   private static final String OPTION = "--console";
 
-  private final List<Channel> listening;
-  private final Front front;
+  private final TcpPort port;
 
-  private ConsoleListener(List<Channel> listening, Front front) {
-    this.listening = listening;
-    this.front = front;
+  private ConsoleListener(TcpPort port) {
+    this.port = port;
   }
 
   /**
@@ -46,38 +37,35 @@ public final class ConsoleListener {
       EventLoopGroup accepting,
       EventLoopGroup io) {
     Front front = new Front(context.withOwnStrangers(), tls);
-    List<Channel> listening = new ArrayList<>();
-    listening.add(TcpPort.bind(listen, OPTION, front, accepting, io));
+    TcpPort port = new TcpPort(front.strangers, front::serve);
+    port.bind(listen, OPTION, accepting, io);
     if (tls.isEmpty()) {
       // Browsers look for a name below localhost there first, so nobody else may listen there.
       try {
         InetSocketAddress twin = new InetSocketAddress(NetUtil.LOCALHOST6, listen.getPort());
-        listening.add(TcpPort.bind(twin, OPTION, front, accepting, io));
+        port.bind(twin, OPTION, accepting, io);
       } catch (GateException e) {
         // Any other failure means that the machine has no IPv6.
         if (TcpPort.isInUse(e)) {
-          listening.get(0).close().awaitUninterruptibly();
+          port.close();
           throw e;
         }
       }
     }
-    listening.forEach(port -> port.config().setAutoRead(true));
-    return new ConsoleListener(listening, front);
+    port.letIn();
+    return new ConsoleListener(port);
   }
 
   public InetSocketAddress address() {
-    return (InetSocketAddress) listening.get(0).localAddress();
+    return port.address();
   }
 
   /** Closes the port and all its connections; waits for that. */
   public void close() {
-    listening.forEach(port -> port.close().awaitUninterruptibly());
-    front.open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+    port.close();
   }
 
-  @ChannelHandler.Sharable
-  private static final class Front extends ChannelInitializer<Channel> {
-    final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+  private static final class Front {
     private final GateContext context;
     private final Optional<Supplier<SSLContext>> tls;
     private final Strangers strangers;
@@ -92,19 +80,9 @@ public final class ConsoleListener {
       this.places = SharedPool.ofPeople(most, most - most / 4, limits.connectionsPerNode());
     }
 
-    @Override
-    protected void initChannel(Channel channel) {
-      open.add(channel);
-      // Never without an address: behind the gate that would mean the API socket.
-      if (!(channel.remoteAddress() instanceof InetSocketAddress from)
-          || !strangers.enter(channel, from.getAddress().getHostAddress())) {
-        channel.close();
-        return;
-      }
-      channel.closeFuture().addListener(closed -> strangers.leave(channel));
+    void serve(Channel channel, String peer) {
       tls.ifPresent(current -> channel.pipeline().addLast(handshake(current.get())));
-      new ConsoleConnection(channel, from.getAddress().getHostAddress(), context, strangers, places)
-          .serve();
+      new ConsoleConnection(channel, peer, context, strangers, places).serve();
     }
 
     private SslHandler handshake(SSLContext current) {

@@ -11,35 +11,23 @@ import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler.Sharable;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.unix.PeerCredentials;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
-/**
- * The set-up of each connection that one listener accepts. It counts them and can close them all.
- */
-@Sharable
-final class FrontInitializer extends ChannelInitializer<Channel> {
+/** Sets up each connection of the API socket or the cluster port, and counts them by caller. */
+final class FrontInitializer {
   private final GateContext context;
-  private final boolean local;
   private final ConnectionLimit known;
   private final ConnectionLimit clients;
   private final Strangers strangers;
-  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
   private FrontInitializer(GateContext context, boolean local) {
     this.context = context;
-    this.local = local;
     GateLimits limits = context.limits();
     this.known =
         new ConnectionLimit(
@@ -53,32 +41,22 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
     return new FrontInitializer(context, true);
   }
 
-  static FrontInitializer cluster(GateContext context) {
-    return new FrontInitializer(context, false);
+  static TcpPort clusterPort(GateContext context) {
+    FrontInitializer front = new FrontInitializer(context, false);
+    return new TcpPort(front.strangers, front::greet);
   }
 
-  @Override
-  protected void initChannel(Channel channel) throws IOException {
-    open.add(channel);
-    if (local) {
-      PeerCredentials process = ((EpollDomainSocketChannel) channel).peerCredentials();
-      letIn(channel, new Caller.Local(process.uid(), process.pid()), "");
-    } else {
-      greet(channel);
-    }
+  void serveLocal(EpollDomainSocketChannel channel) throws IOException {
+    PeerCredentials process = channel.peerCredentials();
+    letIn(channel, new Caller.Local(process.uid(), process.pid()), "");
   }
 
-  private void greet(Channel channel) {
-    String peer =
-        channel.remoteAddress() instanceof InetSocketAddress address
-            ? address.getAddress().getHostAddress()
-            : "";
+  private void greet(Channel channel, String peer) {
     Optional<SSLEngine> tls = ClusterListener.engine(context.trust(), channel);
-    if (tls.isEmpty() || !strangers.enter(channel, peer)) {
+    if (tls.isEmpty()) {
       channel.close();
       return;
     }
-    channel.closeFuture().addListener(closed -> strangers.leave(channel));
     SslHandler ssl = new SslHandler(tls.get());
     ssl.setHandshakeTimeout(context.limits().head().toMillis(), TimeUnit.MILLISECONDS);
     channel
@@ -133,10 +111,5 @@ final class FrontInitializer extends ChannelInitializer<Channel> {
     } else {
       channel.close();
     }
-  }
-
-  /** Ends every connection of this listener, and each that still slips in. */
-  void closeAll() {
-    open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
   }
 }

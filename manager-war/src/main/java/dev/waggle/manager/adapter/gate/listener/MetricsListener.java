@@ -6,20 +6,14 @@ import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import dev.waggle.manager.adapter.gate.upstream.SideCalls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The port of {@code --metrics}: plain HTTP without authentication, one request a connection. It is
@@ -31,12 +25,10 @@ public final class MetricsListener {
   private static final int MOST_HEAD = 8_192;
   private static final Duration LIFE = Duration.ofSeconds(30);
 
-  private final Channel listening;
-  private final Front front;
+  private final TcpPort port;
 
-  private MetricsListener(Channel listening, Front front) {
-    this.listening = listening;
-    this.front = front;
+  private MetricsListener(TcpPort port) {
+    this.port = port;
   }
 
   /**
@@ -49,49 +41,33 @@ public final class MetricsListener {
     EventLoop loop = io.next();
     SideCalls server =
         new SideCalls(context.backends(), Duration.ZERO, loop, new Caller.Local(0, 0));
-    Front front = new Front(new MonitoringPages(server::replica, System::nanoTime));
-    return new MetricsListener(TcpPort.bind(listen, "--metrics", front, accepting, loop), front);
+    MonitoringPages pages = new MonitoringPages(server::replica, System::nanoTime);
+    TcpPort port =
+        new TcpPort(
+            new Strangers(CONNECTIONS, PER_ADDRESS), (channel, peer) -> serve(channel, pages));
+    port.bind(listen, "--metrics", accepting, loop);
+    return new MetricsListener(port);
   }
 
   public void letIn() {
-    listening.config().setAutoRead(true);
+    port.letIn();
   }
 
   public InetSocketAddress address() {
-    return (InetSocketAddress) listening.localAddress();
+    return port.address();
   }
 
   /** Closes the port and all its connections; waits for that. */
   public void close() {
-    listening.close().awaitUninterruptibly();
-    front.open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+    port.close();
   }
 
-  @ChannelHandler.Sharable
-  private static final class Front extends ChannelInitializer<Channel> {
-    final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-    private final Strangers places = new Strangers(CONNECTIONS, PER_ADDRESS);
-    private final MonitoringPages pages;
-
-    Front(MonitoringPages pages) {
-      this.pages = pages;
-    }
-
-    @Override
-    protected void initChannel(Channel channel) {
-      open.add(channel);
-      if (!(channel.remoteAddress() instanceof InetSocketAddress from)
-          || !places.enter(channel, from.getAddress().getHostAddress())) {
-        channel.close();
-        return;
-      }
-      channel.closeFuture().addListener(closed -> places.leave(channel));
-      Deadline.closes(channel, LIFE);
-      channel
-          .pipeline()
-          .addLast(new HttpServerCodec(MOST_HEAD, MOST_HEAD, MOST_HEAD), new OneRequest(pages));
-      channel.config().setAutoRead(true);
-    }
+  private static void serve(Channel channel, MonitoringPages pages) {
+    Deadline.closes(channel, LIFE);
+    channel
+        .pipeline()
+        .addLast(new HttpServerCodec(MOST_HEAD, MOST_HEAD, MOST_HEAD), new OneRequest(pages));
+    channel.config().setAutoRead(true);
   }
 
   private static final class OneRequest extends SimpleChannelInboundHandler<HttpRequest> {

@@ -5,10 +5,15 @@ import dev.waggle.manager.adapter.gate.proxy.GateContext;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -23,6 +28,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A unix socket: whoever may open the file may do everything, so only its owner may, and who may
@@ -37,6 +43,7 @@ public final class SocketListener {
   private final Path socket;
   private final ServerBootstrap bootstrap;
   private final FrontInitializer front;
+  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final Optional<Path> asOpenAs;
   private Optional<Channel> listening = Optional.empty();
   private Optional<Object> file = Optional.empty();
@@ -72,7 +79,14 @@ public final class SocketListener {
             .option(ChannelOption.SO_BACKLOG, 1024)
             .childOption(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.readSizes())
-            .childHandler(front);
+            .childHandler(
+                new ChannelInitializer<EpollDomainSocketChannel>() {
+                  @Override
+                  protected void initChannel(EpollDomainSocketChannel channel) throws IOException {
+                    open.add(channel);
+                    front.serveLocal(channel);
+                  }
+                });
   }
 
   /** Binds in a directory that nobody else can enter, sets the mode, then moves into place. */
@@ -161,7 +175,7 @@ public final class SocketListener {
       throw new GateException("cannot remove the socket " + socket + ": " + e.getMessage(), e);
     } finally {
       listening.ifPresent(channel -> channel.close().awaitUninterruptibly());
-      front.closeAll();
+      open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
   }
 }

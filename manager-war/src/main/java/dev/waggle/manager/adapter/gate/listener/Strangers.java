@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Limits the unauthenticated connections of the cluster port, in total and for each address. A
- * node's connection counts only during its TLS handshake. Thread-safe.
+ * Limits the unauthenticated connections of a TCP port, in total and for each address. A node's
+ * connection counts only during its TLS handshake. Thread-safe.
  *
  * <p>At its address's limit, a new connection evicts the oldest one of that address. At the total
  * limit, it evicts the oldest one of the address that has most. A connection younger than five

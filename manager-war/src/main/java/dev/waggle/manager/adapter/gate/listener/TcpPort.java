@@ -5,37 +5,56 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.InternetProtocolFamily;
 import io.netty.channel.unix.Errors.NativeIoException;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The binding of a TCP port that strangers may connect to. */
+/**
+ * A TCP port that anybody may connect to. It binds, limits the unauthenticated connections, and
+ * closes all of them.
+ */
 final class TcpPort {
   /** Linux' numbers of errors on both processors that the gate runs on. */
   private static final int ADDRESS_IN_USE = 98;
 
   private static final int NO_SUCH_ADDRESS = 99;
 
-  private TcpPort() {}
+  private final List<Channel> listening = new CopyOnWriteArrayList<>();
+  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+  private final Strangers strangers;
+  private final BiConsumer<Channel, String> serve;
 
   /**
-   * Binds without accepting anyone.
+   * A port that is not bound yet.
+   *
+   * @param serve sets up each connection that {@code strangers} admits; it also gets the client's
+   *     address
+   */
+  TcpPort(Strangers strangers, BiConsumer<Channel, String> serve) {
+    this.strangers = strangers;
+    this.serve = serve;
+  }
+
+  /**
+   * Binds one more address. Clients wait in the kernel's queue until {@link #letIn}.
    *
    * @param option the one that chooses the address, for the message
    * @throws GateException if the port cannot be bound
    */
-  static Channel bind(
-      InetSocketAddress listen,
-      String option,
-      ChannelHandler front,
-      EventLoopGroup accepting,
-      EventLoopGroup io) {
+  void bind(InetSocketAddress listen, String option, EventLoopGroup accepting, EventLoopGroup io) {
     // By name, since a server may have been told to prefer IPv4.
     ChannelFactory<EpollServerSocketChannel> sockets =
         listen.getAddress() instanceof Inet6Address only && only.isLoopbackAddress()
@@ -52,13 +71,46 @@ final class TcpPort {
             .childOption(ChannelOption.RCVBUF_ALLOCATOR, GateLimits.clusterReadSizes())
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(front)
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    admit(channel);
+                  }
+                })
             .bind(listen);
     binding.awaitUninterruptibly();
     if (!binding.isSuccess()) {
       throw new GateException(why(listen, option, binding.cause()), binding.cause());
     }
-    return binding.channel();
+    listening.add(binding.channel());
+  }
+
+  private void admit(Channel channel) {
+    open.add(channel);
+    // Never without an address: behind the gate that would mean the API socket.
+    if (!(channel.remoteAddress() instanceof InetSocketAddress from)
+        || !strangers.enter(channel, from.getAddress().getHostAddress())) {
+      channel.close();
+      return;
+    }
+    channel.closeFuture().addListener(closed -> strangers.leave(channel));
+    serve.accept(channel, from.getAddress().getHostAddress());
+  }
+
+  void letIn() {
+    listening.forEach(socket -> socket.config().setAutoRead(true));
+  }
+
+  /** The address that was bound first. */
+  InetSocketAddress address() {
+    return (InetSocketAddress) listening.get(0).localAddress();
+  }
+
+  /** Closes the port and all its connections; waits for that. */
+  void close() {
+    listening.forEach(socket -> socket.close().awaitUninterruptibly());
+    open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
   }
 
   static boolean isInUse(GateException failure) {
