@@ -109,7 +109,8 @@ public final class ApiSchemas {
       Map<String, Object> schema = of(field.type(), field.component());
       properties.put(field.name(), field.isNullWhenAbsent() ? orNull(schema) : schema);
     }
-    List<String> required = record.named().stream().filter(Field::isAlwaysAnswered).map(Field::name).toList();
+    List<String> required =
+        record.named().stream().filter(Field::isAlwaysAnswered).map(Field::name).toList();
     return answersOnly && !required.isEmpty()
         ? Map.of("type", "object", "properties", properties, "required", required)
         : Map.of("type", "object", "properties", properties);

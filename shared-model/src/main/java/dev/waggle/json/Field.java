@@ -52,7 +52,8 @@ final class Field {
 
   /** Whether every answer has this field, if only as null. */
   boolean isAlwaysAnswered() {
-    boolean optional = declared.getType() == Optional.class || declared.getType() == OptionalLong.class;
+    boolean optional =
+        declared.getType() == Optional.class || declared.getType() == OptionalLong.class;
     return !leftOutWhenZero && (nullWhenAbsent || !optional);
   }
 
