@@ -1,3 +1,5 @@
-/** What every stored object carries, and fields that this version does not know. */
+/**
+ * What every stored object carries, fields that this version does not know, and text for people.
+ */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.meta;

@@ -38,6 +38,11 @@ public record Node(
     return description.hostname().orElse("");
   }
 
+  /** The hostname, or the id of a node that has not reported one. */
+  public String displayName() {
+    return hostname().isEmpty() ? id.value() : hostname();
+  }
+
   /** The role that the node has now; {@code spec().wantedRole()} is the one it should have. */
   public Role role() {
     return bookkeeping.observedRole();

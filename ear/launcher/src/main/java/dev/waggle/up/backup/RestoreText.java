@@ -2,6 +2,7 @@ package dev.waggle.up.backup;
 
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,15 +46,15 @@ final class RestoreText {
         Look at it with: docker service ls, secret ls, config ls, or waggle console
         End it with: docker swarm leave --force
         """
-        .formatted(takenAt, content(report), count(report.nodes().size(), "node"));
+        .formatted(takenAt, content(report), Words.count(report.nodes().size(), "node"));
   }
 
   private static String content(RestoreReport report) {
     return String.join(
         ", ",
-        count(report.services(), "service"),
-        count(report.secrets(), "secret"),
-        count(report.configs(), "config"));
+        Words.count(report.services(), "service"),
+        Words.count(report.secrets(), "secret"),
+        Words.count(report.configs(), "config"));
   }
 
   /** An old backup holds host names as the nodes reported them, with any character. */
@@ -70,9 +71,5 @@ final class RestoreText {
                     ? "rejoins, and has a manager's rights until you demote it"
                     : "rejoins in about a minute");
     return Printable.line(node.id() + "  " + node.hostname() + ": " + state);
-  }
-
-  private static String count(long number, String thing) {
-    return number + " " + thing + (number == 1 ? "" : "s");
   }
 }

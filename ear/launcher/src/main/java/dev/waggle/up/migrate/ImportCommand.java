@@ -2,6 +2,7 @@ package dev.waggle.up.migrate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.model.meta.Words;
 import dev.waggle.up.migrate.Step.Action;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -74,10 +75,10 @@ public final class ImportCommand {
     report.line(
         "Saved %s, %s, %s and %s in %s. Guard it: it has their environments and contents."
             .formatted(
-                Text.count(docker.nodes().size(), "node"),
-                Text.count(docker.networks().size(), "network"),
-                Text.count(docker.configs().size(), "config"),
-                Text.count(docker.services().size(), "service"),
+                Words.count(docker.nodes().size(), "node"),
+                Words.count(docker.networks().size(), "network"),
+                Words.count(docker.configs().size(), "config"),
+                Words.count(docker.services().size(), "service"),
                 file));
   }
 
@@ -99,16 +100,16 @@ public final class ImportCommand {
       report.line(
           changes == 0
               ? "There is nothing to change."
-              : "Nothing was changed. Add --apply for " + Text.count(changes, "change") + ".");
+              : "Nothing was changed. Add --apply for " + Words.count(changes, "change") + ".");
       return;
     }
     Importer.Outcome outcome = importer.apply(steps, planner);
     report.steps(outcome.refused());
-    report.line("Applied " + Text.count(outcome.done().size(), "change") + ".");
+    report.line("Applied " + Words.count(outcome.done().size(), "change") + ".");
     long stopped = importer.here().services().stream().filter(it -> Stopped.is(it.spec())).count();
     if (stopped > 0) {
       report.line(
-          "Still stopped: " + Text.count(stopped, "service") + ". See: waggle import --start");
+          "Still stopped: " + Words.count(stopped, "service") + ". See: waggle import --start");
     }
     long left =
         outcome.refused().size()
@@ -116,7 +117,7 @@ public final class ImportCommand {
     if (left > 0) {
       throw new Failure(
           "left out "
-              + Text.count(left, "object")
+              + Words.count(left, "object")
               + ": do what the rows above say, and run this again");
     }
   }

@@ -1,5 +1,6 @@
 package dev.waggle.up.migrate;
 
+import dev.waggle.model.meta.Words;
 import dev.waggle.up.migrate.Step.Action;
 import java.io.PrintStream;
 import java.util.List;
@@ -29,7 +30,7 @@ final class Report {
       step.notes().forEach(note -> line(" ".repeat(9) + note));
     }
     if (shown.size() < steps.size()) {
-      line("%-8s %s".formatted("same", Text.count(steps.size() - shown.size(), "object")));
+      line("%-8s %s".formatted("same", Words.count(steps.size() - shown.size(), "object")));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.up.migrate;
 
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.Endpoint;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.service.ServiceMode;
@@ -115,7 +116,7 @@ final class Stopped {
   static String size(ServiceSpec spec) {
     ServiceMode mode = spec.modeOrDefault();
     return isCounted(spec)
-        ? Text.count(mode.wantedTasks(), mode.isJob() ? "completion" : "replica")
+        ? Words.count(mode.wantedTasks(), mode.isJob() ? "completion" : "replica")
         : mode.apiName();
   }
 

@@ -15,10 +15,6 @@ final class Text {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
-  }
-
   /** One word of a line to type. */
   static String quoted(String text) {
     if (PLAIN.matcher(text).matches()) {

@@ -106,7 +106,7 @@ public final class CallList {
       if (last != null && last.outcome() != Outcome.ACCEPTED) {
         return Optional.of(
             "WARNING: Node "
-                + Brief.text(node.hostname().isEmpty() ? node.id().value() : node.hostname())
+                + Brief.text(node.displayName())
                 + " does not follow this restored swarm: "
                 + Brief.text(last.why()));
       }

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import java.util.List;
@@ -103,7 +104,7 @@ public final class RestoreHold implements Decider {
     List<String> names =
         state.nodes().stream()
             .filter(NodeStanding::isAwaited)
-            .map(node -> node.hostname().isEmpty() ? node.id().value() : node.hostname())
+            .map(Node::displayName)
             .sorted()
             .toList();
     String start = "WARNING: The swarm was restored, and starts no task until ";

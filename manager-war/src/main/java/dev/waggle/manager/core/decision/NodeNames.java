@@ -13,7 +13,7 @@ public final class NodeNames {
   public static String of(List<Node> nodes) {
     String first =
         nodes.stream()
-            .map(node -> node.hostname().isEmpty() ? node.id().value() : node.hostname())
+            .map(Node::displayName)
             .sorted()
             .limit(MOST)
             .collect(Collectors.joining(", "));

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.forecast.Plan.PlannedChange;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
@@ -34,7 +35,7 @@ public final class Changes {
       if (object instanceof Service service) {
         return Optional.of(new Subject("service", service.name(), service.spec()));
       } else if (object instanceof Node node) {
-        return Optional.of(new Subject("node", Words.nameOf(node), node.spec()));
+        return Optional.of(new Subject("node", node.displayName(), node.spec()));
       } else if (object instanceof Secret secret) {
         return Optional.of(new Subject("secret", secret.name(), secret.spec()));
       } else if (object instanceof Config config) {

@@ -9,6 +9,8 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import java.time.Duration;
@@ -169,7 +171,7 @@ public final class Effects {
         .nodes()
         .get(id)
         .or(() -> asked.last().nodes().get(id))
-        .map(Words::nameOf)
+        .map(Node::displayName)
         .orElse(id.value());
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.forecast;
 
 import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import java.util.Collection;
 import java.util.HashSet;
@@ -30,7 +31,8 @@ public record ManagersLeft(
 
   private static String text(int total, int left, int needed) {
     String counted =
-        "%s of %s %s left".formatted(left, Words.count(total, "manager"), left == 1 ? "is" : "are");
+        "%s of %s %s left"
+            .formatted(left, Words.count(total, "manager"), Words.form(left, "is", "are"));
     if (left < needed) {
       return counted + ": the swarm loses its quorum, which needs " + needed + ".";
     }

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.forecast;
 
 import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,8 @@ final class Summary {
     List<String> sentences = new ArrayList<>();
     if (managers.filter(left -> !left.quorum()).isPresent()) {
       sentences.add("Without a quorum no task is rescheduled, and nothing can be changed.");
-      sentences.add(Words.tasks(stop, "stops", "stop") + ". Tasks on other nodes keep running.");
+      sentences.add(
+          Words.count(stop, "task", "stops", "stop") + ". Tasks on other nodes keep running.");
       return sentences;
     }
     tasks(sentences);
@@ -46,7 +48,7 @@ final class Summary {
       int before = effects.services().stream().mapToInt(ServiceEffect::before).sum();
       sentences.add(
           "Never fewer than %s of %s %s."
-              .formatted(effects.fewest(), before, effects.fewest() == 1 ? "runs" : "run"));
+              .formatted(effects.fewest(), before, Words.form(effects.fewest(), "runs", "run")));
     }
     return sentences;
   }
@@ -55,17 +57,15 @@ final class Summary {
     if (replaced > 0) {
       sentences.add(
           isMove
-              ? Words.tasks(replaced, "moves to another node.", "move to other nodes.")
-              : Words.tasks(replaced, "is", "are") + " replaced" + pace() + ".");
+              ? Words.count(replaced, "task", "moves to another node.", "move to other nodes.")
+              : Words.count(replaced, "task", "is", "are") + " replaced" + pace() + ".");
     }
     String more = replaced > 0 ? "more task" : "task";
     if (start > replaced) {
-      sentences.add(
-          Words.count(start - replaced, more) + (start - replaced == 1 ? " starts." : " start."));
+      sentences.add(Words.count(start - replaced, more, "starts.", "start."));
     }
     if (stop > replaced) {
-      sentences.add(
-          Words.count(stop - replaced, more) + (stop - replaced == 1 ? " stops." : " stop."));
+      sentences.add(Words.count(stop - replaced, more, "stops.", "stop."));
     }
     if (start == 0 && stop == 0 && effects.ending() == ForecastTrace.Ending.OUT_OF_BUDGET) {
       sentences.add("There was no time to find out which tasks start or stop.");
@@ -78,7 +78,8 @@ final class Summary {
     }
     long still = stillWaiting();
     if (still > 0) {
-      sentences.add(Words.tasks(still, "that waits", "that wait") + " now would still wait.");
+      sentences.add(
+          Words.count(still, "task", "that waits", "that wait") + " now would still wait.");
     }
   }
 

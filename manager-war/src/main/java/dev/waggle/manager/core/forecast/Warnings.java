@@ -4,6 +4,7 @@ import dev.waggle.manager.core.forecast.Moves.Move;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.spec.volume.VolumeOptions;
@@ -91,7 +92,7 @@ final class Warnings {
             "Only %s of %s afterwards, instead of %s."
                 .formatted(
                     Words.count(effect.after(), "task"),
-                    name + (effect.after() == 1 ? " runs" : " run"),
+                    name + Words.form(effect.after(), " runs", " run"),
                     effect.after() + lost));
       } else if (effect.trace().fewest() == 0) {
         all.add("No task of " + name + " runs for a while.");

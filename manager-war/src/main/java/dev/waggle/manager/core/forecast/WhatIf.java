@@ -11,6 +11,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeState;
@@ -90,7 +91,7 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
     }
 
     private static String names(List<Node> nodes) {
-      return Words.names(nodes.stream().distinct().map(Words::nameOf).toList());
+      return Words.names(nodes.stream().distinct().map(Node::displayName).toList());
     }
   }
 

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.spec.PayloadSpec;
@@ -45,7 +46,7 @@ final class PayloadRules {
                     + " '"
                     + name
                     + "' is in use by the following "
-                    + (services.size() == 1 ? "service" : "services")
+                    + Words.plural(services.size(), "service")
                     + ": "
                     + names));
   }

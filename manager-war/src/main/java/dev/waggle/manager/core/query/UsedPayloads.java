@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Secret;
@@ -60,7 +61,7 @@ public final class UsedPayloads {
   }
 
   private static Optional<Rejection> notFound(String kind, List<String> names) {
-    String what = names.size() == 1 ? kind : kind + "s";
+    String what = Words.plural(names.size(), kind);
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(Rejection.invalidArgument(what + " not found: " + String.join(", ", names)));

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.story;
 
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +66,7 @@ record Event(HistoryRow head, List<Move> moves) {
     List<String> words = new ArrayList<>();
     counts.forEach(
         (outcome, count) -> {
-          String noun = count == 1 ? " task " : " tasks ";
+          String noun = " " + Words.plural(count, "task") + " ";
           words.add(count + (words.isEmpty() ? noun : " ") + outcome.words);
         });
     return new Story.FoldedTasks(

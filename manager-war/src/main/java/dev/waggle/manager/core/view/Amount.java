@@ -2,7 +2,7 @@ package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.schedule.NodeChecks;
 import dev.waggle.manager.core.view.survey.NodeHealth;
-import dev.waggle.manager.core.view.survey.Units;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.Resources;
 import java.util.function.ToLongFunction;
 
@@ -11,13 +11,13 @@ public record Amount(long reserved, long total, String text) {
   static Amount cpu(NodeHealth node, NodeChecks checks) {
     long total = node.node().description().resources().nanoCpusOrZero();
     long reserved = reserved(node, checks, Resources::nanoCpusOrZero);
-    return new Amount(reserved, total, Units.cpusOf(reserved, total));
+    return new Amount(reserved, total, Words.cpusOf(reserved, total));
   }
 
   static Amount memory(NodeHealth node, NodeChecks checks) {
     long total = node.node().description().resources().memoryBytesOrZero();
     long reserved = reserved(node, checks, Resources::memoryBytesOrZero);
-    return new Amount(reserved, total, Units.bytesOf(reserved, total));
+    return new Amount(reserved, total, Words.bytesOf(reserved, total));
   }
 
   static long reserved(NodeHealth node, NodeChecks checks, ToLongFunction<Resources> part) {

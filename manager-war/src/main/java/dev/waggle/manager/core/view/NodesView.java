@@ -6,8 +6,8 @@ import dev.waggle.manager.core.view.survey.NodeHealth;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.manager.core.view.survey.Texts;
-import dev.waggle.manager.core.view.survey.Units;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Platform;
@@ -91,7 +91,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
     Map<String, Long> counts =
         survey.nodes().stream()
             .collect(Collectors.groupingBy(NodeHealth::state, TreeMap::new, Collectors.counting()));
-    return Units.count(survey.nodes().size(), "node")
+    return Words.count(survey.nodes().size(), "node")
         + counts.entrySet().stream()
             .filter(count -> !count.getKey().equals(NodeHealth.READY))
             .map(count -> ", " + count.getValue() + " " + count.getKey())

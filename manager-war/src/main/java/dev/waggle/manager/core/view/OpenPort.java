@@ -4,7 +4,7 @@ import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Some;
 import dev.waggle.manager.core.view.survey.Survey;
-import dev.waggle.manager.core.view.survey.Units;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
 
@@ -37,7 +37,7 @@ public record OpenPort(
     String where =
         open.total() == all && all > 1
             ? "all " + all + " nodes"
-            : open.total() + " of " + Units.count(all, "node");
+            : open.total() + " of " + Words.count(all, "node");
     return new OpenPort(
         port.publishedPortOrZero(),
         port.targetPortOrZero(),

@@ -5,8 +5,8 @@ import dev.waggle.manager.core.view.survey.PayloadUse;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.manager.core.view.survey.Texts;
-import dev.waggle.manager.core.view.survey.Units;
 import dev.waggle.manager.core.view.survey.Waiting;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.Limit;
@@ -150,17 +150,17 @@ public record ServiceDetail(
   }
 
   private static String resources(long nanoCpus, long bytes) {
-    String cpu = nanoCpus == 0 ? "" : Units.cpus(nanoCpus) + " CPU";
-    return bytes == 0 ? cpu : cpu + (cpu.isEmpty() ? "" : ", ") + Units.bytes(bytes);
+    String cpu = nanoCpus == 0 ? "" : Words.cpus(nanoCpus) + " CPU";
+    return bytes == 0 ? cpu : cpu + (cpu.isEmpty() ? "" : ", ") + Words.bytes(bytes);
   }
 
   private static String restarts(RestartPolicy policy) {
     String how =
         ", after "
-            + Units.time(policy.delayOrDefault())
+            + Words.time(policy.delayOrDefault())
             + (policy.maxAttemptsOrZero() == 0
                 ? ""
-                : ", at most " + Units.count(policy.maxAttemptsOrZero(), "time"));
+                : ", at most " + Words.count(policy.maxAttemptsOrZero(), "time"));
     return switch (policy.conditionOrDefault()) {
       case NONE -> "never";
       case ON_FAILURE -> "on failure" + how;
@@ -172,7 +172,7 @@ public record ServiceDetail(
     return (config.parallelismOrZero() == 0
             ? "all at once"
             : config.parallelismOrZero() + " at a time")
-        + (config.delayOrZero().isZero() ? "" : ", " + Units.time(config.delayOrZero()) + " apart")
+        + (config.delayOrZero().isZero() ? "" : ", " + Words.time(config.delayOrZero()) + " apart")
         + ", "
         + config.orderOrDefault().apiName()
         + ", on failure: "

@@ -7,9 +7,9 @@ import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.StackHealth;
 import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.manager.core.view.survey.Texts;
-import dev.waggle.manager.core.view.survey.Units;
 import dev.waggle.manager.core.view.survey.UpdateProgress;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.time.Instant;
@@ -113,7 +113,7 @@ public record ServicesView(
       return image;
     }
     return previous.isReplicated() && previous.replicas() != now.replicas()
-        ? Units.count(previous.replicas(), "replica")
+        ? Words.count(previous.replicas(), "replica")
         : "the previous definition";
   }
 }

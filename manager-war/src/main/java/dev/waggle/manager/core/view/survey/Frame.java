@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.cluster.Rehearsals;
+import dev.waggle.model.meta.Words;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -86,8 +87,8 @@ public record Frame(
     if (well == all) {
       return all == 1 ? "1 service runs as wanted." : "All " + all + " services run as wanted.";
     }
-    return Units.of(well, all, "service", "runs as wanted", "run as wanted")
-        + (busy == 0 ? "." : ", " + busy + (busy == 1 ? " is changing." : " are changing."));
+    return Words.of(well, all, "service", "runs as wanted", "run as wanted")
+        + (busy == 0 ? "." : ", " + busy + Words.form(busy, " is changing.", " are changing."));
   }
 
   private static Optional<String> nodes(Survey survey) {
@@ -100,8 +101,8 @@ public record Frame(
     }
     return Optional.of(
         down == troubled.size()
-            ? Units.of(down, all, "node", "is Down.", "are Down.")
-            : Units.of(troubled.size(), all, "node", "needs attention.", "need attention."));
+            ? Words.of(down, all, "node", "is Down.", "are Down.")
+            : Words.of(troubled.size(), all, "node", "needs attention.", "need attention."));
   }
 
   /** The page shows the first sentence large, and a missing leader matters most. */
@@ -122,7 +123,7 @@ public record Frame(
     int spare = managers.answering().size() - managers.quorum();
     String who =
         managers.answering().size() == managers.voters().size()
-            ? Units.count(managers.voters().size(), "manager")
+            ? Words.count(managers.voters().size(), "manager")
             : answering(managers);
     return who
         + ": "
@@ -131,7 +132,7 @@ public record Frame(
   }
 
   private static String answering(Facts.Managers managers) {
-    return Units.of(
+    return Words.of(
         managers.answering().size(), managers.voters().size(), "manager", "answers", "answer");
   }
 

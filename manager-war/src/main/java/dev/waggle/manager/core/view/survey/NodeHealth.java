@@ -2,6 +2,7 @@ package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -136,7 +137,7 @@ public record NodeHealth(
     }
     String verb = elsewhere == 1 || had == 1 ? " runs elsewhere" : " run elsewhere";
     return Optional.of(
-        (elsewhere == had ? "Its " : elsewhere + " of its ") + Units.count(had, "task") + verb);
+        (elsewhere == had ? "Its " : elsewhere + " of its ") + Words.count(had, "task") + verb);
   }
 
   public Stream<String> labels() {

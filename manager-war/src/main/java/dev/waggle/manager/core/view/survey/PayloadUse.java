@@ -3,6 +3,7 @@ package dev.waggle.manager.core.view.survey;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Meta;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.PayloadSpec;
@@ -80,6 +81,6 @@ public record PayloadUse(
   }
 
   public String text() {
-    return services.isEmpty() ? "Not used" : "Used by " + Units.count(services.size(), "service");
+    return services.isEmpty() ? "Not used" : "Used by " + Words.count(services.size(), "service");
   }
 }

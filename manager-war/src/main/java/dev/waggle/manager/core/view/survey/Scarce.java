@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.Resources;
 import java.util.function.DoubleUnaryOperator;
 
@@ -16,7 +17,7 @@ enum Scarce {
   }
 
   private String text(long amount, DoubleUnaryOperator rounding) {
-    return this == MEMORY ? Units.bytes(amount, rounding) : Units.cpus(amount) + " CPU";
+    return this == MEMORY ? Words.bytes(amount, rounding) : Words.cpus(amount) + " CPU";
   }
 
   private String ofWhat() {

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
@@ -150,11 +151,11 @@ public final class ServiceHealth {
   /** "3 of 5 tasks run". */
   public String summary() {
     if (service.spec().isJob()) {
-      return Units.of(done(), wanted, "task", "has completed", "have completed");
+      return Words.of(done(), wanted, "task", "has completed", "have completed");
     }
     return wanted == 0 && running() == 0
         ? "No tasks are wanted"
-        : Units.of(running(), wanted, "task", "runs", "run");
+        : Words.of(running(), wanted, "task", "runs", "run");
   }
 
   /** The nodes' answers to the task, which all tasks of its spec share. */

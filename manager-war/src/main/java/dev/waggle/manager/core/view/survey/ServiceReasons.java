@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.update.UpdateFailure;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -78,7 +79,7 @@ final class ServiceReasons {
         .findFirst()
         .map(
             first ->
-                Units.of(those.size(), Math.max(those.size(), service.wanted()), "task", one, many)
+                Words.of(those.size(), Math.max(those.size(), service.wanted()), "task", one, many)
                     + cause(first).map(cause -> ": " + cause).orElse(""));
   }
 
@@ -107,11 +108,11 @@ final class ServiceReasons {
     long missing = service.wanted() - service.running() - service.done();
     if (missing > 0) {
       return Optional.of(
-          Units.of(missing, service.wanted(), "task", "is starting", "are starting"));
+          Words.of(missing, service.wanted(), "task", "is starting", "are starting"));
     }
     if (missing < 0) {
       return Optional.of(
-          Units.count(-missing, "task") + (missing == -1 ? " is" : " are") + " stopping");
+          Words.count(-missing, "task") + (missing == -1 ? " is" : " are") + " stopping");
     }
     return service.wanted() == 0 && service.service().spec().isGlobal()
         ? Optional.of("No active node meets its placement rules")

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,6 @@ public record StackHealth(
     long well = services.stream().filter(service -> service.health().isAsWanted()).count();
     return services.isEmpty()
         ? "No services"
-        : Units.of(well, services.size(), "service", "runs as wanted", "run as wanted");
+        : Words.of(well, services.size(), "service", "runs as wanted", "run as wanted");
   }
 }

@@ -49,7 +49,7 @@ public final class Texts {
   }
 
   public static String name(Node node) {
-    return node.hostname().isEmpty() ? node.id().value() : cut(node.hostname());
+    return cut(node.displayName());
   }
 
   /** A task's error, without what it quotes of the spec. */

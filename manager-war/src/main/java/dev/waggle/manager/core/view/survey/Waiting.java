@@ -5,6 +5,7 @@ import dev.waggle.manager.core.schedule.NodeChecks;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.update.UpdateRules;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
@@ -94,7 +95,7 @@ public final class Waiting {
                 .limit(NAMED_NODES)
                 .map(NodeRefusals.Refusal::named)
                 .collect(Collectors.joining(" · ")))
-        + (more > 0 ? " · " + Units.count(more, "more node") : "");
+        + (more > 0 ? " · " + Words.count(more, "more node") : "");
   }
 
   /** The end of "2 of 5 tasks wait: …". */
@@ -119,7 +120,7 @@ public final class Waiting {
           "each "
               + node
               + " has the limit of "
-              + Units.count(of.placement().maxReplicasOrZero(), "replica");
+              + Words.count(of.placement().maxReplicasOrZero(), "replica");
       case HOST_PORT -> "its host port is taken on each " + node;
       case CONSTRAINTS, PLATFORM, OTHER -> "no node takes it; " + nearest.named();
     };

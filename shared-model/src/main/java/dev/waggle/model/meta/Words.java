@@ -1,17 +1,21 @@
-package dev.waggle.manager.core.view.survey;
+package dev.waggle.model.meta;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 
-/** Numbers as people read them. */
-public final class Units {
+/** Counts, lists of names and units, as messages show them. */
+public final class Words {
   private static final List<String> BYTES = List.of("B", "KB", "MB", "GB", "TB", "PB", "EB");
   private static final int SHIFT = 10;
   private static final double NANO = 1e9;
+  private static final int MOST_NAMES = 3;
+  private static final long EXACT_SECONDS = 90;
+  private static final long EXACT_MINUTES = 90;
+  private static final long EXACT_HOURS = 48;
 
-  private Units() {}
+  private Words() {}
 
   /** "512 MB", "7.7 GB": powers of 1024, as {@code --reserve-memory} reads them. */
   public static String bytes(long bytes) {
@@ -42,12 +46,51 @@ public final class Units {
 
   /** "1 task", "3 tasks". */
   public static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
+    return number + " " + plural(number, noun);
+  }
+
+  /** "1 task starts", "2 tasks start". */
+  public static String count(long number, String noun, String one, String many) {
+    return count(number, noun) + " " + form(number, one, many);
+  }
+
+  /** "task" or "tasks". */
+  public static String plural(long number, String noun) {
+    return form(number, noun, noun + "s");
+  }
+
+  /** The form that agrees with the number: "is" or "are". */
+  public static String form(long number, String one, String many) {
+    return number == 1 ? one : many;
   }
 
   /** "1 of 5 tasks waits", "2 of 5 tasks wait". */
-  static String of(long part, long whole, String noun, String one, String many) {
+  public static String of(long part, long whole, String noun, String one, String many) {
     return part + " of " + count(whole, noun) + " " + (part == 1 || whole == 1 ? one : many);
+  }
+
+  /** "a, b and c"; of more, the first two and how many others. */
+  public static String names(List<String> names) {
+    if (names.size() == 1) {
+      return names.get(0);
+    }
+    int first = Math.min(names.size(), MOST_NAMES) - 1;
+    return String.join(", ", names.subList(0, first))
+        + " and "
+        + (names.size() <= MOST_NAMES ? names.get(first) : (names.size() - first) + " others");
+  }
+
+  /** In the one unit that an estimate deserves. */
+  public static String roughly(Duration time) {
+    if (time.toSeconds() < EXACT_SECONDS) {
+      return time.toSeconds() + " s";
+    }
+    long minutes = time.plusSeconds(30).toMinutes();
+    long hours = time.plusMinutes(30).toHours();
+    if (minutes < EXACT_MINUTES) {
+      return minutes + " min";
+    }
+    return hours < EXACT_HOURS ? hours + " h" : time.plusHours(12).toDays() + " days";
   }
 
   /** "10 s", "500 ms". */
