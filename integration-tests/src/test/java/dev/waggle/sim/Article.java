@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
+import dev.waggle.sim.world.Budgets;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.Operator;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
 import java.util.Map;
 
 /** The walkthrough that Waggle was made for, as one run. */

@@ -2,6 +2,9 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.sim.check.Invariants;
+import dev.waggle.sim.world.Seeds;
+import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,11 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.Faults;
+import dev.waggle.sim.world.Seeds;
+import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import java.util.EnumMap;
 import java.util.Map;

@@ -22,6 +22,12 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.Witness.Move;
+import dev.waggle.sim.manager.SimManager;
+import dev.waggle.sim.world.Dice;
+import dev.waggle.sim.world.Operator;
+import dev.waggle.sim.world.Seeds;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,7 +88,7 @@ class ForecastSimTest {
     private final Simulation world;
     private final Operator operator;
     private final Dice dice;
-    private final RandomRequests wishes;
+    private final RandomRequests requests;
     private final UnaryOperator<ClusterState> mistake;
     private final List<SimHost> workers = new ArrayList<>();
 
@@ -90,7 +96,7 @@ class ForecastSimTest {
       this.world = new Simulation(seed);
       this.operator = new Operator(world);
       this.dice = world.workDice();
-      this.wishes = new RandomRequests(world);
+      this.requests = new RandomRequests(world);
       this.mistake = mistake;
     }
 
@@ -100,7 +106,7 @@ class ForecastSimTest {
         workers.add(world.swarm().join("w" + i, Role.WORKER));
       }
       operator.awaitSessions(world.hosts().toArray(SimHost[]::new));
-      wishes.prepare(workers);
+      requests.prepare(workers);
       List<Plan> plans = new ArrayList<>();
       for (int i = 0; i < QUESTIONS; i++) {
         Witness witness = new Witness(world.state());
@@ -128,7 +134,7 @@ class ForecastSimTest {
 
     /** The plan; empty if the request is refused, which the leader must do with the same words. */
     private Optional<Plan> request(Witness witness) {
-      Command<?> command = wishes.any(world.state());
+      Command<?> command = requests.any(world.state());
       try {
         Plan plan = forecast().plan(command);
         world.trace().line("operator", plan.title() + " " + plan.changes());

@@ -2,6 +2,13 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.sim.check.LifecycleChecks;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.Dice;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.Faults;
+import dev.waggle.sim.world.Seeds;
+import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import java.util.EnumMap;
 import java.util.Map;
@@ -28,7 +35,6 @@ class LifecycleSimTest {
           Faults.collect(fired, world.faults());
           transitions.addAll(world.lifecycle().transitions());
         });
-    System.out.println("SEEN " + transitions);
     if (Seeds.areMany()) {
       assertThat(fired.keySet()).containsAll(Fault.OF_LIFECYCLE);
       assertThat(entered(transitions)).isEqualTo(entered(LifecycleChecks.DOCUMENTED));

@@ -8,6 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.sim.manager.SimLog;
+import dev.waggle.sim.world.Budgets;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

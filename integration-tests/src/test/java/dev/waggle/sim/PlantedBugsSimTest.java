@@ -2,6 +2,11 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.sim.check.Invariants;
+import dev.waggle.sim.world.Budgets;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.List;

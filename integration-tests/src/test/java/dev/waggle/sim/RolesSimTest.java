@@ -6,6 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.sim.manager.SimRoles;
+import dev.waggle.sim.world.Budgets;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.Dice;
+import dev.waggle.sim.world.Operator;
+import dev.waggle.sim.world.Seeds;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.List;

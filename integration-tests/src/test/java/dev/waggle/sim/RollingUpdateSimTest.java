@@ -10,6 +10,12 @@ import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.sim.agent.SimEngine;
+import dev.waggle.sim.world.Budgets;
+import dev.waggle.sim.world.Dice;
+import dev.waggle.sim.world.Operator;
+import dev.waggle.sim.world.Seeds;
+import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -94,7 +100,7 @@ class RollingUpdateSimTest {
           work.trouble();
         }
         world.pass(dice.between(0, 15_000));
-        look();
+        poll();
       }
       work.heal();
       List.of(Workload.SERVICE, STARTER).forEach(this::endWell);
@@ -150,7 +156,7 @@ class RollingUpdateSimTest {
       }
     }
 
-    private void look() {
+    private void poll() {
       List.of(Workload.SERVICE, STARTER).stream()
           .flatMap(name -> Operator.service(world.state(), name).updateStatus().stream())
           .forEach(status -> seen.merge(status.state(), 1, Integer::sum));

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.model.id.TaskId;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,0 +1,314 @@
+package dev.waggle.sim.agent;
+
+import dev.waggle.agent.core.assign.AssignedWork;
+import dev.waggle.agent.core.assign.AssignmentReducer;
+import dev.waggle.agent.core.node.Effect;
+import dev.waggle.agent.core.node.EngineAbsence;
+import dev.waggle.agent.core.node.EpochSteering;
+import dev.waggle.agent.core.node.NodeTasks;
+import dev.waggle.agent.core.node.Tick;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.AssignmentSet;
+import dev.waggle.dispatch.Farewell;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeFaults;
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.sim.check.SecretReach;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.SimAlarm;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import dev.waggle.sim.world.Wire;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** The shell around an agent's core: what managers want goes in, what the engine is to do out. */
+public final class SimAgent {
+  private static final long LIST_AGAIN = 1_000;
+  private static final long ANSWER_TAKES = 20;
+
+  private final Simulation world;
+  private final SimHost host;
+  private final NodeTasks tasks;
+  private final SecretReach reach;
+  private final SimSession session;
+  private final SimAlarm nextTick;
+  private final SimTable table;
+  private final EngineAbsence absence = new EngineAbsence();
+  private final EpochSteering steering;
+  private boolean left;
+
+  public SimAgent(Simulation world, SimHost host) {
+    this.world = world;
+    this.host = host;
+    this.table = new SimTable(world, host);
+    this.reach = new SecretReach(world);
+    boolean forgets = world.has(Bug.FENCE_NOT_KEPT);
+    this.tasks =
+        new NodeTasks(forgets ? Optional.empty() : host.disk().fence(), host.disk().tasks());
+    this.steering = new EpochSteering(tasks);
+    this.nextTick = new SimAlarm(world, host, () -> run(tasks.tick(tick())));
+    this.session = new SimSession(world, host, this, tasks);
+  }
+
+  public void start() {
+    if (world.has(Bug.STARTED_BEFORE_COMPLETE_SET)) {
+      host.disk().fence().ifPresent(this::takeDiskForCompleteSet);
+    }
+    run(tasks.resume(tick()));
+    list();
+    pollEvery();
+    session.start();
+    table.start();
+  }
+
+  /** For a heartbeat; the real agent finds out sooner. */
+  public NodeFaults faults() {
+    if (!host.engine().answers()) {
+      absence.failed(host.engine().isGone());
+    }
+    NodeFaults faults = absence.faults(List.copyOf(host.kernel().broken()), host.millis());
+    if (world.hasNetworks()) {
+      table.knows(
+          tasks.tasks().values().stream()
+              .filter(task -> task.withdrawn() || task.state().isTerminal())
+              .map(task -> task.id().value())
+              .collect(Collectors.toSet()),
+          faults.engineAway());
+    }
+    return faults;
+  }
+
+  public SimTable table() {
+    return table;
+  }
+
+  public boolean hasSession() {
+    return session.isOpen();
+  }
+
+  /** What it knows that its managers want. */
+  public AssignedWork work() {
+    return tasks.work();
+  }
+
+  private void takeDiskForCompleteSet(Fence fence) {
+    List<AssignedTask> kept = host.disk().tasks().stream().map(LocalTask::assigned).toList();
+    run(tasks.assigned(new AssignmentSet(fence, 0, kept, List.of(), List.of()), tick()));
+  }
+
+  /** Asks the engine which containers there are; one that does not answer is asked again. */
+  private void list() {
+    if (host.engine().answers()) {
+      Set<TaskId> known = host.containers().known();
+      SortedMap<NodeId, Set<TaskId>> beside = host.containers().beside();
+      afterAnswer(() -> run(tasks.found(known)));
+      afterAnswer(() -> run(tasks.foundBeside(beside)));
+    }
+    host.later(host.engine().answers() ? NodeTasks.LIST_MILLIS : LIST_AGAIN, this::list);
+  }
+
+  private void pollEvery() {
+    host.later(
+        NodeTasks.POLL_MILLIS,
+        () -> {
+          inspectAll();
+          pollEvery();
+        });
+  }
+
+  /** Asks the engine what runs, then for each container that may be otherwise than it is known. */
+  void inspectAll() {
+    if (host.engine().answers()) {
+      Map<TaskId, Boolean> running =
+          host.containers().running().stream().collect(Collectors.toMap(id -> id, id -> true));
+      absence.answered();
+      afterAnswer(
+          () -> {
+            tasks.doubtful(running).forEach(this::inspect);
+            absence.listed(host.millis());
+          });
+    }
+  }
+
+  void inspect(TaskId task) {
+    if (host.engine().answers()) {
+      Optional<ContainerView> seen = host.containers().inspect(task);
+      afterAnswer(() -> run(tasks.seen(task, seen, tick())));
+    }
+  }
+
+  /** What the engine has shown may be otherwise by the time the agent hears of it. */
+  private void afterAnswer(Runnable heard) {
+    host.later(world.engineDice().between(1, ANSWER_TAKES), heard);
+  }
+
+  /** Whom its session may ask now. */
+  EpochSteering.Choice steer() {
+    if (steering.isReadDue(true, tick())) {
+      steering.read(Optional.of(refusals()), host.rejoin().called(), tick());
+    }
+    return steering.steer(host.home().identity().map(self -> self.epoch().count()), tick());
+  }
+
+  private RefusedRestores refusals() {
+    return world.has(Bug.REFUSALS_NOT_READ)
+        ? RefusedRestores.none(host.id())
+        : host.rejoin().refused();
+  }
+
+  private Tick tick() {
+    return new Tick(host.millis(), host.wallClock());
+  }
+
+  // --- what its managers want
+
+  void sessionStarted() {
+    tasks.sessionStarted();
+    table.sessionStarted();
+    session.report();
+  }
+
+  /** A message of the stream of the session that {@code attempt} opened. */
+  public void streamed(int attempt, byte[] bytes) {
+    if (session.hears(attempt) && !left) {
+      told(Wire.managerMessage(bytes));
+    }
+  }
+
+  /**
+   * The swarm has its node no more: it stops and removes all that it has, and asks no more. Not if
+   * that comes from before what it holds.
+   *
+   * @return whether it is so
+   */
+  boolean removed(ManagerMessage.NodeRemoved told) {
+    if (told.fence()
+        .filter(from -> !AssignmentReducer.isAdmitted(tasks.work(), from))
+        .isPresent()) {
+      return false;
+    }
+    world.trace().line(host.name(), "hears that its node was removed");
+    session.close();
+    host.disk().storeRemoval();
+    run(tasks.left(tick()));
+    return true;
+  }
+
+  /** Its process is told to stop; {@code known} when the managers know. */
+  public void stop(Runnable known) {
+    session.farewell(Farewell.STOPPING, known);
+  }
+
+  /** Its node leaves the swarm by itself. */
+  public void leave() {
+    if (left) {
+      return;
+    }
+    left = true;
+    world.trace().line(host.name(), "leaves the swarm");
+    host.troubled();
+    session.farewell(Farewell.LEAVING, session::close);
+    run(tasks.left(tick()));
+  }
+
+  void refusedByLaterEpoch(long epoch, ManagerAddress by) {
+    steering.offered(epoch, by, tick());
+  }
+
+  private void told(ManagerMessage message) {
+    if (steering.rejects(message, this::refusals)) {
+      session.reject();
+      return;
+    }
+    if (message instanceof ManagerMessage.NodeRemoved removed) {
+      if (!removed(removed)) {
+        session.resync();
+      }
+      return;
+    }
+    if (message instanceof ManagerMessage.Networks news) {
+      if (AssignmentReducer.isAdmitted(tasks.work(), news.fence())
+          && !table.told(news, session::beatNow)) {
+        session.resync();
+      }
+      return;
+    }
+    if (message instanceof ManagerMessage.ManagersChanged changed) {
+      session.remember(changed.managers());
+    } else if (message instanceof ManagerMessage.RoleAssigned assigned) {
+      host.disk().storeRole(assigned.role());
+    }
+    long life = tasks.work().highest().map(Fence::epoch).orElse(0L);
+    if (!(message instanceof ManagerMessage.NodesGone) || !world.has(Bug.FORMER_SELF_FORGOTTEN)) {
+      run(tasks.told(message, tick()));
+    }
+    steering.heard(tick()).ifPresent(host.rejoin()::heardLeader);
+    reach.told(host, tasks.work());
+    world
+        .invariants()
+        .require(
+            tasks.work().highest().map(Fence::epoch).orElse(0L) >= life,
+            "an older life of the swarm is obeyed on " + host);
+  }
+
+  public void streamBroken(int attempt) {
+    session.streamEnded(attempt);
+  }
+
+  // --- the engine
+
+  private void run(List<Effect> effects) {
+    long life = host.life();
+    for (Effect effect : effects) {
+      if (world.faults().strikes(Fault.KILLED_BETWEEN_EFFECTS)) {
+        host.restartProcess();
+      }
+      if (host.life() != life) {
+        return; // of this process nothing is left to go on with
+      }
+      run(effect);
+    }
+    session.report();
+    tasks.nextWakeUp().ifPresent(at -> nextTick.within(at - host.millis()));
+  }
+
+  private void run(Effect effect) {
+    if (effect instanceof Effect.Store store) {
+      host.disk().store(store.task());
+    } else if (effect instanceof Effect.Forget forget) {
+      host.disk().forget(forget.task());
+    } else if (effect instanceof Effect.StoreFence store) {
+      host.disk().store(store.fence());
+      world.lifecycle().followsNoRefusedSwarm(host);
+    } else if (effect instanceof Effect.Begin begin) {
+      reach.begins(host, begin.task(), begin.action(), tasks.work());
+      host.engine()
+          .begin(
+              begin.task(),
+              begin.action(),
+              outcome -> run(tasks.finished(begin.task().id(), begin.action(), outcome, tick())));
+    } else if (effect instanceof Effect.RemoveStray stray) {
+      host.engine().removeStray(stray.task());
+    } else if (effect instanceof Effect.RemoveOrphan orphan) {
+      host.engine().removeStray(orphan.task());
+    } else if (effect instanceof Effect.Cancel cancel) {
+      host.engine().cancel(cancel.task());
+    } else if (effect instanceof Effect.Resync) {
+      session.resync();
+    } else {
+      throw new AssertionError("no such effect: " + effect);
+    }
+  }
+}

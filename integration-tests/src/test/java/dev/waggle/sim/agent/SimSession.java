@@ -1,0 +1,401 @@
+package dev.waggle.sim.agent;
+
+import dev.waggle.agent.core.node.EpochSteering;
+import dev.waggle.agent.core.node.NodeTasks;
+import dev.waggle.agent.core.session.SessionAction;
+import dev.waggle.agent.core.session.SessionStepper;
+import dev.waggle.agent.core.session.SessionStepper.Ending;
+import dev.waggle.agent.core.session.StatusReporter;
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.AgentMessage.Statuses;
+import dev.waggle.dispatch.Farewell;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RestoredManager;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.sim.manager.SimManager;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.Descriptions;
+import dev.waggle.sim.world.SimAlarm;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import dev.waggle.sim.world.Wire;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * An agent's side of its sessions, one after the other: does in virtual time what {@link
+ * SessionStepper} and {@link StatusReporter} say.
+ */
+final class SimSession {
+  private static final String PORT = ":2377";
+  private static final long BEAT_AGAIN = 50;
+
+  private final Simulation world;
+  private final SimHost host;
+  private final SimAgent agent;
+  private final NodeTasks tasks;
+  private final String processId;
+  private final SessionStepper stepper;
+  private final StatusReporter reporter = new StatusReporter();
+  private final SimAlarm nextStep;
+  private final SimAlarm nextReport;
+  private Optional<Session> session = Optional.empty();
+  private Optional<NodeIdentity> knownAs = Optional.empty();
+  private List<ManagerAddress> known = List.of();
+  private List<ManagerAddress> knownBeforeSession = List.of();
+  private int attempt;
+
+  private record Session(int attempt, SimHost manager, SessionId id, long[] heard) {}
+
+  SimSession(Simulation world, SimHost host, SimAgent agent, NodeTasks tasks) {
+    this.world = world;
+    this.host = host;
+    this.agent = agent;
+    this.tasks = tasks;
+
+    String random = world.idDice().id();
+    this.processId = world.has(Bug.PROCESS_ID_COPIED) ? host.id().value() : random;
+    this.stepper = new SessionStepper((from, to) -> world.networkDice().between(from, to - 1));
+    this.nextStep = new SimAlarm(world, host, this::step);
+    this.nextReport = new SimAlarm(world, host, this::report);
+  }
+
+  void start() {
+    step();
+  }
+
+  /** There is none any more, and no other is opened. */
+  void close() {
+    stepper.close();
+    over();
+  }
+
+  boolean isOpen() {
+    return session.isPresent();
+  }
+
+  /** Begins all that is due, and comes back when more is. */
+  private void step() {
+    SessionAction next = stepper.next(host.millis());
+    while (next instanceof SessionAction.Connect || next instanceof SessionAction.Beat) {
+      if (next instanceof SessionAction.Connect) {
+        connect();
+      } else {
+        beat(session.orElseThrow(), true);
+      }
+      next = stepper.next(host.millis());
+    }
+    if (next instanceof SessionAction.Await await && await.millis() < Long.MAX_VALUE) {
+      nextStep.within(await.millis());
+    }
+  }
+
+  private void connect() {
+    int mine = ++attempt;
+    EpochSteering.Choice choice = agent.steer();
+    List<ManagerAddress> candidates =
+        Stream.concat(
+                known().stream(), host.rejoin().called().map(RestoredManager::manager).stream())
+            .distinct()
+            .toList();
+    Optional<SimHost> found =
+        stepper.pick(candidates, host.id()).flatMap(route -> world.hostAt(route.manager().addr()));
+    if (found.isEmpty()) {
+      stepper.ended(Ending.NO_SESSION, host.millis());
+      return;
+    }
+    SimHost manager = found.get();
+    Hello hello =
+        new Hello(
+            1,
+            host.id(),
+            processId,
+            Optional.of(host.bootId()),
+            Optional.of(host.name() + PORT),
+            Descriptions.of(host.name()),
+            choice.follows().at(manager.address()),
+            Optional.empty(),
+            OptionalLong.of(Cluster.FORMAT),
+            agent.table().offer());
+    byte[] bytes = Wire.of(hello);
+    Runnable none = () -> ended(mine, Ending.NO_SESSION);
+    world
+        .network()
+        .request(
+            host,
+            manager,
+            reply ->
+                manager
+                    .manager()
+                    .filter(any -> manager.listens())
+                    .ifPresentOrElse(
+                        m ->
+                            m.hello(
+                                host,
+                                (Hello) Wire.agentMessage(bytes),
+                                message -> reply.accept(() -> answered(mine, manager, message)),
+                                () -> reply.accept(none)),
+                        () -> reply.accept(none)),
+            none);
+  }
+
+  /** Ends the session, and forgets the managers that it has named. */
+  void reject() {
+    remember(knownBeforeSession);
+    resync();
+  }
+
+  void remember(List<ManagerAddress> managers) {
+    if (!managers.isEmpty()) {
+      known = managers;
+      host.disk().storeManagers(managers);
+    }
+  }
+
+  /** A new identity adds its managers to those that the leader has named. */
+  private List<ManagerAddress> known() {
+    if (!host.home().identity().equals(knownAs)) {
+      knownAs = host.home().identity();
+      known = host.knownManagers();
+    }
+    return known;
+  }
+
+  private static void withManager(SimHost host, Consumer<SimManager> what) {
+    host.manager().ifPresent(what);
+  }
+
+  private void answered(int mine, SimHost manager, byte[] bytes) {
+    if (mine != attempt) {
+      return;
+    }
+    ManagerMessage message = Wire.managerMessage(bytes);
+    if (message instanceof ManagerMessage.SessionStarted started) {
+      opened(new Session(mine, manager, started.sessionId(), new long[] {world.now()}), started);
+    } else if (message instanceof ManagerMessage.NodeRemoved removed && agent.removed(removed)) {
+      world.trace().line(host.name(), "opens no session any more");
+    } else if (message instanceof ManagerMessage.NotLeader other) {
+      stepper.redirected(other.leader());
+      step();
+    } else {
+      if (message instanceof ManagerMessage.LaterLife later) {
+        agent.refusedByLaterEpoch(later.life(), manager.address());
+      }
+      ended(mine, Ending.NO_SESSION);
+    }
+  }
+
+  private void opened(Session open, ManagerMessage.SessionStarted started) {
+    session = Optional.of(open);
+    stepper.opened(started.heartbeatPeriod(), host.millis());
+    reporter.opened(host.millis());
+    knownBeforeSession = known;
+    remember(started.managers());
+    agent.sessionStarted();
+    askForStream(open);
+    if (!world.has(Bug.DEAF_STREAM_TRUSTED)) {
+      watch(open);
+    }
+    step();
+  }
+
+  /** If it does not come its silence is noticed. */
+  private void askForStream(Session open) {
+    world
+        .queue()
+        .after(
+            world.network().delay(),
+            () -> {
+              if (world.network().connects(host, open.manager())) {
+                open.manager()
+                    .process(
+                        () ->
+                            withManager(
+                                open.manager(), m -> m.stream(host, open.id(), open.attempt())));
+              }
+            });
+  }
+
+  private long withLeeway(Duration limit) {
+    return limit.plus(SessionStepper.leeway(agent.table().nodes())).toMillis();
+  }
+
+  /** A session whose stream falls silent is broken. */
+  private void watch(Session open) {
+    long silence = withLeeway(SessionStepper.SILENCE);
+    host.later(
+        open.heard()[0] + silence - world.now(),
+        () -> {
+          if (world.now() - open.heard()[0] >= silence) {
+            ended(open.attempt(), Ending.BROKEN);
+          } else if (attempt == open.attempt()) {
+            watch(open);
+          }
+        });
+  }
+
+  /** Whether it is the session that {@code ofAttempt} opened; if so, it has been heard now. */
+  boolean hears(int ofAttempt) {
+    Optional<Session> heard = session.filter(s -> s.attempt() == ofAttempt);
+    heard.ifPresent(s -> s.heard()[0] = world.now());
+    return heard.isPresent();
+  }
+
+  /** The stream of the session that {@code ofAttempt} opened is at its end. */
+  void streamEnded(int ofAttempt) {
+    ended(ofAttempt, Ending.ENDED);
+  }
+
+  /** What came is not what was to be expected: the session begins anew. */
+  void resync() {
+    session.ifPresent(open -> ended(open.attempt(), Ending.ENDED));
+  }
+
+  private void ended(int which, Ending how) {
+    if (which == attempt) {
+      over();
+      stepper.swarmHas(agent.table().nodes());
+      stepper.ended(how, host.millis());
+      step();
+    }
+  }
+
+  private void over() {
+    attempt++;
+    session = Optional.empty();
+    reporter.ended();
+  }
+
+  /**
+   * One heartbeat.
+   *
+   * @param again whether it is sent again if no answer comes, as the guard around the real one does
+   */
+  private void beat(Session open, boolean again) {
+    AtomicBoolean over = new AtomicBoolean();
+    Consumer<Boolean> beaten =
+        answered -> {
+          if (over.getAndSet(true)) {
+            return;
+          }
+          if (!answered && again) {
+            host.later(BEAT_AGAIN, () -> beat(open, false));
+          } else {
+            stepper.beaten(host.millis());
+            step();
+          }
+        };
+    host.later(withLeeway(SessionStepper.BEAT_LIMIT), () -> beaten.accept(false));
+    byte[] bytes =
+        Wire.of(
+            new Heartbeat(
+                    tasks.sequence(),
+                    tasks.refused(),
+                    notReady(),
+                    tasks.beside(),
+                    Optional.empty(),
+                    agent.table().report())
+                .with(agent.faults()));
+    world
+        .network()
+        .request(
+            host,
+            open.manager(),
+            reply ->
+                withManager(
+                    open.manager(),
+                    m ->
+                        m.heartbeat(
+                            host,
+                            open.id(),
+                            (Heartbeat) Wire.agentMessage(bytes),
+                            goesOn ->
+                                reply.accept(
+                                    () -> {
+                                      if (!goesOn) {
+                                        ended(open.attempt(), Ending.ENDED);
+                                      }
+                                      beaten.accept(true);
+                                    }))),
+            () -> beaten.accept(false));
+  }
+
+  /** A heartbeat beside those that are due. */
+  void beatNow() {
+    session.ifPresent(open -> beat(open, false));
+  }
+
+  private Optional<String> notReady() {
+    return host.engine().answers() ? Optional.empty() : Optional.of("the engine does not answer");
+  }
+
+  // --- reports
+
+  /** Sends what is due, and comes back when more is. */
+  void report() {
+    reporter
+        .next(tasks, host.millis())
+        .ifPresent(
+            said -> {
+              Session open = session.orElseThrow();
+              send(open, said, taken -> reported(open, said, taken));
+            });
+    reporter.dueMillis(tasks.outbox()).ifPresent(at -> nextReport.within(at - host.millis()));
+  }
+
+  private void reported(Session in, Statuses said, boolean taken) {
+    reporter.answered(said, taken, host.millis());
+    if (taken) {
+      if (in.manager().log() == world.log()) {
+        world.invariants().acknowledged(host, said.updates());
+      }
+      tasks.outbox().acknowledged(said.updates());
+    }
+    report();
+  }
+
+  /** Told whether it was taken, on this host; false also if no answer comes. */
+  private void send(Session open, Statuses statuses, Consumer<Boolean> answered) {
+    byte[] bytes = Wire.of(statuses);
+    world
+        .network()
+        .request(
+            host,
+            open.manager(),
+            reply ->
+                withManager(
+                    open.manager(),
+                    m ->
+                        m.report(
+                            host,
+                            open.id(),
+                            (Statuses) Wire.agentMessage(bytes),
+                            taken -> reply.accept(() -> answered.accept(taken)))),
+            () -> answered.accept(false));
+  }
+
+  /** Tells who leads why it falls silent, again until that is written or nobody is left. */
+  void farewell(Farewell why, Runnable done) {
+    Runnable again =
+        () -> host.later(SessionStepper.FAREWELL_AGAIN_MILLIS, () -> farewell(why, done));
+    if (stepper.isOver() || stepper.managersAreGone()) {
+      done.run();
+    } else if (session.isEmpty()) {
+      again.run();
+    } else {
+      send(
+          session.get(),
+          new Statuses(false, List.of(), Optional.of(why)),
+          taken -> (taken ? done : again).run());
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package dev.waggle.sim.agent;
+
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import dev.waggle.testing.NetworkFixtures;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** An agent's network table: it takes a while to be in effect, and is then reported. */
+public final class SimTable {
+  private static final long APPLY_TAKES = 80;
+  private static final long FOR_A_LEADER = 3_000;
+
+  private final Simulation world;
+  private final SimHost host;
+  private final SimGuests guests;
+  private NetworkTable rows = NetworkTable.EMPTY;
+  private NetworkTable offered = NetworkTable.EMPTY;
+  private Optional<Fence> fence = Optional.empty();
+  private boolean hasWhole;
+  private long applied;
+  private Optional<Site> site = Optional.empty();
+  private Set<String> ended = Set.of();
+  private boolean blind;
+
+  SimTable(Simulation world, SimHost host) {
+    this.world = world;
+    this.host = host;
+    this.guests =
+        new SimGuests(world, host, () -> fence.map(at -> new Site(at.swarm(), host.id(), rows)));
+  }
+
+  public SimGuests guests() {
+    return guests;
+  }
+
+  NetworkTable rows() {
+    return rows;
+  }
+
+  /** The table on the disk takes effect unless a leader soon sends another. */
+  public void start() {
+    if (host.kernel().onDisk().isPresent()) {
+      host.later(FOR_A_LEADER, () -> apply(site.or(host.kernel()::onDisk)));
+    }
+  }
+
+  /** What the agent knows better than its table. */
+  void knows(Set<String> nowEnded, boolean nowBlind) {
+    if (!nowEnded.equals(ended) || nowBlind != blind) {
+      ended = nowEnded;
+      blind = nowBlind;
+      apply(site);
+    }
+  }
+
+  private void apply(Optional<Site> told) {
+    site = told;
+    site.ifPresent(one -> host.kernel().apply(one, ended, blind));
+  }
+
+  /** The digest for a session. Unlike a real agent it offers a small table, too. */
+  Optional<TableDigest> offer() {
+    offered = rows;
+    return Optional.of(rows).filter(held -> !held.equals(NetworkTable.EMPTY)).map(TableDigest::of);
+  }
+
+  public int nodes() {
+    return rows.nodes().size();
+  }
+
+  void sessionStarted() {
+    hasWhole = false;
+  }
+
+  /** Managers' hosts use the subnet that ingress gets first. */
+  public Optional<NetworkReport> report() {
+    if (!world.hasNetworks()) {
+      return Optional.empty();
+    }
+    NetworkReport report =
+        NetworkFixtures.report(host.name()).withApplied(applied).withLeases(guests.claims());
+    return Optional.of(
+        host.name().startsWith("m")
+            ? report.withAddress(report.address() + "0").withUsed(List.of("10.0.0.0/24"))
+            : report);
+  }
+
+  /** Returns false for a change of a table that it does not hold. */
+  public boolean told(ManagerMessage.Networks sent, Runnable hurry) {
+    ManagerMessage.Networks news = sent.kept().isEmpty() ? sent : sent.completedFrom(offered);
+    hasWhole |= news.whole();
+    if (!hasWhole) {
+      return false;
+    }
+    world
+        .invariants()
+        .require(
+            fence.filter(news.fence()::isBelow).isEmpty(),
+            () -> host + " takes the table of " + news.fence() + " after " + fence);
+    fence = Optional.of(news.fence());
+    rows = (news.whole() ? NetworkTable.EMPTY : rows).changed(news.put(), news.removed());
+    List<MemberRow.Address> addresses =
+        rows.members().stream().flatMap(member -> member.addresses().stream()).toList();
+    world
+        .invariants()
+        .require(
+            Set.copyOf(addresses).size() == addresses.size(),
+            () -> host + " has an address twice: " + addresses);
+    Site told = new Site(news.fence().swarm(), host.id(), rows);
+    host.later(
+        APPLY_TAKES,
+        () -> {
+          if (site.isEmpty() || !world.has(Bug.TABLE_CONFIRMED_NOT_APPLIED) || news.whole()) {
+            apply(Optional.of(told));
+          }
+          applied = news.fence().index();
+          if (!news.unhurried()) {
+            hurry.run();
+          }
+        });
+    return true;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.waggle.sim.check;
+
+import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** An update keeps its pace, and only an update is rolled back. */
+final class UpdateChecks {
+  private final Invariants invariants;
+  private final Map<String, Long> foundUndecided = new TreeMap<>();
+  private final Set<String> withoutNode = new TreeSet<>();
+
+  UpdateChecks(Invariants invariants) {
+    this.invariants = invariants;
+  }
+
+  /**
+   * An update works on no more slots at a time than it may, but for those that it found so when it
+   * began, and those for which there was no node when it took them.
+   */
+  void checkPace(ClusterState before, Service service) {
+    UpdateRun run = service.bookkeeping().updateRun().orElseThrow();
+    List<Task> starting =
+        invariants.newest().tasksOf(service.id()).stream()
+            .filter(Invariants::wanted)
+            .filter(task -> task.state().isBefore(TaskState.RUNNING))
+            .filter(
+                task -> task.bookkeeping().trial().filter(t -> t.run() == run.number()).isPresent())
+            .toList();
+    starting.stream()
+        .filter(task -> task.status().err().isPresent() && !isOwed(task))
+        .forEach(task -> withoutNode.add(placeIn(run, service, task)));
+    List<Task> undecided =
+        starting.stream()
+            .filter(task -> !withoutNode.contains(placeIn(run, service, task)))
+            .toList();
+    long found =
+        foundUndecided.computeIfAbsent(
+            service.id() + "." + run.number(),
+            key -> undecided.stream().filter(task -> before.tasks().contains(task.id())).count());
+    boolean goesBack =
+        service
+            .updateStatus()
+            .filter(status -> status.state() == UpdateState.ROLLBACK_STARTED)
+            .isPresent();
+    long most =
+        (goesBack ? service.spec().rollbackOrDefault() : service.spec().updateOrDefault())
+            .parallelismOrZero();
+    invariants.require(
+        most == 0 || undecided.size() <= Math.max(most, found),
+        undecided.size() + " slots at a time are updated, not " + most);
+  }
+
+  private static String placeIn(UpdateRun run, Service service, Task task) {
+    return service.id() + "." + run.number() + "." + Place.of(service, task);
+  }
+
+  /** Whether a task that could have gone on was stopped for this one. */
+  private boolean isOwed(Task task) {
+    ClusterState state = invariants.newest();
+    Optional<TaskId> stopped = task.bookkeeping().awaits();
+    return stopped.isPresent()
+        && stopped
+            .flatMap(state.tasks()::get)
+            .flatMap(Task::nodeId)
+            .filter(node -> NodeStanding.losesTasks(state, node))
+            .isEmpty();
+  }
+
+  /** Only an update is rolled back, and only once. */
+  void checkRollback(Service before, Service after) {
+    boolean goesBackByItself =
+        !before.updateStatus().equals(after.updateStatus())
+            && after.updateStatus().filter(UpdateChecks::isAutomaticRollback).isPresent();
+    invariants.require(
+        !goesBackByItself
+            || before.updateStatus().filter(s -> s.state() == UpdateState.UPDATING).isPresent(),
+        "rolled back from " + before.updateStatus());
+  }
+
+  private static boolean isAutomaticRollback(UpdateStatus status) {
+    return status.state() == UpdateState.ROLLBACK_STARTED
+        && status.message().startsWith("update rolled back");
+  }
+}

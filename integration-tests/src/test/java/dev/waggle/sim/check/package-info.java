@@ -1,0 +1,3 @@
+/** The invariants. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.sim.check;

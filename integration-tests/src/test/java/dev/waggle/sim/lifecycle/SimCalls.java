@@ -1,0 +1,160 @@
+package dev.waggle.sim.lifecycle;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.manager.core.cluster.FormerManagers;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Forcing;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Recovering;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.spec.Role;
+import dev.waggle.sim.manager.SimManager;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.SimNetwork;
+import dev.waggle.sim.world.Simulation;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A node's calls to the cluster ports of others. An empty answer is a timeout or a refusal. */
+record SimCalls(Simulation world, SimHost host) {
+  private static final long SHORT = 1_500;
+
+  /** What happens on the machine that is called. */
+  interface AtHost<A> {
+    void serve(SimHost called, Consumer<Optional<A>> reply);
+  }
+
+  /** What happens on the leader. */
+  interface AtLeader<A> {
+    void serve(SimAdmission leader, Consumer<Optional<A>> reply);
+  }
+
+  <A> void to(String address, AtHost<A> call, Consumer<Optional<A>> then) {
+    Runnable none = () -> then.accept(Optional.empty());
+    world
+        .hostAt(address)
+        .ifPresentOrElse(
+            other ->
+                world
+                    .network()
+                    .request(
+                        host,
+                        other,
+                        back -> call.serve(other, answer -> back.accept(() -> then.accept(answer))),
+                        none),
+            () -> host.later(SHORT, none));
+  }
+
+  /** Through these managers in turn, until one grants it. A leader asks itself. */
+  <A> void toLeader(List<String> managers, AtLeader<A> call, Consumer<Optional<A>> then) {
+    boolean leads = host.manager().filter(SimManager::isLeading).isPresent();
+    inTurn(leads ? List.of(host.listeners().advertise()) : managers, call, then);
+  }
+
+  private <A> void inTurn(List<String> managers, AtLeader<A> call, Consumer<Optional<A>> then) {
+    if (managers.isEmpty()) {
+      then.accept(Optional.empty());
+      return;
+    }
+    this.<A>to(
+        managers.get(0),
+        (called, reply) -> forward(called, call, reply),
+        answer -> {
+          if (answer.isPresent()) {
+            then.accept(answer);
+          } else {
+            inTurn(managers.subList(1, managers.size()), call, then);
+          }
+        });
+  }
+
+  private <A> void forward(SimHost called, AtLeader<A> call, Consumer<Optional<A>> reply) {
+    called
+        .log()
+        .leaderOf(called)
+        .filter(leader -> called.listens() && leader.log().group().hasMajority(leader))
+        .filter(leader -> !(leader.node().orElseThrow().state() instanceof Forcing))
+        .flatMap(SimHost::manager)
+        .filter(leader -> leader.state().cluster().isPresent())
+        .ifPresentOrElse(
+            leader -> call.serve(new SimAdmission(world, leader, host), reply),
+            () -> reply.accept(Optional.empty()));
+  }
+
+  void lives(
+      List<ManagerAddress> managers,
+      boolean patiently,
+      Consumer<Map<ManagerAddress, ManagerLife>> then) {
+    toAll(managers, patiently ? SimNetwork.TIME_OUT : SHORT, this::life, then);
+  }
+
+  void locked(List<ManagerAddress> managers, Consumer<Map<ManagerAddress, Optional<Epoch>>> then) {
+    toAll(
+        managers,
+        SHORT,
+        other ->
+            other
+                .home()
+                .identity()
+                .filter(any -> other.isLocked())
+                .map(its -> Optional.of(its.epoch()).filter(any -> its.stage() != Stage.FORCING)),
+        then);
+  }
+
+  private Optional<ManagerLife> life(SimHost other) {
+    SimNode node = other.node().orElseThrow();
+    Optional<ClusterState> state = node.facts().applied();
+    return other
+        .home()
+        .identity()
+        .filter(its -> other.listens() && its.role() == Role.MANAGER)
+        .map(
+            its ->
+                new ManagerLife(
+                    its.epoch().count(),
+                    its.epoch().nonce(),
+                    Optional.of(node.facts().hasLeader()),
+                    state.map(ClusterState::appliedTerm).orElse(0L),
+                    state.map(ClusterState::appliedIndex).orElse(0L),
+                    its.notOurs(),
+                    state.filter(known -> FormerManagers.wasRemoved(known, host.id())).isPresent(),
+                    Optional.of(new ManagerLife.LogFault(true, Optional.empty()))
+                        .filter(any -> node.state() instanceof Recovering)));
+  }
+
+  private <A> void toAll(
+      List<ManagerAddress> managers,
+      long timeout,
+      Function<SimHost, Optional<A>> question,
+      Consumer<Map<ManagerAddress, A>> then) {
+    Map<ManagerAddress, A> answers = new LinkedHashMap<>();
+    Set<ManagerAddress> missing = new HashSet<>(managers);
+    AtomicBoolean over = new AtomicBoolean();
+    Runnable end =
+        () -> {
+          if (!over.getAndSet(true)) {
+            then.accept(new LinkedHashMap<>(answers));
+          }
+        };
+    host.later(managers.isEmpty() ? 0 : timeout, end);
+    for (ManagerAddress manager : managers) {
+      this.<A>to(
+          manager.addr(),
+          (called, reply) -> reply.accept(question.apply(called)),
+          answer -> {
+            answer.ifPresent(got -> answers.put(manager, got));
+            if (missing.remove(manager) && missing.isEmpty()) {
+              end.run();
+            }
+          });
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.waggle.sim.lifecycle;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.lifecycle.NodeFacts;
+import dev.waggle.manager.core.lifecycle.OpenLog;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.sim.manager.SimManager;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** What the lifecycle reads of a simulated machine. */
+record SimFacts(Simulation world, SimHost host) implements NodeFacts {
+
+  @Override
+  public long nanos() {
+    return TimeUnit.MILLISECONDS.toNanos(host.millis());
+  }
+
+  @Override
+  public Instant wallClock() {
+    return host.wallClock();
+  }
+
+  @Override
+  public double chance() {
+    return world.nodeDice().between(0, 999) / 1_000.0;
+  }
+
+  @Override
+  public Epoch freshEpoch(long count) {
+    return new Epoch(count, world.nodeDice().id());
+  }
+
+  @Override
+  public String directory() {
+    return "/var/lib/waggle";
+  }
+
+  @Override
+  public Optional<NodeIdentity> identity() {
+    return host.home().identity();
+  }
+
+  @Override
+  public Optional<String> identityLost() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<PendingJoin> pendingJoin() {
+    return host.home().pendingJoin();
+  }
+
+  @Override
+  public boolean isLocked() {
+    return host.home().isLocked();
+  }
+
+  @Override
+  public Optional<OpenLog> log() {
+    return host.manager().map(manager -> new Open(manager, host));
+  }
+
+  private record Open(SimManager manager, SimHost host) implements OpenLog {
+    @Override
+    public ClusterState state() {
+      return manager.state();
+    }
+
+    @Override
+    public boolean leads() {
+      return manager.isLeading();
+    }
+
+    @Override
+    public boolean hasLeader() {
+      return leads() || host.log().leaderOf(host).isPresent();
+    }
+
+    @Override
+    public boolean isReachable(NodeId other) {
+      return host.log().group().heardBy(host).contains(other);
+    }
+
+    @Override
+    public LogMembers members() {
+      return host.log().group().seenBy(host);
+    }
+
+    @Override
+    public boolean reachesQuorum() {
+      return host.log().group().hasMajority(host);
+    }
+
+    @Override
+    public long lastTerm() {
+      return state().appliedTerm();
+    }
+
+    @Override
+    public long lastIndex() {
+      return state().appliedIndex();
+    }
+
+    @Override
+    public long highestEpoch() {
+      return manager.dispatcher().highestEpoch();
+    }
+
+    @Override
+    public Optional<String> failure() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> lastEntryDamaged() {
+      return Optional.empty();
+    }
+  }
+}

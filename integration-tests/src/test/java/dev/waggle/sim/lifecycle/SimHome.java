@@ -1,0 +1,163 @@
+package dev.waggle.sim.lifecycle;
+
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.lifecycle.NodeAction;
+import dev.waggle.manager.core.lifecycle.NodeAction.CopyLog;
+import dev.waggle.manager.core.lifecycle.NodeAction.DropLogCopy;
+import dev.waggle.manager.core.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.lifecycle.NodeAction.OpenKeys;
+import dev.waggle.manager.core.lifecycle.NodeAction.PutLogBack;
+import dev.waggle.manager.core.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.lifecycle.NodeAction.SaveJoin;
+import dev.waggle.manager.core.lifecycle.NodeAction.SaveRenewed;
+import dev.waggle.manager.core.lifecycle.NodeAction.SaveRole;
+import dev.waggle.manager.core.lifecycle.NodeAction.SetLogAside;
+import dev.waggle.manager.core.lifecycle.NodeAction.Wipe;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.sim.manager.SimLog;
+import java.util.Optional;
+
+/** What the lifecycle keeps on a machine's disk. Each change is atomic and durable. */
+public final class SimHome {
+  private Optional<NodeIdentity> identity = Optional.empty();
+  private Optional<NodeCredentials> credentials = Optional.empty();
+  private Optional<PendingJoin> join = Optional.empty();
+  private Optional<StoredLog> log = Optional.empty();
+  private Optional<Copy> copy = Optional.empty();
+  private boolean locked;
+
+  /** One directory of log files. A log that is fetched again is another object. */
+  public static final class StoredLog {
+    private final SimLog of;
+    private ClusterState applied;
+    private boolean damaged;
+
+    public StoredLog(SimLog of, ClusterState applied) {
+      this.of = of;
+      this.applied = applied;
+    }
+
+    public SimLog of() {
+      return of;
+    }
+
+    /** It reaches at least so far. */
+    public ClusterState applied() {
+      return applied;
+    }
+
+    public void keep(ClusterState state) {
+      applied = state;
+    }
+
+    boolean isDamaged() {
+      return damaged;
+    }
+
+    public void damage() {
+      damaged = true;
+    }
+  }
+
+  private record Copy(NodeIdentity identity, Optional<StoredLog> log) {}
+
+  public Optional<NodeIdentity> identity() {
+    return identity;
+  }
+
+  public Optional<String> raftId() {
+    return identity.flatMap(NodeIdentity::seat).map(RaftSeat::raftId);
+  }
+
+  public Optional<NodeCredentials> credentials() {
+    return credentials;
+  }
+
+  Optional<PendingJoin> pendingJoin() {
+    return join;
+  }
+
+  public Optional<StoredLog> log() {
+    return log;
+  }
+
+  public void keep(StoredLog next) {
+    log = Optional.of(next);
+  }
+
+  public void loseLog() {
+    log = Optional.empty();
+  }
+
+  public boolean isLocked() {
+    return locked;
+  }
+
+  /** Until the next unlock. */
+  public void lock() {
+    locked = identity.isPresent();
+  }
+
+  public void store(NodeIdentity self, NodeCredentials held) {
+    identity = Optional.of(self);
+    credentials = Optional.of(held);
+    join = Optional.empty();
+  }
+
+  void change(NodeAction action) {
+    if (action instanceof SaveJoin save) {
+      join = Optional.of(save.join());
+    } else if (action instanceof Install install) {
+      store(install.identity(), install.credentials());
+    } else if (action instanceof Save save) {
+      identity = Optional.of(save.identity());
+    } else if (action instanceof SaveRenewed save) {
+      store(save.identity(), save.credentials());
+    } else if (action instanceof SaveRole save) {
+      store(save.identity(), save.credentials());
+      deleteLogs();
+    } else if (action instanceof Wipe) {
+      identity = Optional.empty();
+      credentials = Optional.empty();
+      join = Optional.empty();
+      locked = false;
+      deleteLogs();
+    } else if (action instanceof OpenKeys) {
+      if (!locked) {
+        throw new RejectedException(Rejection.conflict("swarm is not locked"));
+      }
+      locked = false;
+    } else {
+      changeLog(action);
+    }
+  }
+
+  private void changeLog(NodeAction action) {
+    if (action instanceof SetLogAside) {
+      deleteLogs();
+    } else if (action instanceof CopyLog keep) {
+      if (keep.identity().stage() != Stage.FORCING || copy.isEmpty()) {
+        copy = Optional.of(new Copy(keep.identity(), log));
+      }
+    } else if (action instanceof PutLogBack) {
+      identity = copy.map(Copy::identity).or(() -> identity);
+      log = copy.map(Copy::log).orElse(log);
+      copy = Optional.empty();
+    } else if (action instanceof DropLogCopy) {
+      copy = Optional.empty();
+    } else {
+      throw new AssertionError("no such action: " + action);
+    }
+  }
+
+  private void deleteLogs() {
+    log = Optional.empty();
+    copy = Optional.empty();
+  }
+}

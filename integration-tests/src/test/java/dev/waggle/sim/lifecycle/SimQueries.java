@@ -1,0 +1,169 @@
+package dev.waggle.sim.lifecycle;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RestoredManager;
+import dev.waggle.manager.core.cluster.Leaderless;
+import dev.waggle.manager.core.cluster.Leaderless.Condition;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.lifecycle.JoinAnswer;
+import dev.waggle.manager.core.lifecycle.NodeQuery;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentRole;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AskToJoin;
+import dev.waggle.manager.core.lifecycle.NodeQuery.CheckDisk;
+import dev.waggle.manager.core.lifecycle.NodeQuery.ConfiguredJoin;
+import dev.waggle.manager.core.lifecycle.NodeQuery.Epochs;
+import dev.waggle.manager.core.lifecycle.NodeQuery.HeldCertificate;
+import dev.waggle.manager.core.lifecycle.NodeQuery.LeaveSeat;
+import dev.waggle.manager.core.lifecycle.NodeQuery.LockedManagers;
+import dev.waggle.manager.core.lifecycle.NodeQuery.MachineAddresses;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NewSeat;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
+import dev.waggle.manager.core.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.lifecycle.NodeQuery.ReportAddresses;
+import dev.waggle.manager.core.lifecycle.NodeQuery.SigningRequest;
+import dev.waggle.manager.core.lifecycle.NodeQuery.Submit;
+import dev.waggle.manager.core.lifecycle.NodeQuery.SurveyManagers;
+import dev.waggle.manager.core.lifecycle.NodeQuery.TakeSeat;
+import dev.waggle.manager.core.lifecycle.NodeQuery.TryCertificate;
+import dev.waggle.manager.core.lifecycle.NodeQuery.Whereabouts;
+import dev.waggle.model.spec.Role;
+import dev.waggle.sim.agent.SimDisk;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Answers the lifecycle's queries: those to other machines over the simulated network. */
+final class SimQueries {
+  private static final long SUBMIT_TIMEOUT = 6_000;
+
+  private final Simulation world;
+  private final SimHost host;
+  private final SimCalls calls;
+
+  SimQueries(Simulation world, SimHost host) {
+    this.world = world;
+    this.host = host;
+    this.calls = new SimCalls(world, host);
+  }
+
+  void answer(NodeQuery<?> query, SimNode.Job job) {
+    SimDisk agent = host.disk();
+    if (query instanceof AgentRole ask) {
+      job.of(ask).accept(agent.role());
+    } else if (query instanceof AgentFence ask) {
+      job.of(ask).accept(agent.fence());
+    } else if (query instanceof AgentNews ask) {
+      Optional<ManagerAddress> restored = host.rejoin().called().map(RestoredManager::manager);
+      job.of(ask)
+          .accept(
+              new AgentReport(
+                  agent.fence(),
+                  agent.managers(),
+                  restored,
+                  host.rejoin().refused().epochs(),
+                  agent.isRemoved(),
+                  false));
+    } else if (query instanceof MachineAddresses ask) {
+      job.of(ask).accept(new Whereabouts(host.listeners(), false));
+    } else if (query instanceof CheckDisk ask) {
+      job.of(ask).accept(host.manager().isPresent() && world.faults().strikes(Fault.LOG_REOPENED));
+    } else if (query instanceof ConfiguredJoin ask) {
+      job.of(ask).accept(Optional.empty());
+    } else if (query instanceof HeldCertificate ask) {
+      job.of(ask).accept(SimAdmission.validity(host.home().credentials().orElseThrow()));
+    } else if (query instanceof NextKey ask) {
+      job.of(ask).accept(new SigningRequest("key", "request"));
+    } else if (query instanceof Submit ask) {
+      submit(ask.command(), job);
+    } else {
+      askLeader(query, job);
+    }
+  }
+
+  private void submit(Command<?> command, SimNode.Job job) {
+    host.later(SUBMIT_TIMEOUT, () -> job.failed(new RejectedException(Undecided.DEADLINE)));
+    host.manager()
+        .orElseThrow()
+        .submit(
+            command,
+            Optional.empty(),
+            verdict -> {
+              if (verdict instanceof Verdict.Refused<?> refused) {
+                job.failed(new RejectedException(refused.rejection()));
+              } else {
+                job.completed(true);
+              }
+            });
+  }
+
+  private void askLeader(NodeQuery<?> query, SimNode.Job job) {
+    if (query instanceof AskToJoin ask) {
+      JoinAnswer none = new JoinAnswer.Unanswered("no leader answers", false);
+      calls.<JoinAnswer>toLeader(
+          List.of(ask.join().remote()),
+          (leader, reply) -> leader.join(Role.valueOf(ask.join().token()), reply),
+          answer -> job.of(ask).accept(answer.orElse(none)));
+    } else if (query instanceof NextCertificate ask) {
+      calls.toLeader(List.of(ask.manager().addr()), SimAdmission::renew, job.of(ask));
+    } else if (query instanceof NewSeat ask) {
+      calls.toLeader(others(ask.self()), SimAdmission::readmit, job.of(ask));
+    } else if (query instanceof TakeSeat ask) {
+      granted(ask.self(), SimAdmission::takeSeat, job.of(ask));
+    } else if (query instanceof LeaveSeat ask) {
+      granted(ask.self(), SimAdmission::leaveSeat, job.of(ask));
+    } else if (query instanceof ReportAddresses ask) {
+      granted(ask.self(), SimAdmission::moved, job.of(ask));
+    } else {
+      askManagers(query, job);
+    }
+  }
+
+  private <A> void granted(NodeIdentity self, SimCalls.AtLeader<A> call, Consumer<Boolean> then) {
+    calls.toLeader(others(self), call, answer -> then.accept(answer.isPresent()));
+  }
+
+  private static List<String> others(NodeIdentity self) {
+    return self.otherManagers().stream().map(ManagerAddress::addr).toList();
+  }
+
+  private void askManagers(NodeQuery<?> query, SimNode.Job job) {
+    if (query instanceof Epochs ask) {
+      boolean blind = world.has(Bug.LIVES_NOT_ASKED);
+      calls.lives(blind ? List.of() : ask.managers(), ask.patiently(), job.of(ask));
+    } else if (query instanceof LockedManagers ask) {
+      calls.locked(ask.managers(), job.of(ask));
+    } else if (query instanceof TryCertificate ask) {
+      calls.lives(List.of(ask.manager()), true, told -> job.of(ask).accept(!told.isEmpty()));
+    } else if (query instanceof SurveyManagers ask) {
+      NodeIdentity self = ask.self();
+      calls.lives(self.managers(), false, told -> job.of(ask).accept(survey(self, told)));
+    } else {
+      throw new AssertionError("not simulated: " + query);
+    }
+  }
+
+  private static List<Leaderless.Voter> survey(
+      NodeIdentity self, Map<ManagerAddress, ManagerLife> told) {
+    return self.managers().stream()
+        .map(
+            one ->
+                told.containsKey(one)
+                    ? Leaderless.Voter.of(
+                        one.nodeId(), one.addr(), told.get(one), self.epoch(), self.notOurs())
+                    : Leaderless.Voter.of(one.nodeId(), one.addr(), Condition.OFF))
+        .toList();
+  }
+}

@@ -1,0 +1,144 @@
+package dev.waggle.sim.lifecycle;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.Followed;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.dispatch.RestoredManager;
+import dev.waggle.manager.core.backup.BackupCommands;
+import dev.waggle.manager.core.backup.CallList;
+import dev.waggle.manager.core.backup.Outlived;
+import dev.waggle.manager.core.backup.RejoinRule;
+import dev.waggle.manager.core.backup.Sighting;
+import dev.waggle.model.object.Node;
+import dev.waggle.sim.manager.SimManager;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/** A machine's part in restores: the files and calls around the real {@link RejoinRule}. */
+public final class SimRejoin {
+  private static final long POLL = 5_000;
+
+  private final Simulation world;
+  private final SimHost host;
+  private final SimCalls calls;
+  private RefusedRestores refused;
+  private Optional<RestoredManager> called = Optional.empty();
+  private Optional<Heard> lastLeader = Optional.empty();
+
+  private record Heard(long epoch, Instant at, String bootId) {}
+
+  public SimRejoin(Simulation world, SimHost host) {
+    this.world = world;
+    this.host = host;
+    this.calls = new SimCalls(world, host);
+    this.refused = RefusedRestores.none(host.id());
+  }
+
+  public RefusedRestores refused() {
+    return refused;
+  }
+
+  public Optional<RestoredManager> called() {
+    return called.filter(call -> call.isPending(host.id(), host.disk().fence()));
+  }
+
+  public void heardLeader(long epoch) {
+    lastLeader = Optional.of(new Heard(epoch, host.wallClock(), host.bootId()));
+  }
+
+  /** For the life of the process. */
+  public void poll() {
+    called()
+        .filter(any -> host.listens())
+        .ifPresent(call -> sight(call, own -> apply(rule().check(call, own, host.wallClock()))));
+    host.manager()
+        .filter(manager -> manager.isLeading() && host.listens())
+        .ifPresent(this::callAll);
+    host.later(POLL, this::poll);
+  }
+
+  /**
+   * It never notes a rival, as if the old managers were behind a firewall: only the nodes guard.
+   */
+  private void callAll(SimManager leader) {
+    for (Node absent : CallList.absent(leader.state(), host.wallClock())) {
+      Optional<Instant> at = CallList.restoration(leader.state()).orElseThrow().restoredAt();
+      if (at.isEmpty()) {
+        leader.submit(BackupCommands.restored(), Optional.empty(), verdict -> {});
+        return;
+      }
+      long age = Duration.between(at.get(), host.wallClock()).toSeconds();
+      Followed.Call call = new Followed.Call(host.address().addr(), OptionalLong.of(age), at);
+      RestoredManager self =
+          new RestoredManager(
+              RestoredManager.FORMAT, absent.id(), leader.log().life(), host.address(), false);
+      calls.to(
+          absent.bookkeeping().clusterAddr().orElseThrow(),
+          (node, reply) -> node.rejoin().follow(self, call),
+          answer -> {});
+    }
+  }
+
+  private void follow(RestoredManager restored, Followed.Call call) {
+    if (!host.listens()) {
+      return;
+    }
+    Outlived outlived =
+        lastLeader
+            .filter(last -> last.epoch() == rule().held())
+            .map(
+                last ->
+                    Outlived.of(
+                        call, last.at(), !last.bootId().equals(host.bootId()), host.wallClock()))
+            .orElse(Outlived.NO);
+    rule()
+        .screen(restored, outlived, host.wallClock())
+        .ifPresentOrElse(
+            this::apply,
+            () ->
+                sight(
+                    restored,
+                    own -> apply(rule().decide(restored, outlived, own, host.wallClock()))));
+  }
+
+  private void sight(RestoredManager restored, Consumer<Sighting> then) {
+    LongPredicate counts = rule().countsBelow(restored.epoch());
+    List<ManagerAddress> managers = host.knownManagers();
+    List<Sighting> all = new ArrayList<>();
+    calls.lives(
+        managers,
+        true,
+        lives -> {
+          lives.forEach((by, life) -> all.add(Sighting.answered(by.addr(), life, counts)));
+          calls.locked(
+              managers,
+              locked -> {
+                locked.forEach((by, epoch) -> all.add(Sighting.locked(by.addr(), epoch, counts)));
+                then.accept(Sighting.ofAll(all));
+              });
+        });
+  }
+
+  private RejoinRule rule() {
+    return new RejoinRule(host.disk().fence().map(Fence::epoch).orElse(0L), called(), refused);
+  }
+
+  private void apply(RejoinRule.Decision decision) {
+    called = decision.called().or(() -> called.filter(any -> !decision.forgetCall()));
+    decision.called().ifPresent(call -> world.trace().line(host.name(), "accepts " + call.epoch()));
+    if (decision.refused().isPresent()) {
+      refused = decision.refused().get();
+      world.trace().line(host.name(), "refuses " + refused.refusals());
+      world.lifecycle().followsNoRefusedSwarm(host);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package dev.waggle.sim.manager;
+
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.sim.lifecycle.SimHome;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Who takes part in one log: its voters by raft id, and the processes that have it open. */
+public final class SimGroup {
+  private final Simulation world;
+  private final Map<String, Voter> voters = new LinkedHashMap<>();
+  private final Map<SimHost, String> open = new LinkedHashMap<>();
+
+  /** With the log files that it has acknowledged entries from. */
+  private record Voter(SimHost host, SimHome.StoredLog files) {}
+
+  SimGroup(Simulation world) {
+    this.world = world;
+  }
+
+  public void addVoter(SimHost host) {
+    voters.putIfAbsent(
+        host.home().raftId().orElseThrow(), new Voter(host, host.home().log().orElseThrow()));
+  }
+
+  void removeVoter(String raftId) {
+    Optional.ofNullable(voters.remove(raftId))
+        .ifPresent(gone -> world.trace().line(gone.host().name(), "votes no more"));
+  }
+
+  public void opened(SimHost host) {
+    String raftId = host.home().raftId().orElseThrow();
+    Voter voter = voters.get(raftId);
+    world
+        .invariants()
+        .require(
+            voter == null || voter.files() == host.home().log().orElseThrow(),
+            host + " votes from a replaced log");
+    open.put(host, raftId);
+  }
+
+  void closed(SimHost host) {
+    open.remove(host);
+  }
+
+  /** Voters and learners whose log is open. */
+  public List<SimHost> members() {
+    return List.copyOf(open.keySet());
+  }
+
+  public boolean isOpen(SimHost host) {
+    return open.containsKey(host);
+  }
+
+  /** Whether they are up or not. */
+  public List<SimHost> voters() {
+    return voters.values().stream().map(Voter::host).toList();
+  }
+
+  /** Whether it has the log open under a raft id that votes. */
+  public boolean votesNow(SimHost host) {
+    return voters.containsKey(open.get(host));
+  }
+
+  public LogMembers seenBy(SimHost manager) {
+    return new LogMembers(
+        List.copyOf(voters.keySet()),
+        open.keySet().stream()
+            .filter(member -> world.network().connects(manager, member))
+            .map(open::get)
+            .collect(Collectors.toSet()));
+  }
+
+  /** The voters that answer that manager now. */
+  public List<NodeId> heardBy(SimHost manager) {
+    List<NodeId> heard = new ArrayList<>();
+    for (SimHost member : open.keySet()) {
+      if (votesNow(member)
+          && world.network().connects(manager, member)
+          && !manager.isPaused()
+          && !member.isPaused()) {
+        heard.add(member.id());
+      }
+    }
+    return heard;
+  }
+
+  public boolean hasMajority(SimHost host) {
+    return heardBy(host).size() * 2 > voters.size();
+  }
+
+  /** Whether enough others do not stand still, to elect one of them. */
+  boolean canReplace(SimHost leader) {
+    long others =
+        open.keySet().stream().filter(v -> v != leader && votesNow(v) && !v.isPaused()).count();
+    return others * 2 > voters.size();
+  }
+}

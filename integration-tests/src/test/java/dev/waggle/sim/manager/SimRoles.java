@@ -1,0 +1,119 @@
+package dev.waggle.sim.manager;
+
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.cluster.RoleCommands;
+import dev.waggle.manager.core.cluster.RoleStep;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Worker;
+import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.spec.Role;
+import dev.waggle.sim.world.Bug;
+import dev.waggle.sim.world.Dice;
+import dev.waggle.sim.world.Operator;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code RoleManager} does on a leader: changes the voters step by step, as the state says.
+ */
+public final class SimRoles {
+  private static final long POLL = 300;
+  private static final double STEP_LOST = 0.2;
+
+  private final Simulation world;
+  private final Dice dice;
+
+  /** What happened in a run. */
+  public record Counts(int evictions, int handOvers) {}
+
+  private int handOvers;
+  private int evictions;
+
+  public SimRoles(Simulation world, Dice dice) {
+    this.world = world;
+    this.dice = dice;
+  }
+
+  public Counts counts() {
+    return new Counts(evictions, handOvers);
+  }
+
+  /** From now on the voters follow what is wanted. */
+  public void start() {
+    world.leaders().forEach(this::lead);
+    world.queue().after(POLL, this::start);
+  }
+
+  /** Who votes, as that manager sees it. */
+  public LogMembers members(SimManager leader) {
+    LogMembers seen = leader.log().group().seenBy(leader.host());
+    return world.has(Bug.EVICTED_WITHOUT_MAJORITY)
+        ? new LogMembers(seen.voters(), Set.copyOf(seen.voters()))
+        : seen;
+  }
+
+  private void lead(SimManager leader) {
+    String self = leader.host().home().raftId().orElseThrow();
+    Optional<RoleStep> next =
+        RoleStep.next(leader.state(), members(leader), self)
+            .filter(step -> !dice.chance(STEP_LOST));
+    next.ifPresent(step -> carryOut(step, leader));
+  }
+
+  private void carryOut(RoleStep step, SimManager leader) {
+    world.trace().line(leader.host().name(), "roles: " + step);
+    if (step instanceof RoleStep.Evict evict) {
+      evictions++;
+      leader.log().evict(evict.raftId());
+    } else if (step instanceof RoleStep.HandOver) {
+      handOvers++;
+      leader.log().stepDown(leader.host(), "is to be a worker");
+    } else if (step instanceof RoleStep.Demoted demoted) {
+      leader.submit(RoleCommands.demoted(demoted.node()), Optional.empty(), verdict -> {});
+    }
+  }
+
+  // --- the operator's side
+
+  /** {@code node promote} or {@code demote}, until it is taken. */
+  public void order(Operator operator, SimHost host, Role role) {
+    operator.achieve(
+        host + " shall be a " + role.apiName(),
+        state -> Operator.node(state, host).spec().wantedRole() == role,
+        state ->
+            NodeCommands.update(
+                host.id().value(),
+                Operator.node(state, host).version().index(),
+                Operator.node(state, host).spec().withRole(role),
+                () -> world.leader().map(this::members).orElse(LogMembers.NONE)));
+  }
+
+  /** Everybody is what is wanted, and those vote that the state seats. */
+  public boolean isSettled() {
+    ClusterState state = world.state();
+    Set<String> claims =
+        state.nodes().stream()
+            .flatMap(node -> node.bookkeeping().raftId().stream())
+            .collect(Collectors.toSet());
+    Set<String> voters =
+        world.voters().stream()
+            .flatMap(v -> v.home().raftId().stream())
+            .collect(Collectors.toSet());
+    Set<NodeId> managers =
+        world.hosts().stream()
+            .filter(host -> host.node().filter(node -> node.state() instanceof Worker).isEmpty())
+            .map(SimHost::id)
+            .collect(Collectors.toSet());
+    return world.leader().isPresent()
+        && claims.equals(voters)
+        && state.nodes().stream()
+            .allMatch(
+                node ->
+                    node.role() == node.spec().wantedRole()
+                        && (node.role() == Role.MANAGER) == managers.contains(node.id()));
+  }
+}

@@ -1,0 +1,127 @@
+package dev.waggle.sim.manager;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.manager.core.dispatch.AgentDispatch;
+import dev.waggle.manager.core.dispatch.AssignmentPlanner;
+import dev.waggle.manager.core.engine.Leader;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import dev.waggle.sim.agent.SimAgent;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import dev.waggle.sim.world.Wire;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The connections by which a leader tells agents what to run. What is told to whom {@link Leader}
+ * says; each connection delivers in order, until it breaks or, worse, goes deaf.
+ */
+final class SimStreams {
+  private final Simulation world;
+  private final SimHost host;
+  private final Leader leader;
+  private final Map<NodeId, Connection> newest = new TreeMap<>();
+
+  SimStreams(Simulation world, SimHost host, Leader leader) {
+    this.world = world;
+    this.host = host;
+    this.leader = leader;
+  }
+
+  /** The node's stream begins, with all that the node has to run, if the session is its own. */
+  void open(SimHost to, SessionId id, int attempt, long clusterMillis) {
+    Connection connection = new Connection(to, attempt);
+    leader.stream(
+        to.id(),
+        id,
+        connection,
+        known -> {
+          if (known) {
+            newest.put(to.id(), connection);
+          }
+        },
+        clusterMillis);
+  }
+
+  /** From now on nothing comes through the node's stream any more. */
+  void deafen(NodeId node) {
+    world.faults().happened(Fault.STREAM_DEAF);
+    newest.get(node).deaf = true;
+  }
+
+  /** Whether the node's stream has brought its role and the managers as they are in that state. */
+  boolean hasTold(Node node, ClusterState state) {
+    return Optional.ofNullable(newest.get(node.id()))
+        .filter(stream -> stream.role.equals(Optional.of(node.role())))
+        .filter(stream -> stream.managers.equals(AssignmentPlanner.managers(state)))
+        .isPresent();
+  }
+
+  private final class Connection implements AgentDispatch.Stream {
+    private final SimHost to;
+    private final int attempt;
+    private long lastDelivery;
+    private boolean broken;
+    private boolean deaf;
+    private Optional<Role> role = Optional.empty();
+    private List<ManagerAddress> managers = List.of();
+
+    Connection(SimHost to, int attempt) {
+      this.to = to;
+      this.attempt = attempt;
+    }
+
+    @Override
+    public boolean offer(ManagerMessage message) {
+      if (broken || world.faults().strikes(Fault.STREAM_BROKEN)) {
+        close();
+        return false;
+      }
+      // Whoever writes into a cable that is cut does not hear of it.
+      deaf |= world.faults().strikes(Fault.STREAM_DEAF) || !world.network().connects(host, to);
+      boolean lost =
+          message instanceof ManagerMessage.Incremental
+              && world.faults().strikes(Fault.ASSIGNMENT_LOST);
+      if (!deaf && !lost) {
+        remember(message);
+        deliver(Wire.of(message));
+      }
+      return true;
+    }
+
+    private void remember(ManagerMessage message) {
+      if (message instanceof ManagerMessage.RoleAssigned told) {
+        role = Optional.of(told.role());
+      } else if (message instanceof ManagerMessage.ManagersChanged told) {
+        managers = told.managers();
+      }
+    }
+
+    private void deliver(byte[] bytes) {
+      lastDelivery = Math.max(lastDelivery, world.now() + world.network().delay());
+      world.queue().at(lastDelivery, () -> tell(agent -> agent.streamed(attempt, bytes)));
+    }
+
+    private void tell(Consumer<SimAgent> what) {
+      to.process(() -> to.agent().ifPresent(what));
+    }
+
+    @Override
+    public void close() {
+      if (!broken && world.network().connects(host, to)) {
+        lastDelivery = Math.max(lastDelivery, world.now() + world.network().delay());
+        world.queue().at(lastDelivery, () -> tell(agent -> agent.streamBroken(attempt)));
+      }
+      broken = true;
+    }
+  }
+}

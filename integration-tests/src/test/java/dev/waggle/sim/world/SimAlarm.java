@@ -1,0 +1,31 @@
+package dev.waggle.sim.world;
+
+/** Wakes a part of a host's process once, at the earliest moment that it was asked for. */
+public final class SimAlarm {
+  private final Simulation world;
+  private final SimHost host;
+  private final Runnable ring;
+  private long at = Long.MAX_VALUE;
+
+  public SimAlarm(Simulation world, SimHost host, Runnable ring) {
+    this.world = world;
+    this.host = host;
+    this.ring = ring;
+  }
+
+  /** Rings after so long at the latest, and never at once. */
+  public void within(long millis) {
+    long wanted = world.now() + Math.max(1, millis);
+    if (wanted < at) {
+      at = wanted;
+      host.later(wanted - world.now(), () -> ringIf(wanted));
+    }
+  }
+
+  private void ringIf(long wanted) {
+    if (at == wanted) {
+      at = Long.MAX_VALUE;
+      ring.run();
+    }
+  }
+}

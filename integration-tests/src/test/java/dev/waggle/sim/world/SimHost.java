@@ -1,0 +1,448 @@
+package dev.waggle.sim.world;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.manager.core.lifecycle.NodeAction.OpenKeys;
+import dev.waggle.manager.core.lifecycle.NodeEvent;
+import dev.waggle.manager.core.lifecycle.NodeRequest;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.sim.agent.SimAgent;
+import dev.waggle.sim.agent.SimContainers;
+import dev.waggle.sim.agent.SimDisk;
+import dev.waggle.sim.agent.SimEngine;
+import dev.waggle.sim.agent.SimKernel;
+import dev.waggle.sim.lifecycle.SimHome;
+import dev.waggle.sim.lifecycle.SimNode;
+import dev.waggle.sim.lifecycle.SimRejoin;
+import dev.waggle.sim.manager.SimLog;
+import dev.waggle.sim.manager.SimManager;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One machine: its kernel, its engine and disk, and one process with the agent and perhaps a
+ * manager. Power and process come and go; a new life of the process knows only what is on disk.
+ */
+public final class SimHost {
+  public static final long RESTART_TAKES = 700;
+
+  /** A process that stops waits so long for a manager to know. */
+  public static final long FAREWELL_TAKES = 8_000;
+
+  private final List<MemberRow.Address> guests = new ArrayList<>();
+  private final Simulation world;
+  private final String name;
+  private final NodeId id;
+  private final SimEngine engine;
+  private final SimKernel kernel;
+  private final SimDisk disk;
+  private final SimClock clock;
+  private final SimHome home = new SimHome();
+  private final SimRejoin rejoin;
+  private final Listeners listeners;
+  private Optional<SimNode> node = Optional.empty();
+  private Optional<SimAgent> agent = Optional.empty();
+  private Optional<SimManager> manager = Optional.empty();
+  private boolean powered;
+  private boolean up;
+  private boolean starting;
+
+  private SimLog log;
+
+  private long life;
+  private long pausedUntil;
+  private int boots;
+  private long processSince;
+  private long troubledUntil;
+
+  SimHost(Simulation world, String name, NodeId id) {
+    this(world, name, id, new SimDisk());
+  }
+
+  /** With what is on this disk already. */
+  SimHost(Simulation world, String name, NodeId id, SimDisk disk) {
+    this.disk = disk;
+    this.world = world;
+    this.name = name;
+    this.id = id;
+    this.engine = new SimEngine(world, this);
+    this.kernel = new SimKernel(world, this);
+    this.clock = new SimClock(world);
+    this.log = world.log();
+    this.rejoin = new SimRejoin(world, this);
+    this.listeners =
+        new Listeners(name + ":2377", name + ":2377", name + ":2378", Optional.empty());
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public NodeId id() {
+    return id;
+  }
+
+  /** Whether its kernel is there to answer. */
+  public boolean isPowered() {
+    return powered;
+  }
+
+  /** Whether its process is there. */
+  public boolean isUp() {
+    return up;
+  }
+
+  /** Whether its launcher tells probes that the process is on its way. */
+  public boolean isStarting() {
+    return starting;
+  }
+
+  /** Whether it tells probes that it waits for its unlock key. */
+  public boolean isLocked() {
+    return node.filter(running -> running.ports().greetsAsLocked()).isPresent();
+  }
+
+  /** Grows with each start of the process. */
+  public long life() {
+    return life;
+  }
+
+  /** When its process began its present life. */
+  public long processSince() {
+    return processSince;
+  }
+
+  /** The clock that its process counts waiting in; it never goes back. */
+  public long millis() {
+    return clock.millis();
+  }
+
+  public Instant wallClock() {
+    return clock.wallClock();
+  }
+
+  /** From now on its clock goes at this rate, and its wall clock is off by so much. */
+  public void setClock(double rate, Duration off) {
+    clock.set(rate, off);
+    world.trace().line(name, "clock at rate " + rate + ", off by " + off);
+  }
+
+  /** Something is, or was until now, wrong with the machine, its process or its cable. */
+  public void troubled() {
+    troubledUntil = world.now();
+  }
+
+  /**
+   * A message of its, or the answer to one, was lost; a session bears that, its opening does not.
+   */
+  void messageLost() {
+    if (agent.filter(SimAgent::hasSession).isEmpty()) {
+      troubled();
+    }
+  }
+
+  /** How long the machine has been well; zero if it is not. */
+  public long wellFor() {
+    boolean well = agent.isPresent() && !isPaused() && world.network().isWired(this);
+    return well ? world.now() - Math.max(troubledUntil, pausedUntil) : 0;
+  }
+
+  public String bootId() {
+    return name + "-boot-" + boots;
+  }
+
+  public SimEngine engine() {
+    return engine;
+  }
+
+  /** What its engine has. */
+  public SimContainers containers() {
+    return engine.containers();
+  }
+
+  public SimKernel kernel() {
+    return kernel;
+  }
+
+  public SimDisk disk() {
+    return disk;
+  }
+
+  public Optional<SimManager> manager() {
+    return manager;
+  }
+
+  public Optional<SimAgent> agent() {
+    return agent;
+  }
+
+  public boolean votes() {
+    return log.voters().contains(this);
+  }
+
+  public Optional<SimNode> node() {
+    return node;
+  }
+
+  public SimHome home() {
+    return home;
+  }
+
+  public SimRejoin rejoin() {
+    return rejoin;
+  }
+
+  public Listeners listeners() {
+    return listeners;
+  }
+
+  public ManagerAddress address() {
+    return new ManagerAddress(id, listeners.advertise());
+  }
+
+  /** Whether its cluster port is open. */
+  public boolean listens() {
+    return node.filter(running -> running.ports().listens()).isPresent();
+  }
+
+  /** Those that its agent was told of, and those of its identity. */
+  public List<ManagerAddress> knownManagers() {
+    return Stream.concat(
+            disk.managers().stream(),
+            home.identity().stream().flatMap(self -> self.managers().stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** It is lost if the process is not there. */
+  public void request(NodeRequest request) {
+    process(() -> node.orElseThrow().request(request));
+  }
+
+  /** The log that its manager is a member of. */
+  public SimLog log() {
+    return log;
+  }
+
+  /**
+   * Runs in the host's process: when it is no longer paused, and never if it is off, or ends while
+   * it is paused.
+   */
+  public void process(Runnable what) {
+    if (!up) {
+      return;
+    }
+    if (world.now() < pausedUntil) {
+      long then = life;
+      world.queue().at(pausedUntil, () -> inLife(then, what));
+    } else {
+      what.run();
+    }
+  }
+
+  /** Runs later in this life of the process, or never. */
+  public void later(long millis, Runnable what) {
+    long then = life;
+    world.queue().after(millis, () -> inLife(then, what));
+  }
+
+  private void inLife(long then, Runnable what) {
+    process(
+        () -> {
+          if (life == then) {
+            what.run();
+          }
+        });
+  }
+
+  public void powerOn() {
+    troubled();
+    powered = true;
+    up = true;
+    boots++;
+    world.trace().line(name, "power on");
+    startProcess();
+  }
+
+  public void powerOff() {
+    world.trace().line(name, "power off");
+    powered = false;
+    up = false;
+    life++;
+    endProcess();
+    engine.powerOff();
+    kernel.powerOff();
+    log.hostGone(this);
+  }
+
+  /** The process is told to stop, says so, and starts again later; containers run on. */
+  public void stopProcess(long away) {
+    world.trace().line(name, "process told to stop");
+    long then = life;
+    Runnable end =
+        () -> {
+          if (life == then) {
+            restartProcess(away);
+          }
+        };
+    agent.ifPresent(running -> running.stop(end));
+    later(FAREWELL_TAKES, end);
+  }
+
+  /** The process dies and starts again; containers run on. */
+  public void restartProcess() {
+    restartProcess(RESTART_TAKES);
+  }
+
+  private void restartProcess(long away) {
+    world.trace().line(name, "process restart");
+    life++;
+    endProcess();
+    engine.processGone();
+    log.hostGone(this);
+    up = false;
+    world
+        .queue()
+        .after(
+            away,
+            () -> {
+              if (powered && !up) {
+                up = true;
+                startProcess();
+              }
+            });
+  }
+
+  /** The process that is gone is started, and needs so long unless it is killed before. */
+  public void launch(long takes) {
+    world.trace().line(name, "process starting");
+    starting = true;
+    long then = life;
+    world
+        .queue()
+        .after(
+            takes,
+            () -> {
+              if (life == then) {
+                up = true;
+                startProcess();
+              }
+            });
+  }
+
+  /** The process dies and does not start again; containers run on, and the kernel answers. */
+  public void killProcess() {
+    world.trace().line(name, "process killed");
+    life++;
+    endProcess();
+    engine.processGone();
+    log.hostGone(this);
+    up = false;
+  }
+
+  /** The process starts again, and waits for its unlock key. */
+  public void lock() {
+    restartProcess(0);
+    home.lock();
+  }
+
+  public void unlock() {
+    request(new NodeRequest.Unlock(new OpenKeys("key")));
+  }
+
+  /** Another node has this machine, with all that its engine has; this one is nowhere. */
+  void becomes(SimHost another) {
+    killProcess();
+    powered = false;
+    containers().moveTo(another.containers());
+  }
+
+  public void pause(long millis) {
+    world.trace().line(name, "pause " + millis);
+    pausedUntil = Math.max(pausedUntil, world.now() + millis);
+  }
+
+  /** How long its process will yet stand still. */
+  public long pausedFor() {
+    return Math.max(0, pausedUntil - world.now());
+  }
+
+  public boolean isPaused() {
+    return world.now() < pausedUntil;
+  }
+
+  public void closeManager() {
+    manager.ifPresent(SimManager::following);
+    manager = Optional.empty();
+    log.hostGone(this);
+  }
+
+  private void startProcess() {
+    life++;
+    starting = false;
+    pausedUntil = 0;
+    processSince = world.now();
+    troubled();
+    SimNode started = new SimNode(world, this);
+    node = Optional.of(started);
+    world.lifecycle().showsMembership(this, started);
+    started.tell(new NodeEvent.TimePassed());
+    rejoin.poll();
+    followMembership();
+  }
+
+  /** The agent runs while the disk holds a membership and its key. */
+  public void followMembership() {
+    boolean member =
+        !home.isLocked() && home.identity().filter(self -> self.stage().isMember()).isPresent();
+    if (member && agent.isEmpty() && up) {
+      troubled();
+      readDisk();
+      agent = Optional.of(new SimAgent(world, this));
+      agent.get().start();
+    } else if (!member) {
+      agent.ifPresent(SimAgent::leave);
+    }
+  }
+
+  private void readDisk() {
+    if (world.faults().threatens(Fault.FILE_DAMAGED)) {
+      disk.damageOne(world.engineDice())
+          .ifPresent(
+              task -> {
+                world.faults().happened(Fault.FILE_DAMAGED);
+                world.trace().line(name, "cannot read task " + task.value().substring(0, 8));
+              });
+    }
+  }
+
+  public void startManager(SimLog of) {
+    log = of;
+    SimManager begun = new SimManager(world, this);
+    manager = Optional.of(begun);
+    begun.start();
+    log.hostBack(this);
+  }
+
+  private void endProcess() {
+    node = Optional.empty();
+    starting = false;
+    manager = Optional.empty();
+    agent = Optional.empty();
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  /** The addresses of its engine's standalone containers, which outlast every restart. */
+  public List<MemberRow.Address> guests() {
+    return guests;
+  }
+}

@@ -1,0 +1,234 @@
+package dev.waggle.sim.world;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.backup.RestoredState;
+import dev.waggle.manager.core.cluster.ClusterCommands;
+import dev.waggle.manager.core.cluster.NewCluster;
+import dev.waggle.manager.core.cluster.NewNode;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Inactive;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Worker;
+import dev.waggle.manager.core.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.lifecycle.NodeRequest;
+import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.JoinTokens;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.TlsInfo;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Role;
+import dev.waggle.sim.lifecycle.SimAdmission;
+import dev.waggle.sim.lifecycle.SimNode;
+import dev.waggle.sim.manager.SimLog;
+import dev.waggle.sim.manager.SimManager;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Machines become a swarm, come and go, and the swarm gets another life. */
+public final class SimSwarm {
+  public static final NodeRequest FORCE = new NodeRequest.Force(Optional.empty(), Optional.empty());
+
+  private static final long ASK_AGAIN = 100;
+  private static final long PATIENCE = 10 * Budgets.SESSION;
+
+  private final Simulation world;
+
+  SimSwarm(Simulation world) {
+    this.world = world;
+  }
+
+  /** It runs, and is in no swarm. */
+  public SimHost machine(String name) {
+    SimHost host = new SimHost(world, name, new NodeId(world.idDice().id()));
+    world.add(host);
+    return host;
+  }
+
+  /** {@code swarm init}. */
+  public SimHost init(String name) {
+    SimHost first = machine(name);
+
+    NewCluster founded =
+        new NewCluster(
+            new ClusterId(world.idDice().id()),
+            Optional.empty(),
+            NewCluster.Addresses.DEFAULT,
+            new NewCluster.Authority(
+                "key",
+                "certificate",
+                TlsInfo.EMPTY,
+                new JoinTokens("SWMTKN-1-a-b", "SWMTKN-1-a-c")),
+            joining(first, Role.MANAGER));
+    Install install =
+        founder(first, founded.id(), world.log().epoch(), RaftSeat.raftId(first.id(), 1));
+    achieve(
+        first,
+        () ->
+            new NodeRequest.Found(
+                install, Optional.empty(), List.of(ClusterCommands.found(founded))),
+        () -> true);
+    return first;
+  }
+
+  /** A new installation on that machine, for a restore that takes its node's place. */
+  public SimHost reinstall(SimHost former) {
+    SimHost fresh = new SimHost(world, former.name(), former.id());
+    former.becomes(fresh);
+    world.forget(former);
+    world.add(fresh);
+    return fresh;
+  }
+
+  /** {@code waggle restore}, after its check of the old swarm. */
+  public NodeRequest restoreOn(SimHost host, ClusterState backup) {
+    RestoredState restored = new RestoredState(backup, world.wallClock());
+    Epoch epoch = new Epoch(restored.epoch(List.of(), world.wallClock()), world.idDice().id());
+    ClusterState state =
+        restored.with(
+            joining(host, Role.MANAGER),
+            epoch.count(),
+            Set.of(),
+            SimManager.context(world, host, backup.clusterMillis()));
+    String raftId = Operator.node(state, host).bookkeeping().raftId().orElseThrow();
+    return new NodeRequest.Found(
+        founder(host, state.cluster().orElseThrow().id(), epoch, raftId),
+        Optional.of(state),
+        List.of());
+  }
+
+  private Install founder(SimHost host, ClusterId swarm, Epoch epoch, String raftId) {
+    RaftSeat alone =
+        new RaftSeat(raftId, List.of(new RaftSeat.Voter(raftId, host.listeners().raft())));
+    NodeIdentity identity =
+        new NodeIdentity(
+            NodeIdentity.FORMAT,
+            host.id(),
+            swarm,
+            Role.MANAGER,
+            Stage.ISSUED,
+            epoch,
+            List.of(host.address()),
+            Optional.of(alone),
+            host.listeners(),
+            NodeIdentity.Place.NONE);
+    return new Install(identity, SimAdmission.sign(world, host), LockSetting.NONE);
+  }
+
+  /** Asks the node, again after a refusal or a kill, until it works and the condition holds. */
+  private void achieve(SimHost host, Supplier<NodeRequest> request, BooleanSupplier done) {
+    long end = world.now() + PATIENCE;
+    while (!(done.getAsBoolean() && works(host))) {
+      world.invariants().require(world.now() < end, host + " does not do as it is asked");
+      if (!host.isPaused()
+          && host.node()
+              .filter(
+                  node ->
+                      node.unanswered().isEmpty()
+                          && (works(host) || node.state() instanceof Inactive))
+              .isPresent()) {
+        host.request(request.get());
+      }
+      world.pass(ASK_AGAIN);
+    }
+  }
+
+  private static boolean works(SimHost host) {
+    return host.node()
+        .map(SimNode::state)
+        .filter(state -> state instanceof Worker || state instanceof Manager)
+        .isPresent();
+  }
+
+  /** {@code swarm join}. */
+  public SimHost join(String name, Role role) {
+    SimHost host = machine(name);
+    admit(host, role);
+    return host;
+  }
+
+  /** As many workers join at once. */
+  public List<SimHost> joinAll(List<String> names) {
+    List<SimHost> hosts = names.stream().map(this::machine).toList();
+    hosts.forEach(host -> host.request(joinAt(world.voters().get(0), Role.WORKER)));
+    hosts.forEach(host -> admit(host, Role.WORKER));
+    return hosts;
+  }
+
+  private void admit(SimHost host, Role role) {
+    achieve(
+        host, () -> joinAt(world.log().leader().orElse(world.voters().get(0)), role), () -> true);
+  }
+
+  /** The token is the role's name. */
+  public static NodeRequest joinAt(SimHost manager, Role role) {
+    return new NodeRequest.Join(
+        new PendingJoin(
+            manager.address().addr(),
+            role.name(),
+            "key",
+            "request",
+            "0.0.0.0:2377",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
+  }
+
+  public static NewNode joining(SimHost host, Role role) {
+    return new NewNode(
+        host.id(),
+        role,
+        Availability.ACTIVE,
+        "certificate of " + host.name(),
+        NodeDescription.EMPTY,
+        host.name() + ":2377",
+        role == Role.MANAGER ? Optional.of(host.name() + ":2378") : Optional.empty());
+  }
+
+  /** All managers are off; then they start with what a backup has kept of their log. */
+  public void restore(SimLog.Backup backup) {
+    List<SimHost> managers = world.voters();
+    managers.forEach(SimHost::powerOff);
+    world.log().restore(backup);
+    managers.forEach(manager -> manager.home().log().orElseThrow().keep(ClusterState.empty()));
+    world.invariants().restored();
+    managers.forEach(SimHost::powerOn);
+  }
+
+  /** {@code swarm init --force-new-cluster} on a manager that is there. */
+  public void forceNewCluster(SimHost survivor) {
+    world.faults().happened(Fault.SWARM_FORCED);
+    SimLog before = world.log();
+    achieve(survivor, () -> FORCE, () -> world.log() != before);
+  }
+
+  /** A machine with a copy of the host's data directory, and an engine of its own. */
+  public SimHost copyOf(SimHost host) {
+    SimHost copy = new SimHost(world, host.name() + "-copy", host.id(), host.disk().copy());
+    copy.home()
+        .store(
+            host.home().identity().orElseThrow().withListeners(copy.listeners()),
+            host.home().credentials().orElseThrow());
+    world.add(copy);
+    return copy;
+  }
+
+  /**
+   * The machine has lost its data directory, and its engine nothing: it joins as a new node under
+   * the name that it had.
+   */
+  public SimHost rejoinWithoutData(SimHost former, Role role) {
+    SimHost reborn = machine(former.name());
+    former.becomes(reborn);
+    admit(reborn, role);
+    return reborn;
+  }
+}

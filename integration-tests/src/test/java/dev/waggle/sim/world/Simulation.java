@@ -1,0 +1,303 @@
+package dev.waggle.sim.world;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.sim.check.Invariants;
+import dev.waggle.sim.check.LifecycleChecks;
+import dev.waggle.sim.manager.SimLog;
+import dev.waggle.sim.manager.SimManager;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+
+/** One world from one seed. */
+public final class Simulation {
+  private static final Instant BIRTH = Instant.parse("2026-11-24T07:00:00Z");
+  private static final long CRASH_POLL = 500;
+
+  private final long seed;
+  private final Set<Bug> bugs;
+  private final EventQueue queue = new EventQueue();
+  private final Trace trace;
+  private final Dice networkDice;
+  private final Dice engineDice;
+  private final Dice idDice;
+  private final Dice workDice;
+  private final Dice logDice;
+  private final Dice nodeDice;
+  private final Faults faults;
+  private final SimNetwork network;
+  private final SimSwarm swarm = new SimSwarm(this);
+  private final Trouble trouble = new Trouble(this);
+  private final LifecycleChecks lifecycle = new LifecycleChecks(this);
+  private final Map<Epoch, SimLog> logs = new LinkedHashMap<>();
+  private final Map<String, SimHost> named = new HashMap<>();
+  private SimLog log;
+  private Duration certificateLifetime = Duration.ofDays(90);
+  private boolean maySplit;
+  private boolean withNetworks;
+  private boolean large;
+  private final Invariants invariants;
+  private final List<SimHost> hosts = new ArrayList<>();
+
+  /** A world in which the given mistakes are made. */
+  public Simulation(long seed, Bug... planted) {
+    this.seed = seed;
+    this.bugs = Set.of(planted);
+    trace = new Trace(queue, seed);
+    SplittableRandom root = new SplittableRandom(seed);
+    networkDice = new Dice(root.split());
+    engineDice = new Dice(root.split());
+    idDice = new Dice(root.split());
+    workDice = new Dice(root.split());
+    faults = new Faults(new Dice(root.split()));
+    network = new SimNetwork(queue, networkDice, faults);
+    logDice = new Dice(root.split());
+    nodeDice = new Dice(root.split());
+    invariants = new Invariants(this);
+    log = logOf(new Epoch(1, "first"));
+    crash();
+  }
+
+  private void crash() {
+    hosts.stream().filter(SimHost::isPowered).forEach(host -> host.engine().endSome());
+    queue.after(CRASH_POLL, this::crash);
+  }
+
+  /** From now on agents report on networks; until then they are as those of the version before. */
+  public void beginNetworks() {
+    withNetworks = true;
+  }
+
+  public boolean hasNetworks() {
+    return withNetworks;
+  }
+
+  /**
+   * From now on each check visits only what an entry has touched: the swarm is too large for all.
+   */
+  public void beginLarge() {
+    large = true;
+  }
+
+  public boolean isLarge() {
+    return large;
+  }
+
+  public long seed() {
+    return seed;
+  }
+
+  public boolean has(Bug bug) {
+    return bugs.contains(bug);
+  }
+
+  public long now() {
+    return queue.now();
+  }
+
+  public Instant wallClock() {
+    return BIRTH.plusMillis(queue.now());
+  }
+
+  public EventQueue queue() {
+    return queue;
+  }
+
+  public Trace trace() {
+    return trace;
+  }
+
+  public Faults faults() {
+    return faults;
+  }
+
+  public SimNetwork network() {
+    return network;
+  }
+
+  public SimLog log() {
+    return log;
+  }
+
+  /** Each epoch has its own. */
+  public SimLog logOf(Epoch epoch) {
+    if (!logs.containsKey(epoch)) {
+      logs.put(epoch, new SimLog(this, logDice, epoch));
+      logs.get(epoch).start();
+    }
+    return logs.get(epoch);
+  }
+
+  public void discardLog(Epoch epoch) {
+    logs.remove(epoch);
+  }
+
+  /** From now on the swarm's log is that manager's. */
+  public void goesOnWith(SimManager forced) {
+    log = forced.log();
+    invariants.cutBackTo(forced.state());
+  }
+
+  /** From now on nodes may leave, or follow another epoch than the one that is checked. */
+  public void beginMembershipChanges(Duration ofCertificates) {
+    maySplit = true;
+    certificateLifetime = ofCertificates;
+  }
+
+  public boolean maySplit() {
+    return maySplit;
+  }
+
+  public Duration certificateLifetime() {
+    return certificateLifetime;
+  }
+
+  public LifecycleChecks lifecycle() {
+    return lifecycle;
+  }
+
+  public Dice nodeDice() {
+    return nodeDice;
+  }
+
+  public SimSwarm swarm() {
+    return swarm;
+  }
+
+  public Trouble trouble() {
+    return trouble;
+  }
+
+  public Invariants invariants() {
+    return invariants;
+  }
+
+  public Dice networkDice() {
+    return networkDice;
+  }
+
+  public Dice engineDice() {
+    return engineDice;
+  }
+
+  public Dice idDice() {
+    return idDice;
+  }
+
+  public Dice workDice() {
+    return workDice;
+  }
+
+  public List<SimHost> hosts() {
+    return hosts;
+  }
+
+  /** The machine is in the world, and switched on. */
+  public void add(SimHost host) {
+    hosts.add(host);
+    named.put(host.name(), host);
+    host.powerOn();
+  }
+
+  /** The machine is out of the world. */
+  public void forget(SimHost host) {
+    hosts.remove(host);
+    named.remove(host.name(), host);
+  }
+
+  /** Members of the log, whether they are up or not. */
+  public List<SimHost> voters() {
+    return log.voters();
+  }
+
+  /** The machine that has this host and port now. */
+  public Optional<SimHost> hostAt(String address) {
+    return Optional.ofNullable(named.get(address.substring(0, address.indexOf(':'))));
+  }
+
+  /** Those of all epochs that accept writes now. */
+  public List<SimManager> leaders() {
+    return logs.values().stream()
+        .flatMap(one -> one.leader().stream())
+        .filter(host -> host.listens() && !host.isPaused())
+        .flatMap(host -> host.manager().stream())
+        .toList();
+  }
+
+  public SimHost host(String name) {
+    return hosts.stream().filter(h -> h.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  public Optional<SimHost> hostOf(NodeId id) {
+    return hosts.stream().filter(h -> h.id().equals(id)).findFirst();
+  }
+
+  /** The manager that leads and knows it. */
+  public Optional<SimManager> leader() {
+    return log.leader().flatMap(SimHost::manager).filter(SimManager::isLeading);
+  }
+
+  /** What a linearizable read would show; the newest state while nobody leads. */
+  public ClusterState state() {
+    return leader().map(SimManager::state).orElse(invariants.newest());
+  }
+
+  // --- time
+
+  public void pass(long millis) {
+    long end = now() + millis;
+    while (queue.runNext(end)) {
+      // every event checks its invariants itself
+    }
+  }
+
+  /** Lets time pass until no process stands still any more: no budget has that in it. */
+  public void passPauses() {
+    pass(hosts.stream().mapToLong(SimHost::pausedFor).max().orElse(0));
+  }
+
+  /** Lets time pass until the condition holds, at most {@code budget}; returns how long it took. */
+  public long await(String what, long budget, BooleanSupplier condition) {
+    long begin = now();
+    long end = begin + budget;
+    while (!condition.getAsBoolean()) {
+      if (!queue.runNext(end)) {
+        throw new Invariants.Broken("no " + what + " within " + budget + " ms", this);
+      }
+    }
+    return now() - begin;
+  }
+
+  /** Lets the followers catch up; then all replicas are the same to the byte. */
+  public void requireEqualReplicas() {
+    await(
+        "equal replicas",
+        Budgets.LEADER,
+        () -> voters().stream().allMatch(host -> isAtTheEnd(host)));
+    List<String> replicas =
+        voters().stream().map(host -> host.manager().orElseThrow().digest()).distinct().toList();
+    invariants.require(replicas.size() == 1, "replicas differ: " + replicas);
+  }
+
+  private boolean isAtTheEnd(SimHost host) {
+    return host.manager().filter(m -> m.appliedIndex() == log.size()).isPresent();
+  }
+
+  /** Whether the answer is a result. */
+  static boolean isAccepted(Verdict<?> verdict) {
+    return verdict instanceof Verdict.Accepted;
+  }
+}

@@ -1,0 +1,109 @@
+package dev.waggle.sim.world;
+
+import java.time.Duration;
+
+/** What is done to machines; each counts as the fault that it is. */
+public final class Trouble {
+  private final Simulation world;
+
+  Trouble(Simulation world) {
+    this.world = world;
+  }
+
+  public void powerOff(SimHost host) {
+    world.faults().happened(Fault.POWERED_OFF);
+    host.powerOff();
+  }
+
+  /** Off and on again, quicker than anybody would miss it. */
+  public void reboot(SimHost host, long millis) {
+    world.faults().happened(Fault.REBOOTED);
+    host.powerOff();
+    world.pass(millis);
+    host.powerOn();
+  }
+
+  public void pauseManagers(long millis) {
+    world.faults().happened(Fault.MANAGERS_PAUSED);
+    world.voters().forEach(voter -> voter.pause(millis));
+  }
+
+  public void setClock(SimHost host, double rate, Duration off) {
+    world.faults().happened(Fault.CLOCK_WRONG);
+    host.setClock(rate, off);
+  }
+
+  public void stopEngine(SimHost host, long millis) {
+    world.faults().happened(Fault.ENGINE_STOPPED);
+    host.engine().stopFor(millis);
+  }
+
+  public void hangEngine(SimHost host, long millis) {
+    world.faults().happened(Fault.ENGINE_HANGS);
+    host.engine().hangFor(millis);
+  }
+
+  public void restartEngine(SimHost host, long millis) {
+    world.faults().happened(Fault.ENGINE_RESTARTED);
+    host.engine().restart(millis);
+  }
+
+  public void restartProcess(SimHost host) {
+    world.faults().happened(Fault.PROCESS_RESTARTED);
+    host.restartProcess();
+  }
+
+  public void stopProcess(SimHost host, long away) {
+    world.faults().happened(Fault.PROCESS_STOPPED);
+    host.stopProcess(away);
+  }
+
+  /** Kills the process, and starts it after {@code away}. */
+  public void startSlowly(SimHost host, long away, long takes) {
+    world.faults().happened(Fault.SLOW_START);
+    host.killProcess();
+    long killed = host.life();
+    world
+        .queue()
+        .after(
+            away,
+            () -> {
+              if (host.life() == killed && host.isPowered()) {
+                host.launch(takes);
+              }
+            });
+  }
+
+  public void pause(SimHost host, long millis) {
+    world.faults().happened(Fault.PROCESS_PAUSED);
+    host.pause(millis);
+  }
+
+  /** Pulls the cable: nothing goes in or out. */
+  public void cutOff(SimHost host) {
+    world.faults().happened(Fault.HOST_CUT_OFF);
+    world.trace().line(host.name(), "cable out");
+    world.network().mute(host.name());
+    world.network().deafen(host.name());
+  }
+
+  public void mute(SimHost host) {
+    world.faults().happened(Fault.HOST_MUTE);
+    world.trace().line(host.name(), "mute");
+    world.network().mute(host.name());
+  }
+
+  public void deafen(SimHost host) {
+    world.faults().happened(Fault.HOST_DEAF);
+    world.trace().line(host.name(), "deaf");
+    world.network().deafen(host.name());
+  }
+
+  public void plugIn(SimHost host) {
+    if (!world.network().isWired(host)) {
+      host.troubled();
+    }
+    world.trace().line(host.name(), "cable in");
+    world.network().restore(host.name());
+  }
+}

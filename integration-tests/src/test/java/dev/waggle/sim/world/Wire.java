@@ -1,0 +1,26 @@
+package dev.waggle.sim.world;
+
+import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.json.EngineJson;
+
+/** Messages between agents and managers as the bytes that really travel. */
+public final class Wire {
+  private Wire() {}
+
+  public static byte[] of(AgentMessage message) {
+    return EngineJson.api().toJsonBytes(message, AgentMessage.class);
+  }
+
+  public static byte[] of(ManagerMessage message) {
+    return EngineJson.api().toJsonBytes(message, ManagerMessage.class);
+  }
+
+  public static AgentMessage agentMessage(byte[] bytes) {
+    return EngineJson.api().fromJson(bytes, AgentMessage.class);
+  }
+
+  public static ManagerMessage managerMessage(byte[] bytes) {
+    return EngineJson.api().fromJson(bytes, ManagerMessage.class);
+  }
+}

@@ -1,0 +1,3 @@
+/** Time, chance, machines, their network and their faults. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.sim.world;
