@@ -80,12 +80,15 @@ class LifecycleSimTest {
     } else {
       work.restore();
     }
-    world.pass(dice.between(0, 15_000));
+    world.pass(dice.between(5_000, 25_000));
+    if (dice.chance(0.7)) {
+      work.removeOldManagers();
+    }
     work.outage();
     world.pass(dice.between(1_000, 8_000));
     if (dice.chance(0.7)) {
       work.restore();
     }
-    world.pass(dice.between(0, 70_000));
+    world.pass(dice.between(20_000, 80_000));
   }
 }

@@ -111,6 +111,19 @@ final class MembershipWorkload {
     last.request(world.swarm().restoreOn(last, backup));
   }
 
+  /** From the swarm that was just restored, so that it admits the workers without them. */
+  void removeOldManagers() {
+    for (SimHost old : world.voters()) {
+      last.manager()
+          .ifPresent(
+              restored ->
+                  restored.submit(
+                      NodeCommands.remove(old.id().value(), true),
+                      Optional.empty(),
+                      verdict -> {}));
+    }
+  }
+
   /** The managers of one swarm are off for longer than its workers wait for them. */
   void outage() {
     long lasts = dice.between(55_000, 100_000);

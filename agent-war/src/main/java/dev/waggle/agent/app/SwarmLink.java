@@ -242,7 +242,13 @@ final class SwarmLink implements AutoCloseable {
 
   /** Whether word from there counts; any thread. */
   boolean isHeard(Optional<Fence> from) {
-    return from.map(offered -> AssignmentReducer.isAdmitted(highest, offered)).orElse(true);
+    return from.map(
+            offered -> AssignmentReducer.isAdmitted(highest, offered) && !isRefused(offered))
+        .orElse(true);
+  }
+
+  private boolean isRefused(Fence from) {
+    return hello.filter(self -> store.hasRefused(self.nodeId(), from.epoch())).isPresent();
   }
 
   /** What the session's threads say of this node from now on. */

@@ -18,6 +18,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RefusedRestores;
 import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
@@ -349,6 +350,33 @@ class SwarmLinkTest {
     removed.run();
 
     assertThat(told).isEmpty();
+  }
+
+  @Test
+  void a_refused_restore_cannot_remove_the_node() throws IOException {
+    SwarmLink following = following(new OneSession());
+    Optional<Fence> restored = Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1));
+    assertThat(following.isHeard(restored)).isTrue();
+
+    RestoreFiles.write(
+        data,
+        RefusedRestores.none(NODE)
+            .with(
+                new RefusedRestores.Refusal(9, MANAGER.addr(), TestTasks.THEN, Optional.empty())));
+
+    assertThat(following.isHeard(restored)).isFalse();
+  }
+
+  @Test
+  void a_rejected_session_leaves_the_managers_that_were_known() throws InterruptedException {
+    SwarmLink following = following(new OneSession());
+    onItsWay().run();
+    assertThat(following.knownManagers()).hasSize(2);
+
+    following.reject();
+
+    assertThat(following.hasSession()).isFalse();
+    assertThat(following.knownManagers()).containsExactly(MANAGER);
   }
 
   /** Opens, tells a role and goes on for ever. */

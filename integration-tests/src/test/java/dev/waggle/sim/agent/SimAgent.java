@@ -195,7 +195,10 @@ public final class SimAgent {
    */
   boolean removed(ManagerMessage.NodeRemoved told) {
     if (told.fence()
-        .filter(from -> !AssignmentReducer.isAdmitted(tasks.work(), from))
+        .filter(
+            from ->
+                !AssignmentReducer.isAdmitted(tasks.work(), from)
+                    || refusals().of(from.epoch()).isPresent())
         .isPresent()) {
       return false;
     }

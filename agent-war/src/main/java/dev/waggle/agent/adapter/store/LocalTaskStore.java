@@ -182,6 +182,11 @@ public final class LocalTaskStore {
         .orElse(List.of());
   }
 
+  /** Whether this node has refused the restore that began this epoch; any thread. */
+  public boolean hasRefused(NodeId self, long epoch) {
+    return RestoreFiles.refused(data, self).of(epoch).isPresent();
+  }
+
   /** The restored manager that has called this node, until the node follows it; any thread. */
   public Optional<ManagerAddress> restoredManager(NodeId self, Optional<Fence> held) {
     return RestoreFiles.called(data, self, held).map(RestoredManager::manager);

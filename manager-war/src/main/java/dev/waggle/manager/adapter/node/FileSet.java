@@ -33,6 +33,10 @@ final class FileSet {
   private final Set<String> names;
   private final Disk disk;
   private volatile MembershipFile all = new MembershipFile(MembershipFile.FORMAT, false, Map.of());
+
+  /** Renamed into place, but not synced: the next start may find it. */
+  private volatile Optional<MembershipFile> unsynced = Optional.empty();
+
   private volatile Optional<String> lost = Optional.empty();
 
   /**
@@ -133,6 +137,11 @@ final class FileSet {
     return all.file(name);
   }
 
+  /** As a reader of the directory finds it, also after a change whose fsync has failed. */
+  Optional<byte[]> visible(String name) {
+    return unsynced.orElse(all).file(name);
+  }
+
   /** Replaces the named files; an empty value deletes. On return all of it is on the disk. */
   void change(Map<String, Optional<byte[]>> files) throws IOException {
     change(files, all.certain());
@@ -174,8 +183,10 @@ final class FileSet {
       discardStaged();
       throw e;
     }
+    unsynced = Optional.of(next);
     disk.sync(directory);
     all = next;
+    unsynced = Optional.empty();
     follow(staged);
   }
 

@@ -206,7 +206,7 @@ public final class NodeHome implements AutoCloseable {
     long now = changes.get();
     Known last = known;
     if (last.changes() != now) {
-      last = new Known(now, files.get(NodeDirectory.IDENTITY).map(reader::decoded));
+      last = new Known(now, files.visible(NodeDirectory.IDENTITY).map(reader::decoded));
       known = last;
     }
     return last.identity();

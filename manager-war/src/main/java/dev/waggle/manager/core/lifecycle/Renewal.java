@@ -7,6 +7,8 @@ import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.cluster.RoleChange;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Learner;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Switching;
 import dev.waggle.manager.core.lifecycle.LocalStatus.Notice;
 import dev.waggle.manager.core.lifecycle.NodeAction.Close;
@@ -48,6 +50,7 @@ final class Renewal implements Flows.Watch {
   private long fenceDueNanos;
   private double chance;
   private int failedRounds;
+  private long overdueAsked;
   private Optional<String> answeredSign = Optional.empty();
   private Optional<String> answeredRotation = Optional.empty();
 
@@ -115,14 +118,35 @@ final class Renewal implements Flows.Watch {
     }
     told.ifPresent(hint -> followRotation(hint, certificate));
     if (!timing.isDue(now())) {
-      return flow();
+      return checkRole(certificate);
     }
-    RenewalRound round = new RenewalRound(node, certificate, signs, timing);
+    RenewalRound round =
+        new RenewalRound(node, certificate, signs, timing, RenewalRound.Purpose.RENEWAL);
     return round
         .ask()
         .branch(
             () -> round.usable().map(next -> take(next, sign)).orElseGet(() -> complain(round)),
             this::retryLater);
+  }
+
+  /**
+   * Without log and agent, a manager that was demoted on its way to a vote learns that no other
+   * way.
+   */
+  private Flow checkRole(Validity certificate) {
+    boolean waits = node.state() instanceof Learner || node.state() instanceof Recovering;
+    long before = overdueAsked;
+    overdueAsked = waits ? node.status().overdue(node.facts()) : 0;
+    if (overdueAsked <= before) {
+      return flow();
+    }
+    // With a timing of its own, so that a failure makes no renewal due.
+    RenewalRound round =
+        new RenewalRound(
+            node, certificate, signs, new RenewalTiming(), RenewalRound.Purpose.ROLE_CHECK);
+    return round
+        .ask()
+        .then(() -> round.usable().map(next -> take(next, answeredSign)).orElse(flow()));
   }
 
   private Optional<RenewalTiming.Overdue> overdue(Validity certificate) {

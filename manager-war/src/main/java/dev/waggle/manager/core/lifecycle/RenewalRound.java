@@ -28,21 +28,30 @@ final class RenewalRound {
   private final Validity held;
   private final RenewalSigns signs;
   private final RenewalTiming timing;
+  private final Purpose purpose;
   private List<Long> refused = List.of();
   private Optional<Issued> usable = Optional.empty();
 
-  RenewalRound(LocalNode node, Validity held, RenewalSigns signs, RenewalTiming timing) {
+  enum Purpose {
+    RENEWAL,
+    /** Nobody has called for it, so it keeps the key and ignores other epochs. */
+    ROLE_CHECK
+  }
+
+  RenewalRound(
+      LocalNode node, Validity held, RenewalSigns signs, RenewalTiming timing, Purpose purpose) {
     this.node = node;
     this.held = held;
     this.signs = signs;
     this.timing = timing;
+    this.purpose = purpose;
   }
 
   /** With the key that the earlier epoch lists, a worker that followed by mistake can go back. */
   Flow ask() {
     return flow()
         .ask(
-            new NextKey(signs.followsLaterEpoch(node.self())),
+            new NextKey(purpose == Purpose.ROLE_CHECK || signs.followsLaterEpoch(node.self())),
             key -> flow().ask(new AgentNews(node.self()), news -> begin(news, key)));
   }
 
@@ -68,7 +77,8 @@ final class RenewalRound {
     NodeIdentity self = node.self();
     Stream<ManagerAddress> current =
         Stream.concat(agent.restored().stream(), agent.managers().stream())
-            .filter(manager -> self.seat().isEmpty() && !manager.nodeId().equals(self.nodeId()));
+            .filter(any -> self.seat().isEmpty() || purpose == Purpose.ROLE_CHECK)
+            .filter(manager -> !manager.nodeId().equals(self.nodeId()));
     Stream<ManagerAddress> own =
         self.seat().stream()
             .map(any -> new ManagerAddress(self.nodeId(), self.listeners().fromHere()));
@@ -163,6 +173,7 @@ final class RenewalRound {
             : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
                 && !(hasExpired() && timing.isLeftToOthers(node.facts().nanos()));
     return led
+        || purpose == Purpose.ROLE_CHECK
         || (self.seat().isEmpty() && refused.contains(offered.count()))
         || self.notOurs().contains(offered);
   }

@@ -3,8 +3,6 @@ package dev.waggle.manager.core.lifecycle;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.manager.core.lifecycle.LocalNodeState.Learner;
-import dev.waggle.manager.core.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.model.object.Node;
 import java.util.Optional;
@@ -33,7 +31,6 @@ final class RenewalSigns {
     Optional<Node> listed =
         node.facts().applied().flatMap(known -> known.nodes().get(self.nodeId()));
     return Stream.of(
-            unseated(node),
             told.filter(hint -> hint.role() != self.role())
                 .map(hint -> "told " + hint.role() + " at " + hint.stamp()),
             fence.filter(any -> followsLaterEpoch(self)).map(held -> "follows " + held.epoch()),
@@ -45,16 +42,6 @@ final class RenewalSigns {
                 .map(seen -> "not certified in " + self.epoch().count()))
         .flatMap(Optional::stream)
         .reduce((one, another) -> one + ", " + another);
-  }
-
-  /**
-   * Without log and agent, a manager that was demoted on its way to a vote learns that no other
-   * way.
-   */
-  private static Optional<String> unseated(LocalNode node) {
-    long overdue = node.status().overdue(node.facts());
-    boolean waits = node.state() instanceof Learner || node.state() instanceof Recovering;
-    return waits && overdue > 0 ? Optional.of("no seat yet " + overdue) : Optional.empty();
   }
 
   /** Whether this is a worker that has not renewed in the epoch that its agent follows. */

@@ -62,7 +62,10 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
     NodeIdentity moved = identity.withManagers(managers);
     NodeIdentity next =
         identity.seat().map(seat -> moved.withSeat(seat.withVoters(voters))).orElse(moved);
-    return next.equals(identity) ? Optional.empty() : Optional.of(next);
+    // With autolock, a start deletes the log of what it takes for an unfinished init.
+    return next.equals(identity) || SwarmFounding.isUnfinished(next)
+        ? Optional.empty()
+        : Optional.of(next);
   }
 
   /** The identity with its own entries among managers and voters set to its listeners. */

@@ -84,4 +84,10 @@ class RejoinRuleTest {
     assertThat(decide(rule, false, LED).forgetCall()).isFalse();
     assertThat(rule.check(call(10, false), LED, NOW).forgetCall()).isTrue();
   }
+
+  @Test
+  void a_restore_that_the_agent_has_followed_meanwhile_is_not_refused() {
+    RejoinRule followed = new RejoinRule(9, Optional.empty(), NONE);
+    assertThat(followed.check(call(9, false), LED, NOW)).isEqualTo(Decision.NOTHING);
+  }
 }

@@ -13,9 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.lifecycle.NodeAction.StartLog;
@@ -26,7 +24,6 @@ import dev.waggle.manager.core.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.lifecycle.NodeQuery.LeaveSeat;
 import dev.waggle.manager.core.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.lifecycle.NodeQuery.NewSeat;
-import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.model.id.NodeId;
 import java.util.List;
@@ -230,24 +227,5 @@ class NodeStepperTest {
     manager.pass(10);
 
     assertThat(manager.jobs(StartLog.class)).isEmpty();
-  }
-
-  @Test
-  void a_manager_that_gets_no_vote_says_so_and_learns_that_it_was_demoted() {
-    NodeHarness learner = new NodeHarness(Members.LEARNER.withStage(Stage.ISSUED));
-    learner.on(TakeSeat.class, ask -> false);
-    learner.start();
-    learner.pass(29);
-    assertThat(learner.info().warnings()).isEmpty();
-    learner.pass(2);
-    assertThat(learner.info().warnings()).singleElement().asString().contains("does not vote yet");
-
-    learner.on(
-        NextCertificate.class,
-        ask -> Members.issued(Members.WORKER, learner.facts.now, Members.ROOT));
-    learner.pass(10);
-
-    assertThat(learner.state()).isEqualTo(new Worker());
-    learner.assertWhole();
   }
 }

@@ -1,0 +1,41 @@
+package dev.waggle.manager.adapter.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.manager.app.Identities;
+import dev.waggle.node.NodeDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FailedSyncTest {
+  @TempDir private Path temp;
+  private boolean broken;
+
+  /** The lifecycle decides by it whether a failed leave or force has begun. */
+  @Test
+  void after_a_failed_fsync_the_identity_is_the_one_that_the_next_start_finds() {
+    Disk disk =
+        new Disk() {
+          @Override
+          void sync(Path directory) throws IOException {
+            if (broken) {
+              throw new IOException("Input/output error");
+            }
+          }
+        };
+    try (NodeHome home = NodeHome.open(temp.resolve("data"), false, disk, "machine")) {
+      home.save(Identities.WORKER);
+      broken = true;
+
+      assertThatThrownBy(() -> home.save(Identities.WORKER.withStage(Stage.LEAVING)))
+          .isInstanceOf(UncheckedIOException.class);
+
+      assertThat(home.identity()).isEqualTo(new NodeDirectory(home.directory()).identity());
+    }
+  }
+}
