@@ -32,6 +32,10 @@ import java.util.stream.Stream;
  */
 final class Flows {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+
+  /** A watch that is woken again and again lets the other flows run in between. */
+  private static final Duration YIELD = Duration.ofMillis(1);
+
   private static final Rejection OVERTAKEN =
       Rejection.unavailable(
           "Another change of this node's membership came in between. \"docker info\" shows the result.");
@@ -237,7 +241,7 @@ final class Flows {
         (watch, its) -> {
           if (its == cursor) {
             cursor.rewind();
-            cursor.pauseUntil(woken.remove(watch) ? 0 : node.after(watch.period()));
+            cursor.pauseUntil(node.after(woken.remove(watch) ? YIELD : watch.period()));
           }
         });
   }

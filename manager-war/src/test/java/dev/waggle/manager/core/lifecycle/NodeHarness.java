@@ -35,6 +35,7 @@ final class NodeHarness {
   private final Set<Class<?>> held = new HashSet<>();
   private final Map<Class<?>, Function<Object, ?>> scripts = new HashMap<>();
   private final List<Client> clients = new ArrayList<>();
+  private int changes;
   private Predicate<Object> fails = job -> false;
 
   /** Whoever has sent a request. Each check demands exactly one reply. */
@@ -86,6 +87,12 @@ final class NodeHarness {
     settle();
   }
 
+  /** The log applies a change while each job runs, so many times. */
+  void churn(int times) {
+    changes = times;
+    step(new NodeEvent.StateChanged());
+  }
+
   void start() {
     jump(Duration.ZERO);
   }
@@ -119,6 +126,9 @@ final class NodeHarness {
     int steps = 0;
     for (Optional<Long> job = nextJob(); job.isPresent(); job = nextJob()) {
       assertThat(++steps).as("jobs without a pause").isLessThan(1_000);
+      if (changes-- > 0) {
+        step(new NodeEvent.StateChanged());
+      }
       step(outcome(job.get(), Objects.requireNonNull(open.remove(job.get()))));
     }
   }

@@ -20,12 +20,14 @@ import dev.waggle.manager.core.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.lifecycle.NodeHarness.Client;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.lifecycle.NodeQuery.LeaveSeat;
 import dev.waggle.manager.core.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.lifecycle.NodeQuery.NewSeat;
 import dev.waggle.manager.core.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.model.id.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -227,5 +229,18 @@ class NodeStepperTest {
     manager.pass(10);
 
     assertThat(manager.jobs(StartLog.class)).isEmpty();
+  }
+
+  @Test
+  void a_state_that_keeps_changing_does_not_starve_the_other_watches() {
+    NodeHarness manager = new NodeHarness(Members.MANAGER);
+    manager.start();
+    manager.forget();
+
+    manager.churn(100);
+    manager.jump(Duration.ofSeconds(5));
+
+    assertThat(manager.jobs(Object.class).subList(0, 10))
+        .hasAtLeastOneElementOfType(AgentRole.class);
   }
 }
