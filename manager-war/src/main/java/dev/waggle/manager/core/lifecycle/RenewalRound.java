@@ -70,20 +70,22 @@ final class RenewalRound {
   }
 
   /**
-   * The other managers, then this node itself, which may lead. A worker's identity names the
-   * managers of its last renewal, which may all be gone. Its agent knows the current ones.
+   * The managers of its identity may all be gone, while its agent knows the current ones. A worker
+   * asks those first, a manager last, and only in its own epoch. A manager also asks itself,
+   * because it may lead.
    */
   private List<ManagerAddress> inTurn(AgentReport agent) {
     NodeIdentity self = node.self();
-    Stream<ManagerAddress> current =
-        Stream.concat(agent.restored().stream(), agent.managers().stream())
-            .filter(any -> self.seat().isEmpty() || purpose == Purpose.ROLE_CHECK)
-            .filter(manager -> !manager.nodeId().equals(self.nodeId()));
-    Stream<ManagerAddress> own =
-        self.seat().stream()
-            .map(any -> new ManagerAddress(self.nodeId(), self.listeners().fromHere()));
-    return Stream.concat(Stream.concat(current, self.otherManagers().stream()).distinct(), own)
-        .toList();
+    List<ManagerAddress> current =
+        agent.managers().stream().filter(one -> !one.nodeId().equals(self.nodeId())).toList();
+    ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().fromHere());
+    boolean moved =
+        agent.fence().filter(highest -> highest.epoch() > self.epoch().count()).isPresent();
+    Stream<List<ManagerAddress>> order =
+        self.seat().isPresent()
+            ? Stream.of(self.otherManagers(), List.of(own), moved ? List.of() : current)
+            : Stream.of(agent.restored().stream().toList(), current, self.otherManagers());
+    return order.flatMap(List::stream).distinct().toList();
   }
 
   private Flow ask(List<ManagerAddress> managers, SigningRequest key) {
@@ -106,7 +108,7 @@ final class RenewalRound {
   private Flow check(
       Issued next, ManagerAddress from, Optional<Fence> fence, Supplier<Flow> others) {
     String ignoring = "ignoring the certificate from " + from.addr() + ": ";
-    if (isOfAnotherSwarm(next.grant().epoch(), fence)) {
+    if (isOfAnotherSwarm(next.grant().epoch(), from, fence)) {
       return flow().log(Level.DEBUG, ignoring + "that manager is in another swarm").then(others);
     }
     RoleChange change = RoleChange.of(node.self(), next.grant());
@@ -162,10 +164,15 @@ final class RenewalRound {
    * Another epoch counts only for a node without a leader in its own. An agent whose certificate
    * has expired cannot find out whether there is one.
    */
-  private boolean isOfAnotherSwarm(Epoch offered, Optional<Fence> fence) {
+  private boolean isOfAnotherSwarm(Epoch offered, ManagerAddress from, Optional<Fence> fence) {
     NodeIdentity self = node.self();
     if (offered.equals(self.epoch())) {
       return signs.followsLaterEpoch(self);
+    }
+    // Another epoch could cost a manager its log, so it must not come by its agent's word alone.
+    if (purpose == Purpose.ROLE_CHECK
+        || (self.seat().isPresent() && !self.managers().contains(from))) {
+      return true;
     }
     boolean led =
         self.seat().isPresent()
@@ -173,7 +180,6 @@ final class RenewalRound {
             : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
                 && !(hasExpired() && timing.isLeftToOthers(node.facts().nanos()));
     return led
-        || purpose == Purpose.ROLE_CHECK
         || (self.seat().isEmpty() && refused.contains(offered.count()))
         || self.notOurs().contains(offered);
   }

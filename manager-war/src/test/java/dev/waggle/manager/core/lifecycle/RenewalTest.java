@@ -13,6 +13,8 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Failed;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.lifecycle.NodeAction.Wipe;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AgentFence;
 import dev.waggle.manager.core.lifecycle.NodeQuery.AgentNews;
@@ -144,5 +146,32 @@ class RenewalTest {
     node.fail(job -> false);
     node.pass(2);
     assertThat(node.jobs(NextCertificate.class)).isNotEmpty();
+  }
+
+  @Test
+  void a_demoted_manager_whose_peers_are_all_replaced_asks_the_new_ones_of_its_epoch() {
+    ManagerAddress later = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
+    NodeHarness demoted = new NodeHarness(Members.MANAGER);
+    demoted.facts.elected = false;
+    demoted.on(
+        AgentRole.class, ask -> Optional.of(new RoleHint(Role.WORKER, Optional.empty(), "1")));
+    demoted.on(
+        AgentNews.class,
+        ask ->
+            new AgentReport(
+                Optional.empty(), List.of(later), Optional.empty(), List.of(), false, false));
+    demoted.start();
+
+    for (Epoch epoch : List.of(new Epoch(2, "other"), Members.MANAGER.epoch())) {
+      assertThat(demoted.state()).isEqualTo(new Manager());
+      demoted.on(
+          NextCertificate.class,
+          ask ->
+              Members.issued(Members.WORKER.withEpoch(epoch), demoted.facts.now, Members.ROOT)
+                  .filter(any -> ask.manager().equals(later)));
+      demoted.pass(10);
+    }
+
+    assertThat(demoted.state()).isEqualTo(new Worker());
   }
 }
