@@ -129,7 +129,8 @@ final class RenewalRound {
               + " by this machine's clock; check the clocks of this machine and of the leader");
     }
     List<ManagerAddress> peers =
-        Stream.concat(Stream.of(from), node.self().otherManagers().stream())
+        Stream.of(List.of(from), node.self().otherManagers(), next.grant().managers())
+            .flatMap(List::stream)
             .filter(manager -> !manager.nodeId().equals(node.self().nodeId()))
             .distinct()
             .toList();

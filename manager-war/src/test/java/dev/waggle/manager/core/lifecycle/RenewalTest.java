@@ -23,6 +23,7 @@ import dev.waggle.manager.core.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.manager.core.lifecycle.NodeQuery.Submit;
+import dev.waggle.manager.core.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
 import java.time.Duration;
@@ -171,6 +172,22 @@ class RenewalTest {
                   .filter(any -> ask.manager().equals(later)));
       demoted.pass(10);
     }
+
+    assertThat(demoted.state()).isEqualTo(new Worker());
+  }
+
+  @Test
+  void a_certificate_is_also_tried_at_the_managers_that_its_grant_names() {
+    ManagerAddress later = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
+    NodeIdentity listed = Members.WORKER.withManagers(List.of(later));
+    NodeHarness demoted = new NodeHarness(Members.MANAGER);
+    demoted.on(
+        AgentRole.class, ask -> Optional.of(new RoleHint(Role.WORKER, Optional.empty(), "1")));
+    demoted.on(
+        NextCertificate.class, ask -> Members.issued(listed, demoted.facts.now, Members.ROOT));
+    demoted.on(TryCertificate.class, ask -> ask.manager().equals(later));
+
+    demoted.start();
 
     assertThat(demoted.state()).isEqualTo(new Worker());
   }
