@@ -1,10 +1,10 @@
 package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.node.Addresses;
-import dev.waggle.manager.adapter.node.HostAndPort;
 import dev.waggle.manager.app.console.ConsoleOptions;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.HostAndPort;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.net.HostAndPort;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.node;
 
+import dev.waggle.model.net.HostAndPort;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -6,11 +6,11 @@ import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.adapter.node.Addresses;
 import dev.waggle.manager.adapter.node.Addresses.Resolved;
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.adapter.node.HostAndPort;
 import dev.waggle.manager.adapter.node.Relocation;
 import dev.waggle.manager.adapter.node.SystemInterfaces;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
+import dev.waggle.model.net.HostAndPort;
 import java.util.List;
 import java.util.Optional;
 

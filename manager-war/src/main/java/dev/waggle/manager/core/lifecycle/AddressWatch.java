@@ -32,7 +32,7 @@ final class AddressWatch implements Flows.Watch {
           + " --force-new-cluster --advertise-addr ADDRESS\" on the only manager, or on one manager"
           + " of a swarm that has lost quorum. In all other cases, leave the swarm and join it again.";
   private static final String UNREADABLE =
-      "WARNING: This node cannot check whether its address has changed, and is retrying: ";
+      "WARNING: This node cannot check or store its advertise address, and is retrying: ";
 
   private final LocalNode node;
   private Optional<Listeners> seen = Optional.empty();

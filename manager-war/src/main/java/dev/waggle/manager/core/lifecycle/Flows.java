@@ -3,7 +3,6 @@ package dev.waggle.manager.core.lifecycle;
 import static dev.waggle.manager.core.lifecycle.Flow.flow;
 
 import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.state.Rejection;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -109,8 +108,7 @@ final class Flows {
     }
     List<Cursor> all = new ArrayList<>();
     if (!(node.state() instanceof LocalNodeState.Transient)) {
-      // A leave that overtook it would leave a voter behind that never answers.
-      if (owner.flatMap(Cursor::query).filter(TakeSeat.class::isInstance).isEmpty()) {
+      if (owner.flatMap(Cursor::query).filter(NodeQuery::holdsRequests).isEmpty()) {
         all.addAll(requests);
       }
       all.addAll(watches.values());

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.lifecycle.LocalNodeState.Joining;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Starting;
 import dev.waggle.manager.core.lifecycle.LocalNodeState.Switching;
+import dev.waggle.model.net.HostAndPort;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -190,8 +191,7 @@ public record LocalStatus(
     return new LocalSwarm(shown, Optional.empty(), "", false, state.error(), List.of());
   }
 
-  /** Without the port, and without the brackets of IPv6. */
-  static String host(String hostAndPort) {
-    return hostAndPort.substring(0, hostAndPort.lastIndexOf(':')).replace("[", "").replace("]", "");
+  static String host(String address) {
+    return HostAndPort.parseWithDefault(address).host();
   }
 }

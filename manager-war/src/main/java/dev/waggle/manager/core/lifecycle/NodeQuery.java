@@ -30,6 +30,11 @@ public sealed interface NodeQuery<A> {
     return value;
   }
 
+  /** Whether clients' requests wait for the answer. */
+  default boolean holdsRequests() {
+    return false;
+  }
+
   /** The join that the node's options ask for. */
   record ConfiguredJoin() implements NodeQuery<Optional<PendingJoin>> {}
 
@@ -37,7 +42,13 @@ public sealed interface NodeQuery<A> {
   record AskToJoin(PendingJoin join, Duration timeout) implements NodeQuery<JoinAnswer> {}
 
   /** Whether the leader has made this node a voter. */
-  record TakeSeat(NodeIdentity self) implements NodeQuery<Boolean> {}
+  record TakeSeat(NodeIdentity self) implements NodeQuery<Boolean> {
+    /** A leave that overtook it would leave a voter behind that never answers. */
+    @Override
+    public boolean holdsRequests() {
+      return true;
+    }
+  }
 
   /** Whether this node is no voter any more. */
   record LeaveSeat(NodeIdentity self) implements NodeQuery<Boolean> {}

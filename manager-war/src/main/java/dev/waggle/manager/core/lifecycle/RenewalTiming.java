@@ -50,10 +50,6 @@ final class RenewalTiming {
     known = false;
   }
 
-  boolean isKnown() {
-    return known;
-  }
-
   /** The role has changed: the next one is wanted now. Said again, it changes nothing. */
   void urgent(long now) {
     if (!urgent) {

@@ -56,16 +56,13 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
    * gone.
    */
   Optional<NodeIdentity> changed(NodeIdentity identity) {
-    if (identity.seat().filter(seat -> seat.withVoters(voters).includesSelf()).isEmpty()) {
-      return Optional.empty();
-    }
-    NodeIdentity moved = identity.withManagers(managers);
-    NodeIdentity next =
-        identity.seat().map(seat -> moved.withSeat(seat.withVoters(voters))).orElse(moved);
-    // With autolock, a start deletes the log of what it takes for an unfinished init.
-    return next.equals(identity) || SwarmFounding.isUnfinished(next)
-        ? Optional.empty()
-        : Optional.of(next);
+    return identity
+        .seat()
+        .map(seat -> seat.withVoters(voters))
+        .filter(RaftSeat::includesSelf)
+        .map(seat -> identity.withManagers(managers).withSeat(seat))
+        // With autolock, a start deletes the log of what it takes for an unfinished init.
+        .filter(next -> !next.equals(identity) && !SwarmFounding.isUnfinished(next));
   }
 
   /** The identity with its own entries among managers and voters set to its listeners. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.node.Addresses.Resolved;
 import dev.waggle.manager.adapter.node.SystemInterface.Kind;
+import dev.waggle.model.net.HostAndPort;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;

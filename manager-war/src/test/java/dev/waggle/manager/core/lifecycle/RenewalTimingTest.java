@@ -57,7 +57,6 @@ class RenewalTimingTest {
     timing.urgent(START);
     timing.none();
 
-    assertThat(timing.isKnown()).isFalse();
     assertThat(isDueAfter(10)).isFalse();
   }
 

@@ -1,4 +1,4 @@
-package dev.waggle.manager.adapter.node;
+package dev.waggle.model.net;
 
 import java.util.Optional;
 
