@@ -1,0 +1,133 @@
+package dev.waggle.model.policy;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.Month;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
+import java.util.Arrays;
+import java.util.Map;
+
+/**
+ * Five fields with the meaning of crontab(5), each as bits.
+ *
+ * @param eitherDay neither day nor weekday begins with {@code *}, so one of them is enough
+ * @param followsRealTime the hour begins with {@code *}. Else a time that summer time leaves out
+ *     comes at the end of the gap, and one that it repeats comes once
+ */
+record CronExpression(
+    long minutes,
+    long hours,
+    long days,
+    long months,
+    long weekdays,
+    boolean eitherDay,
+    boolean followsRealTime) {
+  private static final Map<String, String> WORDS =
+      Map.of(
+          "@hourly",
+          "0 * * * *",
+          "@daily",
+          "0 0 * * *",
+          "@midnight",
+          "0 0 * * *",
+          "@weekly",
+          "0 0 * * 0",
+          "@monthly",
+          "0 0 1 * *",
+          "@yearly",
+          "0 0 1 1 *",
+          "@annually",
+          "0 0 1 1 *");
+
+  /**
+   * @param text in lower case, with single blanks
+   */
+  static CronExpression parse(String text) {
+    String[] fields = WORDS.getOrDefault(text, text).split(" ", -1);
+    BadValue.unless(
+        !fields[0].contains("tz="), "name the zone in the label " + Label.CRON_ZONE.key());
+    BadValue.unless(fields.length != 6, "it has six fields: leave out the seconds");
+    BadValue.unless(
+        fields.length == 5,
+        "write five fields (minute, hour, day, month, weekday), or one of @hourly, @daily, @weekly, @monthly, @yearly and manual");
+    CronExpression cron =
+        new CronExpression(
+            CronField.MINUTE.parse(fields[0]),
+            CronField.HOUR.parse(fields[1]),
+            CronField.DAY.parse(fields[2]),
+            CronField.MONTH.parse(fields[3]),
+            CronField.WEEKDAY.parse(fields[4]),
+            !isAny(fields[2]) && !isAny(fields[4]),
+            isAny(fields[1]));
+    BadValue.unless(cron.everComes(), "this date never comes");
+    return cron;
+  }
+
+  private static boolean isAny(String field) {
+    return field.startsWith("*") || field.startsWith("?");
+  }
+
+  /** Each date falls on each weekday in some year. */
+  private boolean everComes() {
+    return eitherDay
+        || Arrays.stream(Month.values())
+            .anyMatch(
+                month ->
+                    has(months, month.getValue())
+                        && Long.numberOfTrailingZeros(days) <= month.maxLength());
+  }
+
+  /** The first instant after this one. Searches one stretch of equal offset at a time. */
+  Instant next(Instant after, ZoneRules zone) {
+    Instant stretch = after;
+    LocalDateTime from =
+        LocalDateTime.ofInstant(after, zone.getOffset(after))
+            .truncatedTo(ChronoUnit.MINUTES)
+            .plusMinutes(1);
+    while (true) {
+      ZoneOffset offset = zone.getOffset(stretch);
+      ZoneOffsetTransition end = zone.nextTransition(stretch);
+      LocalDateTime found = firstFrom(from);
+      if (end == null || found.isBefore(end.getDateTimeBefore())) {
+        if (followsRealTime || zone.getOffset(found).equals(offset)) {
+          return found.toInstant(offset);
+        }
+        from = found.plusMinutes(1); // the second pass through a repeated hour
+      } else if (!followsRealTime && found.isBefore(end.getDateTimeAfter())) {
+        return end.getInstant();
+      } else {
+        stretch = end.getInstant();
+        from = end.getDateTimeAfter();
+      }
+    }
+  }
+
+  private LocalDateTime firstFrom(LocalDateTime from) {
+    LocalDateTime time = from;
+    while (true) {
+      if (!isOn(time.toLocalDate())) {
+        time = time.toLocalDate().plusDays(1).atStartOfDay();
+      } else if (!has(hours, time.getHour())) {
+        time = time.truncatedTo(ChronoUnit.HOURS).plusHours(1);
+      } else if (!has(minutes, time.getMinute())) {
+        time = time.plusMinutes(1);
+      } else {
+        return time;
+      }
+    }
+  }
+
+  private boolean isOn(LocalDate date) {
+    boolean day = has(days, date.getDayOfMonth());
+    boolean weekday = has(weekdays, date.getDayOfWeek().getValue());
+    return has(months, date.getMonthValue()) && (eitherDay ? day || weekday : day && weekday);
+  }
+
+  private static boolean has(long bits, int value) {
+    return (bits >> value & 1) != 0;
+  }
+}

@@ -1,0 +1,119 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.validation.GoText;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The labels that users may set: where each belongs, and a right value. */
+public enum Label {
+  REBALANCE("rebalance", Owner.SERVICE, "auto"),
+  RUN("run", Owner.SERVICE, "--shm-size 1g"),
+  DEPENDS_ON("depends-on", Owner.SERVICE, "db, migrate"),
+  CRON("cron", Owner.SERVICE, "15 3 * * *"),
+  CRON_ZONE("cron.zone", Owner.SERVICE, "Europe/Berlin"),
+  CRON_OVERLAP("cron.overlap", Owner.SERVICE, "skip"),
+  CRON_LATE("cron.late", Owner.SERVICE, "3h"),
+  VOLUMES("volumes", Owner.SERVICE, "pinned"),
+  CLIENT_ADDRESS("client-address", Owner.SERVICE, "node"),
+  /** Reserved: it has no effect yet. */
+  AUTOSCALE("autoscale", Owner.SERVICE, "2-10"),
+  CLEANUP("cleanup", Owner.NODE, "auto"),
+  PRIVILEGED("privileged", Owner.NODE, "allow"),
+  /** The volume's name follows. */
+  PIN("volume.", Owner.NODE, "here"),
+  ON_CHANGE("on-change", Owner.CONFIG, "replace"),
+  REGISTRY("registry", Owner.SECRET, "registry.example.com");
+
+  public static final String PREFIX = "dev.waggle.";
+
+  private static final int MOST_EDITS = 2;
+
+  /** What has labels. A secret takes those of a config, too. */
+  public enum Owner {
+    SERVICE,
+    CONTAINER,
+    NODE,
+    SECRET,
+    CONFIG
+  }
+
+  private final String key;
+  private final Owner owner;
+  private final String example;
+
+  Label(String name, Owner owner, String example) {
+    this.key = PREFIX + name;
+    this.owner = owner;
+    this.example = example;
+  }
+
+  public String key() {
+    return key;
+  }
+
+  /** Whether the labels have this one with that word, in any case. */
+  public boolean is(Map<String, String> labels, String word) {
+    return labels.getOrDefault(key, "").strip().equalsIgnoreCase(word);
+  }
+
+  public static boolean isKey(String text) {
+    return Arrays.stream(values()).anyMatch(label -> label.key.equals(text));
+  }
+
+  Owner owner() {
+    return owner;
+  }
+
+  boolean belongsOn(Owner other) {
+    return other == owner || (other == Owner.SECRET && owner == Owner.CONFIG);
+  }
+
+  String shownKey() {
+    return this == PIN ? key + "NAME" : key;
+  }
+
+  String example() {
+    return shownKey() + "=" + (example.contains(" ") ? GoText.quoted(example) : example);
+  }
+
+  static Optional<Label> named(String key) {
+    return Arrays.stream(values())
+        .filter(label -> label == PIN ? key.startsWith(label.key) : key.equals(label.key))
+        .findFirst();
+  }
+
+  /** The nearest label within two edits, whatever the case. */
+  static Optional<Label> meantBy(String key) {
+    String lower = key.toLowerCase(Locale.ROOT);
+    return Arrays.stream(values())
+        .filter(label -> label.editsFrom(lower) <= MOST_EDITS)
+        .min(Comparator.comparingInt(label -> label.editsFrom(lower)));
+  }
+
+  private int editsFrom(String typed) {
+    String name =
+        this == PIN
+            ? typed.substring(0, typed.indexOf('.', PREFIX.length() + MOST_EDITS) + 1)
+            : typed;
+    return Math.abs(name.length() - key.length()) > MOST_EDITS
+        ? Integer.MAX_VALUE
+        : levenshtein(name, key);
+  }
+
+  private static int levenshtein(String one, String other) {
+    int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+    for (int i = 0; i < one.length(); i++) {
+      int diagonal = row[0]++;
+      for (int j = 1; j < row.length; j++) {
+        int replaced = diagonal + (one.charAt(i) == other.charAt(j - 1) ? 0 : 1);
+        diagonal = row[j];
+        row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+      }
+    }
+    return row[other.length()];
+  }
+}

@@ -1,0 +1,89 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.NodeSpec;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The one parser of Waggle's labels. */
+public final class Labels {
+  /** The label by which the docker command groups a stack. */
+  public static final String STACK = "com.docker.stack.namespace";
+
+  /** {@code waggle import} writes these. */
+  private static final String IMPORT = Label.PREFIX + "import.";
+
+  private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][\\w.-]{0,254}");
+
+  private Labels() {}
+
+  /** What the service's labels ask for. A faulty label asks for nothing. */
+  public static Policies policies(ServiceSpec spec) {
+    return new ServiceLabels(spec).read();
+  }
+
+  public static List<LabelFault> faults(ServiceSpec spec) {
+    LabelReader container =
+        new LabelReader(
+            spec.taskTemplateOrEmpty().containerOrEmpty().labels().orElse(Map.of()),
+            Label.Owner.CONTAINER);
+    return Stream.concat(new ServiceLabels(spec).faults().stream(), container.faults().stream())
+        .toList();
+  }
+
+  public static List<LabelFault> faults(NodeSpec spec) {
+    LabelReader reader = new LabelReader(spec.labelsOrEmpty(), Label.Owner.NODE);
+    reader.read(Label.CLEANUP, value -> LabelReader.oneOf(value, "auto", "never"));
+    reader.read(Label.PRIVILEGED, value -> LabelReader.oneOf(value, "allow"));
+    for (String volume : pins(spec)) {
+      reader.read(
+          Label.PIN.key() + volume,
+          Label.PIN,
+          value -> {
+            BadValue.unless(isVolumeName(volume), "it must end with the name of a volume");
+            return LabelReader.oneOf(value, "here");
+          });
+    }
+    return reader.faults();
+  }
+
+  public static List<LabelFault> faults(PayloadSpec spec) {
+    LabelReader reader =
+        new LabelReader(
+            spec.labelsOrEmpty(),
+            spec instanceof SecretSpec ? Label.Owner.SECRET : Label.Owner.CONFIG);
+    reader.exactly(Label.ON_CHANGE, "replace");
+    return reader.faults();
+  }
+
+  /** The volumes that the node's labels pin there. */
+  public static List<String> pins(NodeSpec spec) {
+    return spec.labelsOrEmpty().keySet().stream()
+        .filter(key -> key.startsWith(Label.PIN.key()))
+        .map(key -> key.substring(Label.PIN.key().length()))
+        .toList();
+  }
+
+  static boolean isVolumeName(String name) {
+    return VOLUME.matcher(name).matches();
+  }
+
+  /** Whether the second labels have one of a node that the first lack, or with another value. */
+  public static boolean addsToNode(Map<String, String> before, Map<String, String> after) {
+    return after.entrySet().stream()
+        .filter(label -> !label.getValue().equals(before.get(label.getKey())))
+        .anyMatch(label -> Label.named(label.getKey()).isPresent());
+  }
+
+  /** The names under {@value Label#PREFIX} that are stored and have no effect. */
+  public static List<String> unknown(Map<String, String> labels) {
+    return labels.keySet().stream()
+        .filter(key -> key.startsWith(Label.PREFIX) && !key.startsWith(IMPORT))
+        .filter(key -> key.equals(Label.AUTOSCALE.key()) || Label.meantBy(key).isEmpty())
+        .toList();
+  }
+}

@@ -1,0 +1,65 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.VolumeOptions;
+import dev.waggle.model.validation.GoText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The volumes whose data lies on the disk of a task's node. */
+public final class LocalVolumes {
+  private static final Pattern ELSEWHERE =
+      Pattern.compile("nfs4?|cifs|smb3?|ceph|glusterfs|fuse\\..*|tmpfs");
+  private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
+  private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
+
+  private LocalVolumes() {}
+
+  /** Also an anonymous one, and one whose options name a directory or a disk of the node. */
+  public static boolean isLocal(Mount mount) {
+    Optional<Driver> driver = mount.volumeOptions().flatMap(VolumeOptions::driverConfig);
+    String type = driver.flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
+    return mount.kind().equals(Optional.of(MountType.VOLUME))
+        && List.of("", "local").contains(driver.flatMap(Driver::name).orElse(""))
+        && !ELSEWHERE.matcher(type).matches();
+  }
+
+  /** The names of those that a task in this slot mounts, and that can be pinned. */
+  public static List<String> of(String service, TaskSpec task, long slot) {
+    return names(service, task, slot).filter(Labels::isVolumeName).distinct().toList();
+  }
+
+  private static Stream<String> names(String service, TaskSpec task, long slot) {
+    return task.containerOrEmpty().mountsOrEmpty().stream()
+        .filter(LocalVolumes::isLocal)
+        .flatMap(mount -> mount.source().filter(name -> !name.isEmpty()).stream())
+        .map(name -> SLOT.matcher(name).replaceAll(Long.toString(slot)))
+        .map(name -> SERVICE.matcher(name).replaceAll(Matcher.quoteReplacement(service)));
+  }
+
+  /** Refuses a service of which no volume, or not each, can be pinned. */
+  static void check(ServiceSpec spec) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    List<String> names = names("service", task, 1).toList();
+    BadValue.unless(!names.isEmpty(), "the service mounts no named volume on its node's own disk");
+    for (String name : names) {
+      BadValue.unless(
+          Labels.isVolumeName(name),
+          "the volume "
+              + GoText.quoted(LabelFault.shown(name))
+              + " cannot be pinned: its name may have no other templates than {{.Task.Slot}} and {{.Service.Name}}");
+    }
+    // The first slot of a job is 0, which the template shows as the node's id.
+    BadValue.unless(
+        !spec.isJob() || names.equals(names("service", task, 2).toList()),
+        "the volume of a job cannot have {{.Task.Slot}} in its name");
+  }
+}

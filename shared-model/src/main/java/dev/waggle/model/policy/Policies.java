@@ -1,0 +1,26 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.meta.Copies;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the labels of a service ask for. Stored, so that deciders parse no label.
+ *
+ * @param rebalance empty where the swarm's setting decides
+ * @param dependsOn whole names of services
+ * @param pinned whether tasks stay with their local volumes
+ */
+public record Policies(
+    Optional<Boolean> rebalance, List<String> dependsOn, Optional<Schedule> cron, boolean pinned) {
+  public static final Policies NONE =
+      new Policies(Optional.empty(), List.of(), Optional.empty(), false);
+
+  public Policies {
+    dependsOn = Copies.of(dependsOn);
+  }
+
+  public boolean isEmpty() {
+    return equals(NONE);
+  }
+}

@@ -1,0 +1,57 @@
+package dev.waggle.model.policy;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.zone.ZoneRules;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * When a job runs.
+ *
+ * @param replaces whether a new run stops one that is under way; else it is skipped
+ * @param late how late a run may begin
+ */
+public record Schedule(String expression, String zone, boolean replaces, Duration late) {
+  static final String MANUAL = "manual";
+
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
+
+  public boolean isManual() {
+    return expression.equals(MANUAL);
+  }
+
+  /** Its instants after this one, without end. None if it is manual or its zone is unknown. */
+  public Stream<Instant> after(Instant instant) {
+    Optional<ZoneRules> rules = zoneId().map(ZoneId::getRules);
+    if (isManual() || rules.isEmpty()) {
+      return Stream.empty();
+    }
+    CronExpression cron = CronExpression.parse(expression);
+    return Stream.iterate(instant, last -> cron.next(last, rules.get())).skip(1);
+  }
+
+  public boolean hasSameInstants(Schedule other) {
+    return expression.equals(other.expression) && zone.equals(other.zone);
+  }
+
+  /** {@code 2027-01-04 03:15 Europe/Berlin}. */
+  public String show(Instant instant) {
+    ZoneId shown = zoneId().orElse(ZoneId.of("UTC"));
+    return MINUTE.format(instant.atZone(shown)) + " " + shown;
+  }
+
+  /** Empty on a manager whose Java is older than the zone's name. */
+  private Optional<ZoneId> zoneId() {
+    try {
+      return Optional.of(ZoneId.of(zone));
+    } catch (DateTimeException unknown) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.validation.GoText;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Turns the labels of a service into its {@link Policies}. */
+final class ServiceLabels {
+  private static final int MOST_DEPENDENCIES = 20;
+  private static final Pattern BETWEEN_NAMES = Pattern.compile("[,\\s]+");
+  private static final Pattern SERVICE = Pattern.compile("/?[a-zA-Z0-9][\\w-]{0,62}");
+  private static final Duration LATE = Duration.ofHours(1);
+  private static final Duration LEAST_LATE = Duration.ofMinutes(1);
+  private static final Duration MOST_LATE = Duration.ofDays(7);
+
+  private final ServiceSpec spec;
+  private final LabelReader reader;
+
+  ServiceLabels(ServiceSpec spec) {
+    this.spec = spec;
+    this.reader = new LabelReader(spec.labelsOrEmpty(), Label.Owner.SERVICE);
+  }
+
+  Policies read() {
+    return new Policies(
+        reader.read(Label.REBALANCE, this::rebalance),
+        reader.read(Label.DEPENDS_ON, this::dependencies).orElse(List.of()),
+        cron(),
+        reader.read(Label.VOLUMES, this::pinned).isPresent());
+  }
+
+  List<LabelFault> faults() {
+    read();
+    reader.exactly(Label.CLIENT_ADDRESS, "node");
+    if (!spec.isReplicated()) {
+      reader.forbid(Label.AUTOSCALE, needsMode("replicated"));
+    }
+    return reader.faults();
+  }
+
+  private String needsMode(String modes) {
+    return "it needs the mode " + modes + ", and this service is " + spec.modeOrDefault().apiName();
+  }
+
+  private boolean rebalance(String value) {
+    BadValue.unless(spec.isReplicated(), needsMode("replicated"));
+    return LabelReader.oneOf(value, "auto", "never").equals("auto");
+  }
+
+  private List<String> dependencies(String value) {
+    List<String> names =
+        BETWEEN_NAMES
+            .splitAsStream(value)
+            .filter(name -> !name.isEmpty())
+            .map(this::wholeName)
+            .distinct()
+            .toList();
+    BadValue.unless(
+        names.size() <= MOST_DEPENDENCIES, "it names more than " + MOST_DEPENDENCIES + " services");
+    BadValue.unless(
+        names.stream().noneMatch(spec.nameOrEmpty()::equalsIgnoreCase),
+        spec.nameOrEmpty() + " would wait for itself");
+    return names;
+  }
+
+  private String wholeName(String name) {
+    BadValue.unless(
+        SERVICE.matcher(name).matches(),
+        GoText.quoted(name) + " is not the name of a service; list only names, without conditions");
+    String stack = spec.labelsOrEmpty().getOrDefault(Labels.STACK, "");
+    if (name.startsWith("/")) {
+      return name.substring(1);
+    }
+    return stack.isEmpty() ? name : stack + "_" + name;
+  }
+
+  /** All or nothing: without its zone a job would run at another time. */
+  private Optional<Schedule> cron() {
+    if (!reader.has(Label.CRON)) {
+      Stream.of(Label.CRON_ZONE, Label.CRON_OVERLAP, Label.CRON_LATE)
+          .forEach(
+              label ->
+                  reader.forbid(
+                      label, "it needs a schedule beside it, such as " + Label.CRON.example()));
+      return Optional.empty();
+    }
+    int faults = reader.faults().size();
+    Optional<String> expression = reader.read(Label.CRON, this::expression);
+    String zone = reader.read(Label.CRON_ZONE, ServiceLabels::zone).orElse("UTC");
+    String overlap =
+        reader
+            .read(Label.CRON_OVERLAP, value -> LabelReader.oneOf(value, "skip", "replace"))
+            .orElse("skip");
+    Duration late = reader.read(Label.CRON_LATE, ServiceLabels::late).orElse(LATE);
+    return expression
+        .filter(any -> reader.faults().size() == faults)
+        .map(text -> new Schedule(text, zone, overlap.equals("replace"), late));
+  }
+
+  private String expression(String value) {
+    BadValue.unless(spec.isJob(), needsMode("replicated-job or global-job"));
+    BadValue.unless(
+        spec.labelsOrEmpty().keySet().stream().noneMatch(key -> key.startsWith("swarm.cronjob.")),
+        "with the labels swarm.cronjob.* beside it the job would run twice: remove them");
+    // The list form of a stack file's labels keeps the quotes.
+    String text =
+        value
+            .replaceAll("^([\"'])(.*)\\1$", "$2")
+            .strip()
+            .replaceAll("\\s+", " ")
+            .toLowerCase(Locale.ROOT);
+    if (!text.equals(Schedule.MANUAL)) {
+      CronExpression.parse(text);
+    }
+    return text;
+  }
+
+  private static String zone(String value) {
+    return ZoneId.getAvailableZoneIds().stream()
+        .filter(value::equalsIgnoreCase)
+        .findFirst()
+        .orElseThrow(() -> new BadValue("there is no time zone " + GoText.quoted(value)));
+  }
+
+  private static Duration late(String value) {
+    return GoDuration.parse(value)
+        .filter(late -> late.compareTo(LEAST_LATE) >= 0 && late.compareTo(MOST_LATE) <= 0)
+        .orElseThrow(() -> new BadValue("it must be a duration from 1m to 168h"));
+  }
+
+  private String pinned(String value) {
+    String word = LabelReader.oneOf(value, "pinned");
+    BadValue.unless(
+        spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob,
+        needsMode("replicated or replicated-job"));
+    LocalVolumes.check(spec);
+    return word;
+  }
+}
