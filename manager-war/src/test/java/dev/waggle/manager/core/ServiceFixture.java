@@ -231,7 +231,8 @@ public final class ServiceFixture implements Clusters.Part {
         other.bookkeeping.specVersion(),
         bookkeeping.registryAuth(),
         other.bookkeeping.registryAuth(),
-        bookkeeping.updateRun());
+        bookkeeping.updateRun(),
+        bookkeeping.policy());
   }
 
   private ServiceSpec spec() {

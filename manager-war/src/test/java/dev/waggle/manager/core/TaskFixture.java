@@ -129,7 +129,8 @@ public final class TaskFixture implements Clusters.Part {
             Optional.empty(),
             awaitUntil,
             toldToStopAt,
-            trial);
+            trial,
+            Optional.empty());
     return new Task(
         Clusters.taskId(name),
         Version.NONE,

@@ -18,7 +18,10 @@ public enum Feature {
   REPLACED_SECRETS(3, "replacing a secret"),
   REPLACED_CONFIGS(3, "replacing a config"),
   LEASES(4, "an address lease"),
-  INGRESS_EXTENSIONS(4, "enlarging ingress");
+  INGRESS_EXTENSIONS(4, "enlarging ingress"),
+
+  // 0.3
+  POLICIES(5, "this label or setting");
 
   private static final long NO_FORMAT = 0;
 

@@ -26,8 +26,5 @@ public final class OverlayLabels {
   /** On an ingress network of the swarm: it only adds addresses to the first one. */
   public static final String EXTENSION = "dev.waggle.ingress.extension";
 
-  /** On a service, as {@code node}: its tasks see the asked node in place of the client. */
-  public static final String CLIENT_ADDRESS = "dev.waggle.client-address";
-
   private OverlayLabels() {}
 }

@@ -3,6 +3,7 @@ package dev.waggle.model.object;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -10,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A version of a service's spec that tasks refer to; kept while one of them exists. Names, labels
- * and credentials are those of that moment.
+ * A version of a service's spec that tasks refer to; kept while one of them exists. Names, labels,
+ * policies and credentials are those of that moment.
  */
 @RecordBuilder
 public record RetainedSpec(
@@ -22,10 +23,15 @@ public record RetainedSpec(
     TaskSpec taskTemplate,
     Optional<EndpointSpec> endpoint,
     Optional<String> registryAuth,
+    Optional<Policies> policies,
     Version version)
     implements StoredObject, RetainedSpecBuilder.With {
   public RetainedSpec {
     serviceLabels = Copies.of(serviceLabels);
+  }
+
+  public Policies policiesOrNone() {
+    return policies.orElse(Policies.NONE);
   }
 
   @Override

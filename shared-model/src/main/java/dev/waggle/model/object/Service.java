@@ -2,15 +2,23 @@ package dev.waggle.model.object;
 
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.object.service.EndedMove;
 import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.object.service.JobIteration;
 import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.PolicyState;
 import dev.waggle.model.object.service.ServiceStatus;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.service.ServiceSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** What the user wants to run, and how far it is. */
 @RecordBuilder
@@ -52,6 +60,7 @@ public record Service(
    * @param registryAuth credentials for pulling, as the client sent them
    * @param previousRegistryAuth those of the previous spec
    * @param updateRun the rolling update that is under way
+   * @param policy empty until it first has one
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -59,11 +68,13 @@ public record Service(
       long previousSpecVersion,
       Optional<String> registryAuth,
       Optional<String> previousRegistryAuth,
-      Optional<UpdateRun> updateRun)
+      Optional<UpdateRun> updateRun,
+      Optional<PolicyState> policy)
       implements ServiceBookkeepingBuilder.With {
     /** Of a service whose spec was never changed and that has no credentials. */
     public static final Bookkeeping NONE =
-        new Bookkeeping(0, 0, Optional.empty(), Optional.empty(), Optional.empty());
+        new Bookkeeping(
+            0, 0, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     @Override
     public String toString() {
@@ -73,6 +84,7 @@ public record Service(
           + previousSpecVersion
           + ", registryAuth=***, updateRun="
           + updateRun
+          + policy.map(kept -> ", policy=" + kept).orElse("")
           + "]";
     }
   }
@@ -87,5 +99,44 @@ public record Service(
 
   public Service withJobStatus(JobStatus jobStatus) {
     return withJobStatus(Optional.of(jobStatus));
+  }
+
+  /** The job in its next run; the first is 0. */
+  public Service inNextRun(Instant now) {
+    long index = jobStatus.map(last -> last.jobIteration().index() + 1).orElse(0L);
+    return withJobStatus(new JobStatus(new JobIteration(index), Optional.of(now)));
+  }
+
+  public Policies policies() {
+    return bookkeeping.policy().map(PolicyState::policies).orElse(Policies.NONE);
+  }
+
+  public Optional<Hold> hold() {
+    return bookkeeping.policy().flatMap(PolicyState::hold);
+  }
+
+  public boolean previousSpecServes() {
+    return hold().filter(Hold::previousServes).isPresent();
+  }
+
+  public Optional<CronState> cron() {
+    return bookkeeping.policy().flatMap(PolicyState::cron);
+  }
+
+  public List<EndedMove> endedMoves() {
+    return bookkeeping.policy().map(PolicyState::moves).orElse(List.of());
+  }
+
+  /** The first call needs {@link dev.waggle.model.meta.Feature#POLICIES}. */
+  public Service withPolicyState(UnaryOperator<PolicyState> change) {
+    PolicyState kept =
+        bookkeeping.policy().orElseGet(() -> PolicyState.over(Math.max(0, version.index() - 1)));
+    return withBookkeeping(bookkeeping.withPolicy(Optional.of(change.apply(kept))));
+  }
+
+  /** Whether it has policies, and the spec of that version. Their writes make no version stale. */
+  public boolean hasSpecOfVersion(long seen) {
+    return seen <= version.index()
+        && bookkeeping.policy().filter(kept -> kept.writtenOver() < seen).isPresent();
   }
 }

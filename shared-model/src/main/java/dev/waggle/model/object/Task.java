@@ -6,6 +6,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.service.JobIteration;
+import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.object.service.Trial;
 import dev.waggle.model.object.volume.VolumeAttachment;
 import dev.waggle.model.spec.GenericResource;
@@ -60,6 +61,10 @@ public record Task(
     return status.state();
   }
 
+  public Optional<TaskMove> openMove() {
+    return bookkeeping.move().filter(TaskMove::open);
+  }
+
   public List<NetworkAttachment> attachmentsOrEmpty() {
     return networksAttachments.orElse(List.of());
   }
@@ -75,6 +80,7 @@ public record Task(
    * @param awaitUntilMillis when that waiting is given up
    * @param desiredShutdownAtMillis when it was first desired to stop
    * @param trial its part in the rolling update that made it; empty if none did
+   * @param move present if a move made it
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -85,7 +91,8 @@ public record Task(
       Optional<TaskId> awaits,
       OptionalLong awaitUntilMillis,
       OptionalLong desiredShutdownAtMillis,
-      Optional<Trial> trial)
+      Optional<Trial> trial,
+      Optional<TaskMove> move)
       implements TaskBookkeepingBuilder.With {
     /** Of a task that was made now and waits for nothing. */
     public static Bookkeeping of(long specVersion, long nowMillis) {
@@ -97,6 +104,7 @@ public record Task(
           Optional.empty(),
           OptionalLong.empty(),
           OptionalLong.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 

@@ -27,11 +27,14 @@ public final class SpecTemplates {
 
   /** Whether there is anything to expand. */
   public static boolean areIn(ContainerSpec container) {
+    return texts(container).anyMatch(Template::isNeeded);
+  }
+
+  /** All that may hold a template. */
+  public static Stream<String> texts(ContainerSpec container) {
     return Stream.concat(
-            Stream.concat(
-                container.env().orElse(List.of()).stream(), container.hostname().stream()),
-            container.mountsOrEmpty().stream().map(Mount::toString))
-        .anyMatch(Template::isNeeded);
+        Stream.concat(container.env().orElse(List.of()).stream(), container.hostname().stream()),
+        container.mountsOrEmpty().stream().map(Mount::toString));
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
 import dev.waggle.manager.adapter.rest.console.PastResource;
 import dev.waggle.manager.adapter.rest.console.PlanResource;
+import dev.waggle.manager.adapter.rest.console.RebalanceResource;
 import dev.waggle.manager.adapter.rest.console.SecretReplaceResource;
 import dev.waggle.manager.adapter.rest.console.ServiceExplainResource;
 import dev.waggle.manager.adapter.rest.console.ServiceUpdateResource;
@@ -77,6 +78,7 @@ public class EngineApiApplication extends Application {
         HistoryResource.class,
         PastResource.class,
         SettingsResource.class,
+        RebalanceResource.class,
         ClientsResource.class,
         BackupResource.class,
         ApplyResource.class,

@@ -92,7 +92,7 @@ public class ServicesResource {
     ServiceId id = proposals.submit(write.command());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("ID", id.value());
-    answer.put("Warnings", write.warning(rehearsal()).warnings());
+    answer.put("Warnings", write.warning(ofStored(id)).warning(rehearsal()).warnings());
     return Response.status(201).entity(answer).build();
   }
 
@@ -110,11 +110,14 @@ public class ServicesResource {
     ServiceWrite.Options options = new ServiceWrite.Options(version, rollback, registryAuthFrom);
     ServiceWrite write = ServiceWrite.update(id, options, sent, pinning(request));
     ServiceId updated = proposals.submit(write.command());
-    List<String> changes =
-        proposals.stale().services().get(updated).map(ServiceWarnings::ofChange).orElse(List.of());
+
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-    answer.put("Warnings", write.warning(changes).warning(rehearsal()).warnings());
+    answer.put("Warnings", write.warning(ofStored(updated)).warning(rehearsal()).warnings());
     return answer;
+  }
+
+  private List<String> ofStored(ServiceId id) {
+    return proposals.stale().services().get(id).map(ServiceWarnings::ofStored).orElse(List.of());
   }
 
   private List<String> rehearsal() {

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.payload.OutdatedUsers;
+import dev.waggle.manager.core.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import jakarta.enterprise.context.Dependent;
@@ -84,6 +85,7 @@ public class SwarmSection {
     RefusedCalls.reported(others).ifPresent(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
+    PolicyWarnings.of(state, Instant.now()).forEach(warning -> warn(section, warning));
     OutdatedUsers.warnings(state, Instant.now()).forEach(warning -> warn(section, warning));
   }
 

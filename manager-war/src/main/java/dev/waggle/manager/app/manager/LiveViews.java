@@ -3,6 +3,7 @@ package dev.waggle.manager.app.manager;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.view.ServiceReport;
@@ -72,6 +73,11 @@ public final class LiveViews implements ViewSource {
     @Override
     public synchronized ServiceReport explain(String service) {
       return views.explain(service);
+    }
+
+    @Override
+    public synchronized RebalanceReport rebalance() {
+      return views.rebalance();
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.policy.CronRuns;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -89,6 +90,7 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
     backup.snapshot().objects().stream()
         .filter(ConsoleSession.class::isInstance)
         .forEach(draft::remove);
+    CronRuns.restored(draft, context);
     Cluster cluster = draft.state().cluster().orElseThrow();
     Cluster.Restoration begun =
         new Cluster.Restoration(takenAt, Optional.empty(), true, Optional.empty(), false);

@@ -1,9 +1,11 @@
 package dev.waggle.manager.core.cluster;
 
 import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.Optional;
  *
  * @param grace how long a node whose process is silent is waited for while its machine answers; 5 s
  *     to 24 h
- * @param rebalance only false, which it is anyway
+ * @param rebalance whether tasks of all services that are safe may move
  */
 public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalance) {
   private static final Duration SHORTEST = Duration.ofSeconds(5);
@@ -34,10 +36,18 @@ public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalan
               Cluster.Settings after =
                   new Cluster.Settings(
                       grace.orElse(before.grace()), rebalance.orElse(before.rebalance()));
+              Optional<Rejection> refusal =
+                  after.rebalance()
+                      ? Features.require(draft, context, Feature.POLICIES)
+                      : Optional.empty();
+              if (refusal.isPresent()) {
+                return Verdict.refused(refusal.get());
+              }
               if (!after.equals(before)) {
+                Cluster raised = draft.state().cluster().orElseThrow();
                 draft.put(
-                    cluster
-                        .withBookkeeping(cluster.bookkeeping().withSettings(after))
+                    raised
+                        .withBookkeeping(raised.bookkeeping().withSettings(after))
                         .withUpdatedAt(context.wallClock()));
               }
               return Verdict.accepted(after);
@@ -52,11 +62,7 @@ public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalan
       return Optional.of(
           Rejection.badParameter("invalid Grace: must be between 5 seconds and 24 hours"));
     }
-    return rebalance
-        .filter(wanted -> wanted)
-        .map(
-            wanted ->
-                Rejection.badParameter("rebalancing is not implemented in this version of Waggle"));
+    return Optional.empty();
   }
 
   private static void refuse(Rejection rejection) {

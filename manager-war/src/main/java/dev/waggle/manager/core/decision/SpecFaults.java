@@ -2,8 +2,12 @@ package dev.waggle.manager.core.decision;
 
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
+import dev.waggle.model.policy.LabelFault;
 import dev.waggle.model.validation.Violation;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** Faults of a spec as refusals. */
 public final class SpecFaults {
@@ -30,5 +34,19 @@ public final class SpecFaults {
       case UNIMPLEMENTED -> new Rejection.ByStore(StoreCode.UNIMPLEMENTED, fault.text());
       case UNKNOWN -> new Rejection.ByStore(StoreCode.UNKNOWN, fault.text());
     };
+  }
+
+  public static Rejection rejection(LabelFault fault) {
+    return Rejection.invalidArgument(fault.text());
+  }
+
+  /** Refuses the first faulty label that is not stored so already: older versions took any. */
+  public static Optional<Rejection> newLabel(
+      List<LabelFault> sent, Supplier<List<LabelFault>> stored) {
+    Set<LabelFault> known = sent.isEmpty() ? Set.of() : Set.copyOf(stored.get());
+    return sent.stream()
+        .filter(fault -> !known.contains(fault))
+        .findFirst()
+        .map(SpecFaults::rejection);
   }
 }

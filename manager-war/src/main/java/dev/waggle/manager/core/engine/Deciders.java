@@ -10,6 +10,12 @@ import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedJobOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.policy.CronClock;
+import dev.waggle.manager.core.policy.MoveSupervisor;
+import dev.waggle.manager.core.policy.Rebalancer;
+import dev.waggle.manager.core.policy.StartGate;
+import dev.waggle.manager.core.policy.StartOrder;
+import dev.waggle.manager.core.policy.VolumePinner;
 import dev.waggle.manager.core.reap.PayloadReaper;
 import dev.waggle.manager.core.reap.TaskReaper;
 import dev.waggle.manager.core.restart.DelayedStart;
@@ -41,6 +47,7 @@ public final class Deciders {
         new RestoreHold(
             ofTasks(
                 new ConstraintEnforcer(),
+                new CronClock(true),
                 new Allocator(dispatcher.releases()),
                 dispatcher::takesTasks,
                 isSettled),
@@ -51,20 +58,27 @@ public final class Deciders {
   }
 
   /** Those that decide about tasks, which are all that a {@link Forecast} plays. */
-  static List<Decider> ofTasks(
+  public static List<Decider> ofTasks(
       ConstraintEnforcer enforcer,
+      CronClock cron,
       Allocator allocator,
       Predicate<NodeId> takesTasks,
       Predicate<ClusterState> isSettled) {
     return List.of(
         new Orphaning(),
         enforcer,
+        new VolumePinner(),
+        cron,
+        new StartOrder(takesTasks),
+        new MoveSupervisor(takesTasks),
         new ReplicatedOrchestrator(),
         new GlobalOrchestrator(),
         new ReplicatedJobOrchestrator(),
         new RollingUpdater(),
         new DelayedStart(),
+        new Rebalancer(takesTasks),
         allocator,
+        new StartGate(takesTasks),
         new Scheduler(takesTasks, isSettled),
         new TaskReaper());
   }

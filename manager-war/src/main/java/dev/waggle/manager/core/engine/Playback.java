@@ -7,6 +7,8 @@ import dev.waggle.manager.core.forecast.ForecastTrace;
 import dev.waggle.manager.core.forecast.ForecastTrace.Ending;
 import dev.waggle.manager.core.forecast.IdealAgents;
 import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
+import dev.waggle.manager.core.policy.CronClock;
+import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -72,7 +74,11 @@ final class Playback {
 
   private List<Decider> newDeciders() {
     return Deciders.ofTasks(
-        ConstraintEnforcer.ofChangedNodes(), new Allocator(), this::answers, any -> true);
+        ConstraintEnforcer.ofChangedNodes(),
+        new CronClock(false),
+        new Allocator(),
+        this::answers,
+        any -> true);
   }
 
   DecisionContext context() {
@@ -132,7 +138,7 @@ final class Playback {
   private void warmUp() {
     Draft idle = new Draft(first);
     for (Task task : first.unassignedTasks()) {
-      if (Allocator.holdsBack(task)) {
+      if (Allocator.holdsBack(task) || Scheduler.isHeld(task)) {
         idle.markDirty(unchanged(task));
       }
     }
@@ -146,7 +152,7 @@ final class Playback {
         agents.assigned(first, task, context.clusterMillis());
       }
     }
-    foundWork |= agents.nextMillis() != Long.MAX_VALUE;
+    foundWork |= nextMillis() != Long.MAX_VALUE;
   }
 
   /** One more round, at the next instant at which something happens; or why there is none. */
@@ -183,6 +189,10 @@ final class Playback {
             .allMatch(
                 event ->
                     event.after().isPresent()
+                        && !(event.after().get() instanceof Service service
+                            && service.bookkeeping().policy().isPresent())
+                        && !(event.after().get() instanceof Task moving
+                            && moving.openMove().isPresent())
                         && !(event.after().get() instanceof Task task
                             && (task.state().isTerminal()
                                 || task.state().isBefore(TaskState.ASSIGNED))));

@@ -39,7 +39,7 @@ public final class SwarmEvents {
    */
   public static List<SwarmEvent> of(Applied entry, Instant seenAt) {
     SwarmEvents made = new SwarmEvents(entry.decidedAt().orElse(seenAt));
-    entry.events().forEach(e -> made.changed(e.before(), e.after(), e.by().isPresent()));
+    entry.events().forEach(e -> made.changed(e.before(), e.after(), e.isAsked()));
     return made.events;
   }
 

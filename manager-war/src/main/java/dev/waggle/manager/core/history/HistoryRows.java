@@ -234,9 +234,14 @@ public final class HistoryRows {
               .withState(update.get().state().apiName())
               .withMessage(TaskErrors.withoutTemplates(update.get().message()));
     }
+    List<String> acts = before.map(b -> PolicyActs.between(b, service)).orElse(List.of());
+    if (!acts.isEmpty()) {
+      facts = facts.withMessage(TaskErrors.withoutTemplates(String.join("; ", acts)));
+    }
     boolean seen =
         before.isEmpty()
             || !changed.isEmpty()
+            || !acts.isEmpty()
             || !before.get().updateStatus().equals(service.updateStatus());
     return Optional.of(facts).filter(f -> seen);
   }

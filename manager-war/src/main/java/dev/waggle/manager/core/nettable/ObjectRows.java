@@ -9,7 +9,6 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Node;
@@ -18,6 +17,8 @@ import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.network.IpamConfig;
@@ -187,8 +188,8 @@ final class ObjectRows {
             new ServiceRow(
                 service.id(),
                 service.name(),
-                Optional.ofNullable(labels.get("com.docker.stack.namespace")),
-                !"node".equals(labels.get(OverlayLabels.CLIENT_ADDRESS))
+                Optional.ofNullable(labels.get(Labels.STACK)),
+                !"node".equals(labels.get(Label.CLIENT_ADDRESS.key()))
                     && !mayBypassItsNode(state, service),
                 networks,
                 published(service)));

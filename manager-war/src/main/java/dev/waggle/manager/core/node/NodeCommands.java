@@ -10,11 +10,13 @@ import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.policy.PolicyAdmission;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
@@ -60,6 +62,10 @@ public final class NodeCommands {
         demotes
             ? DemotionRule.refusal(draft.state(), node, log.get())
             : OlderNodes.refusal(draft.state(), node, spec.wantedRole());
+    refusal =
+        refusal
+            .or(() -> SpecFaults.newLabel(Labels.faults(spec), () -> Labels.faults(node.spec())))
+            .or(() -> PolicyAdmission.refusal(draft, context, node, spec));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

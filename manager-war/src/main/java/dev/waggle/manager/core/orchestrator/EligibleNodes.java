@@ -41,7 +41,11 @@ final class EligibleNodes {
 
   static EligibleNodes of(ClusterState state, Service service) {
     List<String> sent =
-        service.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
+        TaskFactory.inForce(service)
+            .spec()
+            .taskTemplateOrEmpty()
+            .placementOrDefault()
+            .constraintsOrEmpty();
     return new EligibleNodes(state, ConstraintParser.parseAll(sent).orElse(List.of()));
   }
 

@@ -92,7 +92,11 @@ public final class GlobalOrchestrator implements Decider {
       EligibleNodes eligible,
       Place place,
       NodePlace there) {
-    give(draft, context, there.bygone(), TaskState.REMOVE);
+    if (service.cron().isPresent()) {
+      there.bygone().forEach(task -> ReplicatedJobOrchestrator.callOffBygone(draft, context, task));
+    } else {
+      give(draft, context, there.bygone(), TaskState.REMOVE);
+    }
     if (there.attempts().stream().anyMatch(DesiredState::isReached)) {
       give(draft, context, unfinished(there), TaskState.SHUTDOWN);
     }

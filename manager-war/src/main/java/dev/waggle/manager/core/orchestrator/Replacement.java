@@ -41,7 +41,8 @@ final class Replacement {
         && !DesiredState.isReached(task)
         && (task.state().isTerminal()
             ? !rule.mustRest(task, nowMillis)
-            : task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent());
+            : task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent()
+                && !state.isMovingAway(task));
   }
 
   /**
@@ -60,12 +61,15 @@ final class Replacement {
     long now = context.clusterMillis();
     Task stopped = Stamps.desired(old, TaskState.SHUTDOWN, context);
     draft.put(stopped);
-    if (isOvertaken(old, slot) || !rule.mayRestart(draft.state(), old, history, now)) {
+    Place place = Place.of(service, old);
+    if (isOvertaken(old, slot)
+        || !JobProgress.mayGetTask(service, place)
+        || !rule.mayRestart(draft.state(), old, history, now)) {
       return;
     }
     List<Task> left = slot.stream().map(task -> task.equals(old) ? stopped : task).toList();
     StartCondition condition = rule.successorOf(draft.state(), stopped, left, now);
-    Place place = Place.of(service, old);
+
     Task created =
         factory.after(old, factory.create(draft, context, service, place, TaskState.READY));
     Task.Bookkeeping onTrial = created.bookkeeping().withTrial(inherited(old));
@@ -75,7 +79,9 @@ final class Replacement {
   /** Puts a task into a place that has no wanted one. */
   void fill(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
-    draft.put(newcomer(draft, context, service, place, earlier));
+    if (JobProgress.mayGetTask(service, place)) {
+      draft.put(newcomer(draft, context, service, place, earlier));
+    }
   }
 
   /**

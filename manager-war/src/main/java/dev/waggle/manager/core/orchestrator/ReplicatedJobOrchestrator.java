@@ -73,7 +73,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
   }
 
   /** What has ended is history, of which no more is to be expected. */
-  private static void callOffBygone(Draft draft, DecisionContext context, Task task) {
+  static void callOffBygone(Draft draft, DecisionContext context, Task task) {
     if (!task.state().isTerminal()) {
       draft.put(Stamps.desired(task, TaskState.REMOVE, context));
     } else if (DesiredState.isWanted(task) && !DesiredState.isReached(task)) {

@@ -61,6 +61,11 @@ public final class TaskDirt {
             .isPresent();
   }
 
+  /** Whether both specs ask for the same containers, wherever those run. */
+  public static boolean isSameButForPlacement(Service one, Service other) {
+    return sameButForPlacement(TaskFactory.retainedSpec(one), TaskFactory.retainedSpec(other));
+  }
+
   private static boolean sameButForPlacement(RetainedSpec made, RetainedSpec wanted) {
     return SpecEquivalence.same(made.endpoint(), wanted.endpoint())
         && SpecEquivalence.sameButForPlacement(made.taskTemplate(), wanted.taskTemplate());

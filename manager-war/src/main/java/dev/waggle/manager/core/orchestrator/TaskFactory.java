@@ -12,10 +12,13 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.TaskMove;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,7 +31,8 @@ public final class TaskFactory {
    * to the draft; the spec that it refers to is.
    */
   Task create(
-      Draft draft, DecisionContext context, Service service, Place place, TaskState desired) {
+      Draft draft, DecisionContext context, Service stored, Place place, TaskState desired) {
+    Service service = inForce(stored);
     retain(draft, service);
     return new Task(
         new TaskId(context.freshId()),
@@ -48,6 +52,39 @@ public final class TaskFactory {
         service.jobStatus().map(JobStatus::jobIteration),
         Optional.empty(),
         Task.Bookkeeping.of(service.bookkeeping().specVersion(), context.clusterMillis()));
+  }
+
+  /** The new task of a move, not added to the draft. It starts while the old one runs. */
+  public static Task beside(
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      Task old,
+      List<Task> slot,
+      boolean drain) {
+    TaskFactory factory = new TaskFactory();
+    Task next = factory.create(draft, context, service, Place.of(service, old), TaskState.RUNNING);
+    for (Task earlier : slot) {
+      next = factory.after(earlier, next);
+    }
+    return next.withBookkeeping(
+        next.bookkeeping().withMove(Optional.of(new TaskMove(old.id(), drain, true))));
+  }
+
+  /** The service as tasks are made of it: with the previous spec while a new one is held. */
+  public static Service inForce(Service service) {
+    if (!service.previousSpecServes()) {
+      return service;
+    }
+    Service.Bookkeeping kept = service.bookkeeping();
+    ServiceSpec previous = service.previousSpec().orElse(service.spec());
+    return service
+        .withSpec(previous)
+        .withBookkeeping(
+            kept.withSpecVersion(kept.previousSpecVersion())
+                .withRegistryAuth(kept.previousRegistryAuth()))
+        .withPolicyState(
+            policy -> policy.withPolicies(Labels.policies(previous)).withHold(Optional.empty()));
   }
 
   /** Attempts of a slot are told apart by age, also when two rounds fall into one millisecond. */
@@ -75,6 +112,7 @@ public final class TaskFactory {
         templateOf(service.spec()),
         service.spec().endpointSpec(),
         service.bookkeeping().registryAuth(),
+        Optional.of(service.policies()).filter(policies -> !policies.isEmpty()),
         Version.NONE);
   }
 

@@ -221,6 +221,7 @@ final class PastServices {
               withImage(service, image),
               service.spec().endpointSpec(),
               Optional.empty(),
+              Optional.empty(),
               Version.NONE));
     }
     return version;

@@ -32,14 +32,14 @@ public final class ConfigCommands {
   private ConfigCommands() {}
 
   /**
-   * Creates a config. If it and the one that has its name carry the label {@value Replacing#LABEL},
-   * it is a {@link #replace}.
+   * Creates a config. If it and the one that has its name carry the label {@link
+   * dev.waggle.model.policy.Label#ON_CHANGE}, it is a {@link #replace}.
    *
    * @throws RejectedException when the spec is faulty
    */
   public static Command<ConfigId> create(ConfigSpec sent) {
     SpecFaults.refuse(SpecValidator.config(sent));
-    Replacing.checkLabel(sent);
+
     ConfigSpec spec = SpecNormalizer.config(sent);
     return Command.of(
         ConfigId::new, (draft, context) -> CONFIG.create(draft, newConfig(spec, context), context));
@@ -55,8 +55,8 @@ public final class ConfigCommands {
   }
 
   /**
-   * Changes the labels. With the label {@value Replacing#LABEL}, other bytes make a new config of
-   * the same name.
+   * Changes the labels. With the label {@link dev.waggle.model.policy.Label#ON_CHANGE}, other bytes
+   * make a new config of the same name.
    *
    * @param reference id, name or beginning of the id
    * @param version that the client read

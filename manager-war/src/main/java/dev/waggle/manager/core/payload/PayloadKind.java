@@ -2,6 +2,7 @@ package dev.waggle.manager.core.payload;
 
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -12,6 +13,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +47,10 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   /** Stores a new one under a name that is free, or replaces one if both have the label. */
   Verdict<I> create(Draft draft, T created, DecisionContext context) {
     Optional<T> holder = named.apply(draft.state(), created.name());
+    Optional<Rejection> fault = labelFault(created.spec(), holder);
+    if (fault.isPresent()) {
+      return Verdict.refused(fault.get());
+    }
     if (holder.isPresent()) {
       T stored = holder.get();
       boolean replaces =
@@ -59,6 +65,11 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     }
     Optional<Rejection> refusal = PayloadRules.full(draft.state(), PayloadSize.of(created));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, created);
+  }
+
+  private Optional<Rejection> labelFault(PayloadSpec sent, Optional<T> stored) {
+    return SpecFaults.newLabel(
+        Labels.faults(sent), () -> stored.map(old -> Labels.faults(old.spec())).orElse(List.of()));
   }
 
   Replacing<I, T> replacing() {
@@ -77,12 +88,17 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
       long version,
       PayloadSpec sent,
       Function<DecisionContext, Verdict<T>> made) {
-    Replacing.checkLabel(sent);
+
     return Command.of(
         id,
         (draft, context) ->
             meant
                 .apply(draft.state(), reference)
+                .then(
+                    stored ->
+                        labelFault(sent, Optional.of(stored))
+                            .map(Verdict::<T>refused)
+                            .orElse(Verdict.accepted(stored)))
                 .then(
                     stored ->
                         asksForNewOne(stored, sent)

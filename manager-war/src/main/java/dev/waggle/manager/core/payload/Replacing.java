@@ -3,7 +3,6 @@ package dev.waggle.manager.core.payload;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Features;
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Draft;
@@ -15,6 +14,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.Violation;
@@ -30,24 +30,12 @@ import java.util.stream.Collectors;
  * keeps its id and bytes. So bytes never change under an id, and a rollback restores the old ones.
  */
 record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T> kind) {
-  static final String LABEL = "dev.waggle.on-change";
+
   private static final String REPLACE = "replace";
 
   /** Whether the spec has the label that lets Docker's requests replace. */
   static boolean isAskedBy(PayloadSpec spec) {
-    return REPLACE.equals(spec.labelsOrEmpty().get(LABEL));
-  }
-
-  /**
-   * Refuses a misspelt value, which would only show when the bytes change.
-   *
-   * @throws RejectedException 400
-   */
-  static void checkLabel(PayloadSpec spec) {
-    if (spec.labelsOrEmpty().containsKey(LABEL) && !isAskedBy(spec)) {
-      throw new RejectedException(
-          Rejection.invalidArgument("label " + LABEL + " must have the value " + REPLACE));
-    }
+    return REPLACE.equals(spec.labelsOrEmpty().get(Label.ON_CHANGE.key()));
   }
 
   /**
@@ -140,6 +128,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
   private static Optional<Rejection> inUpdate(Service service) {
     return service
         .updateStatus()
+        .filter(any -> !service.spec().isJob())
         .map(UpdateStatus::state)
         .filter(state -> state == UpdateState.UPDATING || state == UpdateState.PAUSED)
         .map(

@@ -36,14 +36,14 @@ public final class SecretCommands {
   private SecretCommands() {}
 
   /**
-   * Creates a secret. If it and the one that has its name carry the label {@value Replacing#LABEL},
-   * it is a {@link #replace}.
+   * Creates a secret. If it and the one that has its name carry the label {@link
+   * dev.waggle.model.policy.Label#ON_CHANGE}, it is a {@link #replace}.
    *
    * @throws RejectedException when the spec is faulty
    */
   public static Command<SecretId> create(SecretSpec sent) {
     SpecFaults.refuse(SpecValidator.secret(sent));
-    Replacing.checkLabel(sent);
+
     SecretSpec spec = SpecNormalizer.secret(sent);
     return Command.of(
         SecretId::new,
@@ -76,8 +76,8 @@ public final class SecretCommands {
   }
 
   /**
-   * Changes the labels. With the label {@value Replacing#LABEL}, other bytes make a new secret of
-   * the same name.
+   * Changes the labels. With the label {@link dev.waggle.model.policy.Label#ON_CHANGE}, other bytes
+   * make a new secret of the same name.
    *
    * @param reference id, name or beginning of the id
    * @param version that the client read

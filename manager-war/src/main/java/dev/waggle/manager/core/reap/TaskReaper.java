@@ -2,6 +2,7 @@ package dev.waggle.manager.core.reap;
 
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
@@ -12,8 +13,6 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
-import dev.waggle.model.spec.service.RestartPolicy;
-import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
@@ -98,15 +97,12 @@ public final class TaskReaper implements Decider {
 
   /** Tasks to keep in a slot: all those that the restart rule counts, negative for all. */
   private static long limit(ClusterState state, Task newest) {
-    RestartPolicy policy =
-        state
-            .specOf(newest)
-            .map(RetainedSpec::taskTemplate)
-            .orElse(TaskSpec.EMPTY)
-            .restartOrDefault();
-    return policy.maxAttemptsOrZero() > 0
-        ? policy.maxAttemptsOrZero() + 1
-        : state.cluster().map(Cluster::spec).map(s -> s.taskHistoryRetentionLimit()).orElse(-1L);
+    long attempts = RestartRule.maxAttempts(state, newest);
+    long history =
+        state.cluster().map(Cluster::spec).map(s -> s.taskHistoryRetentionLimit()).orElse(-1L);
+    boolean keepsRuns =
+        RestartRule.isScheduled(state, newest) && (history < 0 || history > attempts);
+    return attempts == 0 || keepsRuns ? history : attempts + 1;
   }
 
   private static List<RetainedSpec> unusedSpecs(ClusterState state, ServiceId id) {

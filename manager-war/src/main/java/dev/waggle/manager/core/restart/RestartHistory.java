@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.restart;
 
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Comparator;
@@ -9,8 +10,8 @@ import java.util.List;
 /**
  * The restarts of a slot, derived from the tasks that the slot still has: of those that were made
  * one after the other from one version of the spec, and of a job in one iteration, each but the
- * oldest is a restart. A task that a rollback made from an earlier version is a start. The reaper
- * keeps enough of them.
+ * oldest is a restart. A task that a rollback made from an earlier version is a start, and so is
+ * one that the rebalancer made. The reaper keeps enough of them.
  */
 record RestartHistory(List<Task> restarts) {
 
@@ -23,7 +24,11 @@ record RestartHistory(List<Task> restarts) {
             .sorted(Comparator.comparingLong(RestartHistory::madeAt).reversed())
             .toList();
     List<Task> sameSpec = newestFirst.stream().takeWhile(t -> isAlike(t, ended)).toList();
-    return new RestartHistory(sameSpec.subList(0, Math.max(0, sameSpec.size() - 1)));
+    return new RestartHistory(
+        sameSpec.stream()
+            .limit(Math.max(0, sameSpec.size() - 1))
+            .filter(t -> t.bookkeeping().move().map(TaskMove::drain).orElse(true))
+            .toList());
   }
 
   private static boolean isAlike(Task task, Task ended) {

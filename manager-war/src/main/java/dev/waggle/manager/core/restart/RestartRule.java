@@ -5,6 +5,7 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.RestartPolicy;
@@ -34,6 +35,9 @@ public final class RestartRule {
   /** Message of a task whose node was Down when it was removed: nobody waits for its end. */
   public static final String LOST = "Task belonged to a node that has been deleted, and was down";
 
+  /** Without a limit a broken run would never end, and all later ones would be skipped. */
+  private static final long CRON_ATTEMPTS = 3;
+
   /** Whether the policy allows a successor for {@code task}, which is one of {@code slot}. */
   public boolean mayRestart(ClusterState state, Task task, List<Task> slot, long nowMillis) {
     RestartPolicy policy = specOf(state, task).restartOrDefault();
@@ -43,12 +47,26 @@ public final class RestartRule {
           case ON_FAILURE -> task.state() != TaskState.COMPLETE;
           case ANY -> !DesiredState.isReached(task);
         };
-    return allowed && hasAttemptsLeft(policy, task, slot, nowMillis);
+    return allowed && hasAttemptsLeft(policy, maxAttempts(state, task), task, slot, nowMillis);
+  }
+
+  /** How often the task's slot is tried again; 0 for no limit. */
+  public static long maxAttempts(ClusterState state, Task task) {
+    long asked = specOf(state, task).restartOrDefault().maxAttemptsOrZero();
+    return asked == 0 && isScheduled(state, task) ? CRON_ATTEMPTS : asked;
+  }
+
+  /** Whether the task is of a job with a schedule. */
+  public static boolean isScheduled(ClusterState state, Task task) {
+    return task.serviceId()
+        .flatMap(state.servicesWithPolicies()::get)
+        .flatMap(Service::cron)
+        .isPresent();
   }
 
   private static boolean hasAttemptsLeft(
-      RestartPolicy policy, Task task, List<Task> slot, long nowMillis) {
-    long attempts = policy.maxAttemptsOrZero();
+      RestartPolicy policy, long attempts, Task task, List<Task> slot, long nowMillis) {
+
     return attempts == 0
         || RestartHistory.of(task, slot).within(policy.windowOrZero(), endOf(task, nowMillis))
             < attempts;

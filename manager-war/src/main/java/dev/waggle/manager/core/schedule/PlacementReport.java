@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -82,6 +83,9 @@ public record PlacementReport(
   private static List<NodeAnswer> answers(
       ClusterState state, Task task, RetainedSpec spec, Predicate<NodeId> takesTasks) {
     Demand demand = Demand.of(state, spec);
+    Optional<VolumePins> pins =
+        VolumePins.isPinned(state, task) ? Optional.of(VolumePins.of(state)) : Optional.empty();
+    List<String> volumes = VolumePins.volumes(state, task);
     Collection<NodeView> views =
         asked(state, task).stream()
             .map(node -> new NodeView(state, node, takesTasks.test(node.id())))
@@ -89,7 +93,12 @@ public record PlacementReport(
     return Candidates.of(state, demand, 0, views, new FailureMemory(), state.clusterMillis())
         .stream()
         .sorted(Candidate.SPREAD)
-        .map(candidate -> answer(candidate, demand))
+        .map(
+            candidate ->
+                answer(
+                    candidate,
+                    demand,
+                    pins.flatMap(all -> all.refusal(volumes, candidate.view().node()))))
         .sorted((a, b) -> Boolean.compare(b.accepts, a.accepts))
         .toList();
   }
@@ -101,13 +110,14 @@ public record PlacementReport(
         : state.nodes().values();
   }
 
-  private static NodeAnswer answer(Candidate candidate, Demand demand) {
+  private static NodeAnswer answer(Candidate candidate, Demand demand, Optional<String> pin) {
     NodeView view = candidate.view();
     Optional<Refusal> refusal =
         Pipeline.refusal(view, demand)
             .map(
                 filter ->
-                    new Refusal(filter.name(), filter.explain(1), filter.detail(view, demand)));
+                    new Refusal(filter.name(), filter.explain(1), filter.detail(view, demand)))
+            .or(() -> pin.map(why -> new Refusal("pinned volumes", why, why)));
     return new NodeAnswer(
         view.node().id().value(),
         view.node().hostname(),

@@ -25,6 +25,9 @@ public final class Scheduler implements Decider {
   /** Attempts of a service that failed on a node make it the last choice for so long. */
   public static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
+  /** Message of a task that waits for other services. It is stored, so it never changes. */
+  public static final String HELD = "pending start order";
+
   /** How long the next node is waited for when one has come back. */
   static final Duration NEXT_NODE = Duration.ofSeconds(5);
 
@@ -92,6 +95,11 @@ public final class Scheduler implements Decider {
   @Override
   public long nextMillis() {
     return arrivals.nextMillis();
+  }
+
+  public static boolean isHeld(Task task) {
+    return task.state().isBefore(TaskState.ASSIGNED)
+        && HELD.equals(task.status().message().orElse(""));
   }
 
   /** No agent was told of it, so nobody else can report its end. */

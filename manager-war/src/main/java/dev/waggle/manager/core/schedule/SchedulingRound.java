@@ -3,6 +3,7 @@ package dev.waggle.manager.core.schedule;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.schedule.RefusalMemory.Group;
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Table;
@@ -45,7 +46,8 @@ final class SchedulingRound {
   private Optional<List<NodeView>> everyView = Optional.empty();
   private final Outcomes outcomes;
   private final Set<ServiceId> servicesOfDecided = new HashSet<>();
-  private boolean hasUnknownSpecs;
+  private Optional<PinnedPlacement> pinned = Optional.empty();
+  private boolean mustAskAgain;
 
   SchedulingRound(
       Draft draft,
@@ -122,7 +124,7 @@ final class SchedulingRound {
     memory.end(
         all ? Optional.empty() : Optional.of(groups.keySet()),
         waitingSpecs,
-        hasPlaced && !arrivals.holdsBack() && !hasUnknownSpecs);
+        hasPlaced && !arrivals.holdsBack() && !mustAskAgain);
   }
 
   private void write() {
@@ -152,7 +154,7 @@ final class SchedulingRound {
     Optional<Group> found = group(task);
     Optional<NodeView> view = task.task().nodeId().flatMap(this::view);
     if (found.isEmpty() || view.isEmpty()) {
-      hasUnknownSpecs = true;
+      mustAskAgain = true;
       refuse(task, found.isEmpty() ? UNKNOWN_SPEC : new Explanation(Map.of()).text());
       return;
     }
@@ -179,11 +181,15 @@ final class SchedulingRound {
   void place(List<WaitingTask> tasks) {
     Optional<Group> found = group(tasks.get(0));
     if (found.isEmpty()) {
-      hasUnknownSpecs = true;
+      mustAskAgain = true;
       tasks.forEach(task -> refuse(task, UNKNOWN_SPEC));
       return;
     }
     Group group = found.get();
+    if (VolumePins.isPinned(before, tasks.get(0).task())) {
+      placePinned(tasks, group);
+      return;
+    }
     int placed = isRefusedByAll(group) ? 0 : placed(tasks, group);
     servicesOfDecided.add(group.demand().service());
     List<WaitingTask> left = tasks.subList(placed, tasks.size());
@@ -198,6 +204,25 @@ final class SchedulingRound {
     }
   }
 
+  /** A pin depends on other nodes than the one that refuses, so no such refusal is remembered. */
+  private void placePinned(List<WaitingTask> tasks, Group group) {
+    PinnedPlacement placement = pinned.orElseGet(() -> new PinnedPlacement(before, this::view));
+    pinned = Optional.of(placement);
+    SpreadRanker.Branch ranked = ranked(group.demand(), tasks.size());
+    for (WaitingTask task : tasks) {
+      Optional<String> why =
+          placement.place(
+              task.task(), group, ranked, view -> assign(task, view, group.demand(), ASSIGNED));
+      why.ifPresent(text -> refuse(task, group, text));
+      mustAskAgain |= why.isPresent();
+    }
+    servicesOfDecided.add(group.demand().service());
+  }
+
+  private SpreadRanker.Branch ranked(Demand demand, int unbound) {
+    return SpreadRanker.rank(candidates(demand, unbound), demand.placement().preferencesOrEmpty());
+  }
+
   /** Whether no node is left; found without ranking all of them when only a few have changed. */
   private boolean isRefusedByAll(Group group) {
     List<NodeId> unknown =
@@ -210,10 +235,7 @@ final class SchedulingRound {
 
   /** How many of the tasks, from the first on, now have a node. */
   private int placed(List<WaitingTask> tasks, Group group) {
-    Demand demand = group.demand();
-    SpreadRanker.Branch ranked =
-        SpreadRanker.rank(
-            candidates(demand, tasks.size()), demand.placement().preferencesOrEmpty());
+    SpreadRanker.Branch ranked = ranked(group.demand(), tasks.size());
     int placed = 0;
     for (WaitingTask task : tasks) {
       if (!ranked.place(candidate -> take(candidate, task, group))) {

@@ -26,14 +26,16 @@ public final class SpreadRanker {
 
   /** The tree over the candidates. A preference for anything but a label is left out. */
   static Branch rank(Collection<Candidate> candidates, List<PlacementPreference> preferences) {
-    List<Function<Node, String>> levels =
-        preferences.stream()
-            .flatMap(preference -> preference.spread().stream())
-            .flatMap(spread -> spread.spreadDescriptor().stream())
-            .filter(SpreadRanker::isLabel)
-            .map(SpreadRanker::valueOf)
-            .toList();
-    return branch("", candidates, levels);
+    return branch("", candidates, levels(preferences));
+  }
+
+  static List<Function<Node, String>> levels(List<PlacementPreference> preferences) {
+    return preferences.stream()
+        .flatMap(preference -> preference.spread().stream())
+        .flatMap(spread -> spread.spreadDescriptor().stream())
+        .filter(SpreadRanker::isLabel)
+        .map(SpreadRanker::valueOf)
+        .toList();
   }
 
   private static Branch branch(

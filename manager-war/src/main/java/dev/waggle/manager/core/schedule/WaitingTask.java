@@ -41,7 +41,9 @@ record WaitingTask(
     private static Turn of(Task task) {
       if (task.desiredState() == TaskState.SHUTDOWN) {
         return END;
-      } else if (task.desiredState().isAfter(TaskState.COMPLETE) || Allocator.holdsBack(task)) {
+      } else if (task.desiredState().isAfter(TaskState.COMPLETE)
+          || Allocator.holdsBack(task)
+          || Scheduler.isHeld(task)) {
         return NOTHING;
       }
       return task.nodeId().isPresent() ? CONFIRM : PLACE;

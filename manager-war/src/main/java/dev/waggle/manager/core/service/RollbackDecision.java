@@ -3,6 +3,7 @@ package dev.waggle.manager.core.service;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.policy.PolicyAdmission;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.state.Draft;
@@ -35,12 +36,16 @@ record RollbackDecision(String reference, ServiceUpdate update) implements Comma
                 checks::name,
                 () -> UpdateChecks.refuseUnless(changed.isPresent(), noPreviousSpec(service)),
                 () -> changed.flatMap(back -> SpecChange.obstacle(draft.state(), back)),
+                () ->
+                    changed.flatMap(
+                        back ->
+                            PolicyAdmission.conflict(
+                                draft.state(), service, back.spec(), back.policies())),
                 () -> checks.version(draft)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    changed.ifPresent(back -> draft.put(JobRuns.next(back, context)));
-    return Verdict.accepted(service.id());
+    return ClientWrite.ROLLBACK.store(draft, changed.orElseThrow(), context);
   }
 
   private static Rejection noPreviousSpec(Service service) {

@@ -76,10 +76,10 @@ public record ServiceAdjustment(
       return Verdict.refused(refusal.get());
     }
     ServiceSpec spec = restarted(withImage(scaled(service.spec())));
-    if (!spec.equals(service.spec())) {
-      draft.put(JobRuns.next(SpecChange.onTop(draft, service, spec, context), context));
-    }
-    return Verdict.accepted(service.id());
+    return spec.equals(service.spec())
+        ? Verdict.accepted(service.id())
+        : ClientWrite.FORWARD.store(
+            draft, SpecChange.onTop(draft, service, spec, context), context);
   }
 
   private Optional<Rejection> notReplicated(Service service) {

@@ -3,19 +3,24 @@ package dev.waggle.manager.core.service;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.network.PublishedPorts;
+import dev.waggle.manager.core.policy.PolicyAdmission;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
+import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -85,16 +90,17 @@ public final class ServiceCommands {
             ? spec.withName(GeneratedNames.unusedIn(draft.state(), context.freshId()))
             : spec;
     Optional<Rejection> refusal =
-        NetworkTargets.refusal(draft.state(), named)
+        SpecFaults.newLabel(Labels.faults(named), List::of)
+            .or(() -> NetworkTargets.refusal(draft.state(), named))
             .or(() -> PublishedPorts.conflict(draft.state(), named, Optional.empty()))
             .or(() -> UsedPayloads.missing(draft.state(), named))
             .or(() -> nameTaken(draft, named.nameOrEmpty()));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    Service service = JobRuns.first(service(named, registryAuth, context), context);
-    draft.put(service);
-    return Verdict.accepted(service.id());
+    return PolicyAdmission.admit(draft, context, service(named, registryAuth, context), named)
+        .then(
+            service -> ClientWrite.FORWARD.store(draft, SpecChange.withPolicies(service), context));
   }
 
   private static Optional<Rejection> nameTaken(Draft draft, String name) {

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.policy.PolicyAdmission;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -47,13 +48,13 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
         Unchanged.since(draft, service, "service " + service.name(), seen)
             .or(() -> UpdateChecks.refuseUnless(back.isPresent(), noPreviousSpec(service)))
             .or(() -> UpdateChecks.refuseUnless(mayUndo(service), beyondRole(service)))
-            .or(() -> back.flatMap(wanted -> obstacle(draft, wanted)));
+            .or(() -> back.flatMap(wanted -> obstacle(draft, service, wanted)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    back.map(wanted -> administrator ? wanted : withCredentialsOf(service, wanted))
-        .ifPresent(wanted -> draft.put(JobRuns.next(wanted, context)));
-    return Verdict.accepted(service.id());
+    Service wanted = back.orElseThrow();
+    return ClientWrite.ROLLBACK.store(
+        draft, administrator ? wanted : withCredentialsOf(service, wanted), context);
   }
 
   private boolean mayUndo(Service service) {
@@ -118,8 +119,9 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
             back.bookkeeping().withRegistryAuth(kept).withSpecVersion(service.version().index()));
   }
 
-  private static Optional<Rejection> obstacle(Draft draft, Service back) {
+  private static Optional<Rejection> obstacle(Draft draft, Service service, Service back) {
     return SpecChange.obstacle(draft.state(), back)
+        .or(() -> PolicyAdmission.conflict(draft.state(), service, back.spec(), back.policies()))
         .map(why -> Rejection.badParameter("invalid Rollback: " + why.reason()));
   }
 

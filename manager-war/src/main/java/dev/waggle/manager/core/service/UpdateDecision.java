@@ -2,9 +2,11 @@ package dev.waggle.manager.core.service;
 
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.network.PublishedPorts;
+import dev.waggle.manager.core.policy.PolicyAdmission;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
@@ -13,6 +15,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +38,9 @@ record UpdateDecision(String reference, ServiceUpdate update) implements Command
                 () -> UsedPayloads.missing(draft.state(), update.spec()),
                 checks::mode,
                 checks::name,
+                () ->
+                    SpecFaults.newLabel(
+                        Labels.faults(update.spec()), () -> Labels.faults(service.spec())),
                 () -> previousCredentials(service),
                 () -> PublishedPorts.conflict(draft.state(), update.spec(), Optional.of(service)),
                 () -> checks.version(draft)));
@@ -43,9 +49,11 @@ record UpdateDecision(String reference, ServiceUpdate update) implements Command
     }
     ServiceSpec spec = NetworkTargets.resolved(draft.state(), update.spec());
     Optional<String> auth = update.registryAuth().or(() -> update.authFrom().of(service, spec));
-    Service changed = SpecChange.to(service, spec, auth, context);
-    draft.put(JobRuns.next(changed, context));
-    return Verdict.accepted(service.id());
+    return PolicyAdmission.admit(draft, context, service, spec)
+        .then(
+            admitted ->
+                ClientWrite.FORWARD.store(
+                    draft, SpecChange.to(admitted, spec, auth, context), context));
   }
 
   private Optional<Rejection> previousCredentials(Service service) {

@@ -15,8 +15,8 @@ public sealed interface Change {
   long priorVersion();
 
   /**
-   * Who asked for it, as {@code uid 0 @ <node id>} or {@code node <node id>}; empty where a decider
-   * alone was at work. Only shown, never compared.
+   * Who asked for it, as {@code uid 0 @ <node id>}, {@code node <node id>} or the label of a
+   * policy; empty where a decider alone was at work. Only shown, never compared.
    */
   Optional<String> by();
 

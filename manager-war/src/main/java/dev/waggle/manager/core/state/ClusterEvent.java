@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.state;
 
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.policy.Label;
 import java.util.Optional;
 
 /**
@@ -17,4 +18,9 @@ public record ClusterEvent(
     ObjectRef ref,
     Optional<StoredObject> before,
     Optional<StoredObject> after,
-    Optional<String> by) {}
+    Optional<String> by) {
+  /** Whether somebody asked for it, and not a decider or a policy. */
+  public boolean isAsked() {
+    return by.filter(who -> !Label.isKey(who)).isPresent();
+  }
+}

@@ -193,6 +193,21 @@ public final class ClusterState {
     return List.copyOf(taskIndexes.delayed().values());
   }
 
+  /** The new tasks of the moves that are under way. */
+  public List<Task> movingTasks() {
+    return List.copyOf(taskIndexes.moving().values());
+  }
+
+  /** Whether it is the old task of a move that is under way. */
+  public boolean isMovingAway(Task task) {
+    return taskIndexes.byMovedFrom().count(task.id()) > 0;
+  }
+
+  /** Services that have a policy, or once had one. */
+  public Table<ServiceId, Service> servicesWithPolicies() {
+    return serviceIndexes.withPolicies();
+  }
+
   public boolean hasUnassignedTasks() {
     return !taskIndexes.unassigned().isEmpty();
   }

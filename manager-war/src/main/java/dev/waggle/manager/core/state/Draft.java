@@ -8,6 +8,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ public final class Draft {
 
   private boolean everything;
   private Optional<String> actor = Optional.empty();
+  private Optional<String> policy = Optional.empty();
 
   /** Objects before what refers to them, removals last: every prefix of it is a valid state. */
   private static final Comparator<Change> ORDER =
@@ -156,18 +158,33 @@ public final class Draft {
     }
   }
 
+  /** Runs a decision whose changes are noted as those of the policy with that label. */
+  public void byPolicy(Label label, Runnable decision) {
+    policy = Optional.of(label.key());
+    try {
+      decision.run();
+    } finally {
+      policy = Optional.empty();
+    }
+  }
+
   // What a decider adds to an object that somebody changed in this round is still that one's doing.
   private Optional<String> by(Optional<Change> earlier) {
-    return actor.or(() -> earlier.flatMap(Change::by));
+    return actor
+        .filter(any -> policy.isEmpty())
+        .or(() -> earlier.flatMap(Change::by))
+        .or(() -> policy);
   }
 
   /**
    * Whether a client that read {@code version} may change the object: it is the committed one and
-   * nothing in this round has changed the object yet.
+   * nothing in this round has changed the object yet. What only policies have changed does not
+   * count.
    */
   public boolean isCurrent(StoredObject object, long version) {
     ObjectRef ref = ObjectRef.of(object);
-    return committedVersion(ref) == version && base.find(ref).equals(working.find(ref));
+    return (committedVersion(ref) == version && base.find(ref).equals(working.find(ref)))
+        || (object instanceof Service service && service.hasSpecOfVersion(version));
   }
 
   private long committedVersion(ObjectRef ref) {

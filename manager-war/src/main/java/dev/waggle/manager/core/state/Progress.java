@@ -31,6 +31,7 @@ final class Progress {
             .filter(service -> service.spec().isReplicated())
             .filter(service -> service.spec().replicas() >= LARGE_SERVICE)
             .filter(service -> service.bookkeeping().updateRun().isEmpty())
+            .filter(service -> !service.policies().pinned())
             .filter(service -> !hasSeveralSpecs(state, service.id()))
             .isPresent();
   }

@@ -28,11 +28,19 @@ record ServiceIndexes(
     Index<String, ServiceId> byConfig,
     Index<String, ServiceId> byPreviousPayload,
     TreePSet<ServiceId> updating,
+    Table<ServiceId, Service> withPolicies,
     long wantedTasks,
     long longText) {
   static ServiceIndexes empty() {
     return new ServiceIndexes(
-        Index.empty(), Index.empty(), Index.empty(), Index.empty(), TreePSet.empty(), 0, 0);
+        Index.empty(),
+        Index.empty(),
+        Index.empty(),
+        Index.empty(),
+        TreePSet.empty(),
+        Table.empty(),
+        0,
+        0);
   }
 
   ServiceIndexes moved(Optional<Service> before, Optional<Service> after) {
@@ -48,6 +56,7 @@ record ServiceIndexes(
         byConfig.movedAll(service, configs(before), configs(after)),
         byPreviousPayload.movedAll(service, previousPayloads(before), previousPayloads(after)),
         updates ? updating.plus(service) : updating.minus(service),
+        withPolicies.changed(service, after.filter(s -> s.bookkeeping().policy().isPresent())),
         wantedTasks + wanted(after) - wanted(before),
         longText + longText(after) - longText(before));
   }

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.state;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -12,10 +13,18 @@ record TaskIndexes(
     Index<ServiceId, TaskId> byService,
     TasksByNode byNode,
     Table<TaskId, Task> unassigned,
-    Table<TaskId, Task> delayed) {
+    Table<TaskId, Task> delayed,
+    Table<TaskId, Task> moving,
+    Index<TaskId, TaskId> byMovedFrom) {
 
   static TaskIndexes empty() {
-    return new TaskIndexes(Index.empty(), TasksByNode.empty(), Table.empty(), Table.empty());
+    return new TaskIndexes(
+        Index.empty(),
+        TasksByNode.empty(),
+        Table.empty(),
+        Table.empty(),
+        Table.empty(),
+        Index.empty());
   }
 
   /** Tasks change, one after the other. */
@@ -24,12 +33,16 @@ record TaskIndexes(
     private Index<ServiceId, TaskId> byService;
     private Table<TaskId, Task> unassigned;
     private Table<TaskId, Task> delayed;
+    private Table<TaskId, Task> moving;
+    private Index<TaskId, TaskId> byMovedFrom;
 
     Builder(TaskIndexes base) {
       byNode = new TasksByNode.Builder(base.byNode, TaskIndexes::isActive);
       byService = base.byService;
       unassigned = base.unassigned;
       delayed = base.delayed;
+      moving = base.moving;
+      byMovedFrom = base.byMovedFrom;
     }
 
     void change(TaskId task, Optional<Task> before, Optional<Task> after) {
@@ -38,10 +51,12 @@ record TaskIndexes(
           byService.moved(task, before.flatMap(Task::serviceId), after.flatMap(Task::serviceId));
       unassigned = moved(unassigned, task, TaskIndexes::isUnassigned, before, after);
       delayed = moved(delayed, task, TaskIndexes::isDelayed, before, after);
+      moving = moved(moving, task, one -> one.openMove().isPresent(), before, after);
+      byMovedFrom = byMovedFrom.moved(task, movedFrom(before), movedFrom(after));
     }
 
     TaskIndexes build() {
-      return new TaskIndexes(byService, byNode.build(), unassigned, delayed);
+      return new TaskIndexes(byService, byNode.build(), unassigned, delayed, moving, byMovedFrom);
     }
   }
 
@@ -68,5 +83,9 @@ record TaskIndexes(
 
   private static boolean isDelayed(Task task) {
     return task.desiredState() == TaskState.READY;
+  }
+
+  private static Optional<TaskId> movedFrom(Optional<Task> task) {
+    return task.flatMap(Task::openMove).map(TaskMove::from);
   }
 }

@@ -53,6 +53,9 @@ public final class RollingUpdater implements Decider {
     note(draft, context, service);
     List<SlotUpdate> crowded = SlotUpdate.crowded(draft, service);
     crowded.forEach(slot -> slot.settle(draft, context));
+    if (service.hold().isPresent()) {
+      return;
+    }
     Optional<UpdateRun> run = service.bookkeeping().updateRun();
     if (run.isEmpty()) {
       catchUp(draft, context, service);
@@ -135,7 +138,11 @@ public final class RollingUpdater implements Decider {
     }
     Optional<Service> previous =
         goesBack
-            ? SpecChange.backBecause("update rolled back" + cause, failed, service, context)
+            ? SpecChange.backBecause(
+                "update rolled back" + cause,
+                RegistryLogin.forPreviousAfter(failed, service),
+                service,
+                context)
             : Optional.empty();
     Optional<String> obstacle =
         previous.flatMap(back -> SpecChange.obstacle(draft.state(), back)).map(Rejection::reason);

@@ -35,7 +35,7 @@ record SlotUpdate(
 
   /**
    * The slots in which a task is wanted beside another, or beside a newer one that is done. Also on
-   * nodes that take no update now.
+   * nodes that take no update now. A move ends by its own rules.
    */
   static List<SlotUpdate> crowded(Draft draft, Service service) {
     ClusterState state = draft.state();
@@ -43,6 +43,7 @@ record SlotUpdate(
         .map(
             slot -> new SlotUpdate(state, service, slot.getKey(), slot.getValue(), slot.getValue()))
         .filter(slot -> slot.wanted().size() > (slot.isDone() ? 0 : 1))
+        .filter(slot -> slot.wanted().stream().noneMatch(task -> task.openMove().isPresent()))
         .toList();
   }
 

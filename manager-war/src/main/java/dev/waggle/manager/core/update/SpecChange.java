@@ -9,10 +9,11 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
@@ -32,16 +33,19 @@ public final class SpecChange {
   public static Service to(
       Service service, ServiceSpec spec, Optional<String> registryAuth, DecisionContext context) {
     Service.Bookkeeping kept = service.bookkeeping();
+    // A spec that was held has never served, so no rollback may lead to it.
+    Service serving = TaskFactory.inForce(service);
     Service next =
         with(
-            service.withPreviousSpec(service.spec()).withoutUpdateStatus(),
+            service.withPreviousSpec(serving.spec()).withoutUpdateStatus(),
             spec,
             new Service.Bookkeeping(
                 kept.specVersion(),
-                kept.specVersion(),
+                serving.bookkeeping().specVersion(),
                 registryAuth,
-                kept.registryAuth(),
-                runOver(service)),
+                serving.bookkeeping().registryAuth(),
+                runOver(service),
+                kept.policy()),
             context);
     // The version of a spec is that of the service it was written over: it grows with each change,
     // and is known before the change has an index of its own. A change that tasks could not see
@@ -59,7 +63,14 @@ public final class SpecChange {
   public static Optional<Rejection> justRolledBack(Draft draft, Service service) {
     return service
         .updateStatus()
-        .filter(any -> draft.changes(service))
+        .filter(
+            any ->
+                draft
+                    .base()
+                    .services()
+                    .get(service.id())
+                    .filter(committed -> !committed.spec().equals(service.spec()))
+                    .isPresent())
         .map(
             any ->
                 Rejection.conflict(
@@ -80,7 +91,13 @@ public final class SpecChange {
         .services()
         .get(service.id())
         .map(committed -> to(committed, spec, service.bookkeeping().registryAuth(), context))
-        .map(changed -> changed.withJobStatus(service.jobStatus()))
+        .map(
+            changed ->
+                withPolicies(
+                    changed
+                        .withJobStatus(service.jobStatus())
+                        .withBookkeeping(
+                            changed.bookkeeping().withPolicy(service.bookkeeping().policy()))))
         .orElseGet(() -> with(service, spec, service.bookkeeping(), context));
   }
 
@@ -121,8 +138,8 @@ public final class SpecChange {
    * The service with its previous spec because its update failed; there is none to go back to after
    * that. Empty without a previous spec.
    */
-  static Optional<Service> backBecause(
-      String why, Task failed, Service service, DecisionContext context) {
+  public static Optional<Service> backBecause(
+      String why, Optional<String> registryAuth, Service service, DecisionContext context) {
     return service
         .previousSpec()
         .map(
@@ -131,7 +148,7 @@ public final class SpecChange {
                     UpdateStatuses.moved(
                         service.withoutPreviousSpec(), UpdateState.ROLLBACK_STARTED, why),
                     previous,
-                    swapped(service, RegistryLogin.forPreviousAfter(failed, service))
+                    swapped(service, registryAuth)
                         .withPreviousSpecVersion(0)
                         .withPreviousRegistryAuth(Optional.empty()),
                     context));
@@ -147,7 +164,8 @@ public final class SpecChange {
         kept.specVersion(),
         registryAuth,
         kept.registryAuth(),
-        runOver(service));
+        runOver(service),
+        kept.policy());
   }
 
   /**
@@ -174,10 +192,24 @@ public final class SpecChange {
 
   private static Service with(
       Service service, ServiceSpec spec, Service.Bookkeeping bookkeeping, DecisionContext context) {
-    return service
-        .withSpec(spec)
-        .withEndpoint(service.endpoint().changedTo(spec))
-        .withUpdatedAt(context.wallClock())
-        .withBookkeeping(bookkeeping);
+    return withPolicies(
+        service
+            .withSpec(spec)
+            .withEndpoint(service.endpoint().changedTo(spec))
+            .withUpdatedAt(context.wallClock())
+            .withBookkeeping(bookkeeping));
+  }
+
+  /** With the policies of the spec that has just been written, if it may have any. */
+  public static Service withPolicies(Service service) {
+    if (service.bookkeeping().policy().isEmpty()) {
+      return service;
+    }
+    Policies policies = Labels.policies(service.spec());
+    return service.withPolicyState(
+        kept ->
+            kept.withPolicies(policies)
+                .withWrittenOver(service.version().index())
+                .withCron(kept.cron().filter(any -> policies.cron().isPresent())));
   }
 }

@@ -19,15 +19,30 @@ import java.util.regex.Pattern;
  */
 public final class UpdateFailure {
   private static final String DUE = " due to failure or early termination of task ";
-  private static final Pattern REASON = Pattern.compile(DUE + "\\w+: (.+)");
+  private static final String DEPENDENCY = " due to a failed dependency";
+  private static final Pattern REASON =
+      Pattern.compile("(?:" + DUE + "\\w+|" + DEPENDENCY + "): (.+)");
   private static final int LONGEST = 200;
 
   private UpdateFailure() {}
 
   /** What follows "update paused" or "update rolled back". */
   static String dueTo(ClusterState state, Task failed) {
+    return DUE + idAndReason(state, failed);
+  }
+
+  public static String rolledBackFor(String dependency) {
+    return "update rolled back" + DEPENDENCY + ": " + dependency;
+  }
+
+  /** {@code task ID: REASON}, without what viewers must not read. */
+  public static String ofTask(ClusterState state, Task failed) {
+    return "task " + idAndReason(state, failed);
+  }
+
+  private static String idAndReason(ClusterState state, Task failed) {
     String reason = Printable.line(reason(state, failed)).replaceAll(" +", " ").strip();
-    return DUE + failed.id() + (reason.isEmpty() ? "" : ": " + Printable.cut(reason, LONGEST));
+    return failed.id() + (reason.isEmpty() ? "" : ": " + Printable.cut(reason, LONGEST));
   }
 
   private static String reason(ClusterState state, Task failed) {

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.orchestrator.TaskFactory;
+import dev.waggle.manager.core.policy.PolicyReport;
 import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.manager.core.view.survey.NodeRefusals;
@@ -29,7 +30,8 @@ public record ServiceReport(
     List<NodeAnswer> nodes,
     int moreNodes,
     List<TasksView.Row> slots,
-    int moreSlots) {
+    int moreSlots,
+    List<PolicyReport> policies) {
   private static final int NODES = 200;
   private static final int SLOTS = 50;
 
@@ -62,7 +64,8 @@ public record ServiceReport(
             .limit(SLOTS)
             .map(attempt -> TasksView.row(survey, service, attempt))
             .toList(),
-        Math.max(0, notable.size() - SLOTS));
+        Math.max(0, notable.size() - SLOTS),
+        PolicyReport.of(survey.state(), service.service(), survey::takesTasks));
   }
 
   private static NodeAnswer answer(Node node, NodeRefusals refusals) {

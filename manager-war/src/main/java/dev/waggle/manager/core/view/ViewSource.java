@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.view;
 
+import dev.waggle.manager.core.policy.RebalanceReport;
+
 /** Port: the views of this manager's own state. It needs no leader. Safe for several threads. */
 @FunctionalInterface
 public interface ViewSource {
@@ -18,5 +20,7 @@ public interface ViewSource {
 
     /** As {@link Views#explain}. */
     ServiceReport explain(String service);
+
+    RebalanceReport rebalance();
   }
 }

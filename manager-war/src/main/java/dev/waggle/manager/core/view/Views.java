@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view;
 
+import dev.waggle.manager.core.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.manager.core.view.survey.Survey;
@@ -44,5 +45,9 @@ public final class Views {
    */
   public ServiceReport explain(String service) {
     return ServiceReport.of(survey, survey.service(service));
+  }
+
+  public RebalanceReport rebalance() {
+    return RebalanceReport.of(survey.state(), survey::takesTasks);
   }
 }

@@ -22,6 +22,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.history.HistoryCursor;
 import dev.waggle.manager.core.history.HistoryTail;
 import dev.waggle.manager.core.logs.LogOrder;
+import dev.waggle.manager.core.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.ServiceReport;
 import dev.waggle.manager.core.view.ViewAnswer;
@@ -187,6 +188,11 @@ class SessionSharesTest {
           @Override
           public ServiceReport explain(String service) {
             return views.explain(service);
+          }
+
+          @Override
+          public RebalanceReport rebalance() {
+            return views.rebalance();
           }
         };
     manager.node.gate.streamViewsOf(() -> moment, MINUTE);

@@ -51,7 +51,6 @@ class SettingsChangeTest {
           {"Grace":4999999999}     | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":86400000000001} | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":-1}             | invalid Grace: must be between 5 seconds and 24 hours
-          {"Rebalance":true}       | rebalancing is not implemented in this version of Waggle
           """)
   void what_cannot_be_is_refused(String json, String message) {
     RejectedException refused =

@@ -205,6 +205,7 @@ final class World {
             TaskSpec.of(container),
             endpoint,
             Optional.of("secret-auth"),
+            Optional.empty(),
             Version.NONE));
     List.of(tasks).forEach(draft::put);
     commit(draft);

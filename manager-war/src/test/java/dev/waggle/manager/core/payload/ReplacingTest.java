@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplacingTest {
-  private static final Map<String, String> LABEL = Map.of(Replacing.LABEL, "replace");
+  private static final Map<String, String> LABEL = Map.of("dev.waggle.on-change", "replace");
 
   private final CommandRunner runner = new CommandRunner(Clusters.cluster());
 
@@ -189,7 +189,7 @@ class ReplacingTest {
   @Test
   void the_same_bytes_with_other_labels_change_the_labels() {
     SecretId old = created("pw");
-    Map<String, String> labels = Map.of(Replacing.LABEL, "replace", "owner", "b");
+    Map<String, String> labels = Map.of("dev.waggle.on-change", "replace", "owner", "b");
 
     assertThat(runner.done(SecretCommands.create(secret("pw", "old").withLabels(labels))))
         .isEqualTo(old);
@@ -258,7 +258,7 @@ class ReplacingTest {
         .contains("less than 512000");
     assertThat(
             runner.refused(
-                () -> deploy(secret("pw", "x").withLabels(Map.of(Replacing.LABEL, "yes")))))
+                () -> deploy(secret("pw", "x").withLabels(Map.of("dev.waggle.on-change", "yes")))))
         .contains("must have the value replace");
   }
 

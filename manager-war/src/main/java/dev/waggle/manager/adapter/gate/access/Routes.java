@@ -198,6 +198,7 @@ public final class Routes {
               Open.MANAGERS,
               Served.AT_LEADER,
               Console.VIEWER),
+          new Row("GET", Paths.REBALANCE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("POST", Paths.V1 + "/plan", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("POST", Paths.V1 + "/what-if", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
 import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.core.policy.RebalanceReport;
 import dev.waggle.manager.core.view.NetworkView;
 import dev.waggle.manager.core.view.ServiceReport;
 import dev.waggle.manager.core.view.ServiceView;
@@ -46,6 +47,11 @@ final class ViewOperations {
             "explainService",
             "Says why a service does not run as wanted, and what would help.")
         .answers(ServiceReport.class);
+    api.get(
+            Paths.REBALANCE,
+            "explainRebalance",
+            "Lists the next moves, and why other services stay; also while rebalancing is off.")
+        .answers(RebalanceReport.class);
   }
 
   private static String keys(ViewKind kind) {

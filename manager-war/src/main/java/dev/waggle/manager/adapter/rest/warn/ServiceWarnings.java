@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.warn;
 
+import dev.waggle.manager.core.policy.PolicyWarnings;
 import dev.waggle.manager.core.schedule.SpreadRanker;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Driver;
@@ -57,8 +58,11 @@ public final class ServiceWarnings {
     return found.ignored.warnings();
   }
 
-  /** Of an update that gives a named volume other options. Each node tells whether it has one. */
-  public static List<String> ofChange(Service updated) {
+  /**
+   * Of the stored service: its labels, and other options for a named volume. Each node tells
+   * whether it has that.
+   */
+  public static List<String> ofStored(Service updated) {
     Map<String, Map<String, String>> old =
         updated.previousSpec().map(ServiceWarnings::volumeOptions).orElse(Map.of());
     Ignored ignored = new Ignored();
@@ -71,6 +75,7 @@ public final class ServiceWarnings {
                         .formatted(Ignored.plain(volume)));
               }
             });
+    PolicyWarnings.ofLabels(updated).forEach(ignored::add);
     return ignored.warnings();
   }
 

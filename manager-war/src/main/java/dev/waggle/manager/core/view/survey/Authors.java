@@ -34,7 +34,8 @@ public final class Authors {
       if (event.ref().kind() == ObjectKind.SERVICE
           && !spec(event.before()).equals(spec(event.after()))) {
         ServiceId id = new ServiceId(event.ref().key());
-        Optional<String> by = event.by().filter(any -> event.after().isPresent());
+        Optional<String> by =
+            event.by().filter(any -> event.isAsked() && event.after().isPresent());
         next = by.isPresent() ? next.with(id, by.get()) : next.without(id);
         changed = true;
       }

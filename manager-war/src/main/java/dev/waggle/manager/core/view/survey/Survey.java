@@ -38,13 +38,7 @@ public final class Survey {
   public Survey(ClusterState state, Facts facts) {
     this.state = state;
     this.facts = facts;
-    this.checks =
-        new NodeChecks(
-            state,
-            node -> {
-              ShownStatus shown = facts.shown().get(node);
-              return shown == null || shown.state() == NodeState.READY;
-            });
+    this.checks = new NodeChecks(state, this::takesTasks);
   }
 
   public ClusterState state() {
@@ -174,5 +168,11 @@ public final class Survey {
         .map(node -> NodeHealth.of(node, facts))
         .sorted(Comparator.comparing(NodeHealth::name))
         .toList();
+  }
+
+  /** Whether the node has a session and is ready by its own word. */
+  public boolean takesTasks(NodeId node) {
+    ShownStatus shown = facts.shown().get(node);
+    return shown == null || shown.state() == NodeState.READY;
   }
 }

@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.gate.Eventually;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.view.ServiceReport;
@@ -56,6 +57,11 @@ class ViewStreamsTest {
       @Override
       public ServiceReport explain(String service) {
         return views.explain(service);
+      }
+
+      @Override
+      public RebalanceReport rebalance() {
+        return views.rebalance();
       }
     };
   }

@@ -1,0 +1,31 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.policy.RebalanceReport;
+import dev.waggle.manager.core.view.ViewSource;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+
+/** Which tasks would move to spread their services better, and why others stay. */
+@RestResource
+@Path(Paths.REBALANCE)
+public class RebalanceResource {
+  private final Proposals proposals;
+  private final ViewSource views;
+
+  @Inject
+  public RebalanceResource(Proposals proposals, ViewSource views) {
+    this.proposals = proposals;
+    this.views = views;
+  }
+
+  @GET
+  public RebalanceReport explain() {
+    // After this read, this manager's state has every write that was acknowledged.
+    proposals.read();
+    return views.now().rebalance();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.waggle.manager.core.history;
+
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Schedule;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the history says of a change that policies have made to a service. */
+final class PolicyActs {
+  private PolicyActs() {}
+
+  static List<String> between(Service before, Service after) {
+    List<String> acts = new ArrayList<>();
+    after
+        .cron()
+        .ifPresent(
+            cron -> {
+              Schedule schedule = after.policies().cron().orElseThrow();
+              List<CronState.Past> known = before.cron().map(CronState::past).orElse(List.of());
+              cron.past().stream()
+                  .filter(past -> !known.contains(past))
+                  .forEach(past -> acts.add(past.text(schedule)));
+              cron.run()
+                  .filter(any -> !before.jobStatus().equals(after.jobStatus()))
+                  .ifPresent(run -> acts.add("the run of " + schedule.show(run.due()) + " began"));
+            });
+    after.endedMoves().stream()
+        .filter(move -> !before.endedMoves().contains(move))
+        .forEach(move -> acts.add(move.text()));
+    if (before.hold().isPresent()
+        && after.hold().isEmpty()
+        && before.spec().equals(after.spec())
+        && acts.isEmpty()) {
+      acts.add("its dependencies are ready");
+    }
+    return acts;
+  }
+}

@@ -1,0 +1,115 @@
+package dev.waggle.manager.core.policy;
+
+import dev.waggle.manager.core.orchestrator.JobProgress;
+import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.update.UpdateFailure;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Whether the services that another depends on are ready.
+ *
+ * @param takesTasks after a power cut the state says "running" until a task's node is back
+ */
+record Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMillis) {
+  private static final int LONGEST = 400;
+
+  /**
+   * @param failed whether it stays so until a person acts
+   */
+  record Unready(String name, String why, boolean failed) {
+    String text() {
+      return Printable.cut("waits for " + name + ": " + why, LONGEST);
+    }
+  }
+
+  /** What a held spec or run waits for, a failure first. */
+  Optional<Unready> ofHeld(Service service) {
+    List<String> unwritten = service.hold().map(Hold::unwritten).orElse(List.of());
+    return service.policies().dependsOn().stream()
+        .flatMap(name -> (unwritten.contains(name) ? whileDeployed(name) : of(name)).stream())
+        .max(Comparator.comparing(Unready::failed));
+  }
+
+  /** Its success or failure may be that of the last deploy. */
+  private Optional<Unready> whileDeployed(String name) {
+    return of(name)
+        .filter(unready -> !unready.failed())
+        .or(() -> Optional.of(new Unready(name, "the deploy may still change it", false)));
+  }
+
+  Optional<Unready> of(String name) {
+    Service service = state.serviceNamed(name).orElse(null);
+    if (service == null) {
+      return Optional.of(new Unready(name, "no service " + name, false));
+    }
+    Optional<String> why =
+        service.spec().isJob()
+            ? ofJob(service)
+            : ofService(service, task -> !TaskDirt.isDirty(state, service, task));
+    Optional<String> failure =
+        service
+            .updateStatus()
+            .filter(any -> UpdateFailure.hasPaused(service))
+            .map(UpdateStatus::message);
+    return why.map(text -> new Unready(name, failure.orElse(text), failure.isPresent()));
+  }
+
+  private Optional<String> ofJob(Service job) {
+    if (job.jobStatus().flatMap(JobStatus::lastExecution).isEmpty()) {
+      return Optional.of("it has not run yet");
+    }
+    JobProgress progress = JobProgress.of(state, job, nowMillis);
+    boolean complete =
+        progress.isOver()
+            && progress.failed().isEmpty()
+            && !progress.isShort(job)
+            && job.hold().isEmpty();
+    return Optional.of("its run is not complete").filter(any -> !complete);
+  }
+
+  private Optional<String> ofService(Service service, Predicate<Task> counts) {
+    List<Task> wanted =
+        state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
+    List<Task> running =
+        wanted.stream()
+            .filter(
+                task ->
+                    task.state() == TaskState.RUNNING
+                        && task.nodeId().filter(takesTasks).isPresent())
+            .toList();
+    if (running.isEmpty()) {
+      return Optional.of(
+          "0 of "
+              + (service.spec().isReplicated() ? service.spec().replicas() : wanted.size())
+              + " tasks run");
+    }
+    return Optional.of("no task of its new spec runs")
+        .filter(any -> running.stream().noneMatch(counts));
+  }
+
+  /** What a later task waits for, for a while: a service that is on its way, and never a job. */
+  Optional<Unready> ofLater(Service service) {
+    return service.policies().dependsOn().stream()
+        .flatMap(name -> state.serviceNamed(name).stream())
+        .filter(other -> other.spec().isGlobal() || other.spec().replicas() > 0)
+        .flatMap(
+            other ->
+                ofService(other, any -> true)
+                    .map(why -> new Unready(other.name(), why, false))
+                    .stream())
+        .findFirst();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.waggle.manager.core.policy;
+
+import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.slot.VolumePins;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.Schedule;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * What one policy of a service has done, and does next.
+ *
+ * @param policy the label that asks for it
+ * @param nextRun of a job with a schedule
+ * @param facts runs and moves, the newest first; or dependencies, or pins
+ */
+public record PolicyReport(
+    String policy, String summary, Optional<Instant> nextRun, List<PolicyFact> facts) {
+  private static final int MOST_FACTS = 50;
+
+  /**
+   * @param trouble whether it is not as wanted
+   */
+  public record PolicyFact(String text, Optional<Instant> at, boolean trouble) {
+    static PolicyFact of(String text, boolean trouble) {
+      return new PolicyFact(text, Optional.empty(), trouble);
+    }
+  }
+
+  private static PolicyReport of(Label label, String summary, Stream<PolicyFact> facts) {
+    return new PolicyReport(
+        label.key(), summary, Optional.empty(), facts.limit(MOST_FACTS).toList());
+  }
+
+  /** None of a service without policies. */
+  public static List<PolicyReport> of(
+      ClusterState state, Service service, Predicate<NodeId> takesTasks) {
+    List<PolicyReport> reports = new ArrayList<>();
+    Policies policies = service.policies();
+    service.cron().ifPresent(cron -> reports.add(cron(service, cron)));
+    if (!policies.dependsOn().isEmpty()) {
+      reports.add(order(service, new Dependencies(state, takesTasks, state.clusterMillis())));
+    }
+    if (policies.pinned()) {
+      reports.add(pins(state, service));
+    }
+    if (service.spec().isReplicated()
+        && (policies.rebalance().isPresent() || Mobility.isOn(state))) {
+      reports.add(moves(state, service, takesTasks));
+    }
+    return reports;
+  }
+
+  private static PolicyReport cron(Service job, CronState cron) {
+    Schedule schedule = CronRuns.schedule(job);
+    Stream<PolicyFact> open =
+        cron.run().stream()
+            .map(
+                run ->
+                    PolicyFact.of(
+                        "the run of " + schedule.show(run.due()) + " is under way", false));
+    Stream<PolicyFact> past =
+        newestFirst(cron.past())
+            .map(
+                run ->
+                    new PolicyFact(
+                        run.text(schedule),
+                        Optional.of(run.endedAt()),
+                        run.result() != CronState.Result.COMPLETED));
+    return new PolicyReport(
+        Label.CRON.key(), CronRuns.next(job), cron.next(), Stream.concat(open, past).toList());
+  }
+
+  private static PolicyReport order(Service service, Dependencies dependencies) {
+    String summary =
+        service
+            .hold()
+            .flatMap(any -> dependencies.ofHeld(service))
+            .map(Dependencies.Unready::text)
+            .orElse("waits for nothing now");
+    return of(
+        Label.DEPENDS_ON,
+        summary,
+        service.policies().dependsOn().stream()
+            .map(
+                name ->
+                    dependencies
+                        .of(name)
+                        .map(
+                            unready ->
+                                PolicyFact.of(name + " is not ready: " + unready.why(), true))
+                        .orElse(PolicyFact.of(name + " is ready", false))));
+  }
+
+  private static PolicyReport pins(ClusterState state, Service service) {
+    VolumePins pins = VolumePins.of(state);
+    return of(
+        Label.VOLUMES,
+        "its tasks run where their volumes are, or wait",
+        LongStream.rangeClosed(1, Math.max(1, service.spec().replicas()))
+            .limit(MOST_FACTS)
+            .boxed()
+            .flatMap(
+                slot ->
+                    LocalVolumes.of(service.name(), service.spec().taskTemplateOrEmpty(), slot)
+                        .stream())
+            .distinct()
+            .map(
+                volume ->
+                    pins.holder(volume)
+                        .map(
+                            node ->
+                                PolicyFact.of(
+                                    VolumePins.has(node, volume),
+                                    NodeStanding.losesTasks(state, node.id())))
+                        .orElse(
+                            PolicyFact.of(
+                                "volume " + volume + " is pinned when a task first starts",
+                                false))));
+  }
+
+  private static PolicyReport moves(
+      ClusterState state, Service service, Predicate<NodeId> takesTasks) {
+    RebalanceReport plan = RebalanceReport.of(state, takesTasks, List.of(service));
+    String summary =
+        OpenMove.all(state).stream()
+            .filter(move -> move.service().id().equals(service.id()))
+            .findFirst()
+            .map(move -> "moving " + move.route())
+            .or(
+                () ->
+                    plan.next().stream()
+                        .findFirst()
+                        .map(
+                            move ->
+                                "next move: %s.%d from %s to %s, once task and node have been steady for a minute"
+                                    .formatted(
+                                        move.service(), move.slot(), move.from(), move.to())))
+            .orElseGet(() -> "its tasks stay: " + plan.staying().get(0).why());
+    return of(
+        Label.REBALANCE,
+        summary,
+        Stream.concat(
+            PolicyWarnings.ofRisk(service).stream().map(risk -> PolicyFact.of(risk, true)),
+            newestFirst(service.endedMoves())
+                .map(
+                    move ->
+                        new PolicyFact(
+                            move.text(), Optional.of(move.at()), move.failedOn().isPresent()))));
+  }
+
+  private static <T> Stream<T> newestFirst(List<T> all) {
+    return IntStream.rangeClosed(1, all.size()).mapToObj(back -> all.get(all.size() - back));
+  }
+}

@@ -1,0 +1,147 @@
+package dev.waggle.manager.core.policy;
+
+import dev.waggle.manager.core.decision.Decider;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Stamps;
+import dev.waggle.manager.core.orchestrator.JobProgress;
+import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.update.RegistryLogin;
+import dev.waggle.manager.core.update.SpecChange;
+import dev.waggle.manager.core.update.UpdateFailure;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.service.FailureAction;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lets a held spec or run go when its dependencies are ready, and says what it waits for. */
+public final class StartOrder implements Decider {
+  private final Predicate<NodeId> takesTasks;
+  private long nextMillis = Long.MAX_VALUE;
+
+  public StartOrder(Predicate<NodeId> takesTasks) {
+    this.takesTasks = takesTasks;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    nextMillis = Long.MAX_VALUE;
+    if (!draft.state().servicesWithPolicies().isEmpty()) {
+      draft.byPolicy(
+          Label.DEPENDS_ON,
+          () -> {
+            showFailedJobs(draft, context);
+            for (Service service : draft.state().servicesWithPolicies()) {
+              service.hold().ifPresent(hold -> advance(draft, context, service, hold));
+            }
+          });
+    }
+  }
+
+  @Override
+  public long nextMillis() {
+    return nextMillis;
+  }
+
+  /** Without a status the docker command would wait for ever for a job that has failed. */
+  private static void showFailedJobs(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    List<Service> jobs =
+        draft.dirtyServices().stream()
+            .flatMap(id -> state.services().get(id).stream())
+            .flatMap(
+                service ->
+                    Stream.concat(
+                        Stream.of(service),
+                        service.policies().dependsOn().stream()
+                            .flatMap(name -> state.serviceNamed(name).stream())))
+            .filter(
+                job ->
+                    job.spec().isJob()
+                        && job.cron().isEmpty()
+                        && job.hold().isEmpty()
+                        && isOrdered(state, job))
+            .toList();
+    for (Service job : jobs) {
+      draft.put(
+          JobProgress.of(state, job, context.clusterMillis())
+              .failed()
+              .map(
+                  task ->
+                      Statuses.saying(
+                          job,
+                          UpdateState.PAUSED,
+                          "the run failed: " + UpdateFailure.ofTask(state, task),
+                          context))
+              .orElse(UpdateFailure.hasPaused(job) ? job.withoutUpdateStatus() : job));
+    }
+  }
+
+  private static boolean isOrdered(ClusterState state, Service job) {
+    return !job.policies().dependsOn().isEmpty()
+        || state.servicesWithPolicies().stream()
+            .flatMap(other -> other.policies().dependsOn().stream())
+            .anyMatch(job.name()::equalsIgnoreCase);
+  }
+
+  private void advance(Draft draft, DecisionContext context, Service stored, Hold hold) {
+    boolean deploying =
+        !hold.unwritten().isEmpty() && context.clusterMillis() < hold.quietAtMillis();
+    nextMillis = deploying ? Math.min(nextMillis, hold.quietAtMillis()) : nextMillis;
+    Service service = deploying ? stored : Holds.with(stored, hold.withUnwritten(List.of()));
+    if (!hold.previousServes() && !service.spec().isJob()) {
+      dropOutdated(draft, context, service);
+    }
+    Optional<Dependencies.Unready> unready =
+        new Dependencies(draft.state(), takesTasks, context.clusterMillis()).ofHeld(service);
+    if (service.cron().isPresent() && !CronRuns.isAwaited(service)) {
+      draft.put(
+          unready.isEmpty() ? Holds.released(service) : service); // its status is the schedule's
+    } else if (unready.isEmpty()) {
+      draft.put(Holds.released(service).withoutUpdateStatus());
+    } else if (unready.get().failed()) {
+      draft.put(failed(draft.state(), service, unready.get().text(), context));
+    } else if (service.bookkeeping().updateRun().isPresent()) {
+      draft.put(Statuses.saying(service, UpdateState.UPDATING, unready.get().text(), context));
+    } else {
+      draft.put(service.withoutUpdateStatus());
+    }
+  }
+
+  /** The tasks of a spec that was never let go must not start when its successor is. */
+  private static void dropOutdated(Draft draft, DecisionContext context, Service service) {
+    draft.state().tasksOf(service.id()).stream()
+        .filter(
+            task ->
+                task.state().isBefore(TaskState.ASSIGNED)
+                    && TaskDirt.isDirty(draft.state(), service, task))
+        .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
+  }
+
+  private static Service failed(
+      ClusterState state, Service service, String why, DecisionContext context) {
+    Service paused = Statuses.saying(service, UpdateState.PAUSED, why, context);
+    boolean goesBack =
+        service.previousSpecServes()
+            && service.spec().updateOrDefault().failureActionOrDefault() == FailureAction.ROLLBACK;
+    return Optional.of(paused)
+        .filter(any -> goesBack)
+        .flatMap(
+            any ->
+                SpecChange.backBecause(
+                    UpdateFailure.rolledBackFor(why),
+                    RegistryLogin.forPrevious(service),
+                    Holds.released(paused),
+                    context))
+        .filter(back -> SpecChange.obstacle(state, back).isEmpty())
+        .orElse(paused);
+  }
+}

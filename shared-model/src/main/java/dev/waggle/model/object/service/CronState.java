@@ -1,0 +1,86 @@
+package dev.waggle.model.object.service;
+
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.policy.Schedule;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How far the schedule of a job is.
+ *
+ * @param countedTo no instant up to this one is ever due again, whoever leads
+ * @param next the first instant after that
+ * @param past the last runs that have ended or have not begun, oldest first
+ * @param clockWasWrongAt when {@code countedTo} was found far ahead of the clock, and set back
+ */
+@RecordBuilder
+public record CronState(
+    Instant countedTo,
+    Optional<Instant> next,
+    Optional<Run> run,
+    List<Past> past,
+    Optional<Instant> clockWasWrongAt)
+    implements CronStateBuilder.With {
+  private static final int KEPT = 10;
+
+  public CronState {
+    past = Copies.of(past);
+  }
+
+  /**
+   * The run that is under way.
+   *
+   * @param awaited a client has forced it, and may be waiting for its end
+   * @param nodes those that a global job runs on
+   * @param restored it began before the backup and may have ended since, so it gets no new task
+   */
+  @RecordBuilder
+  public record Run(Instant due, boolean awaited, List<NodeId> nodes, boolean restored)
+      implements CronStateRunBuilder.With {
+    public Run {
+      nodes = Copies.of(nodes);
+    }
+  }
+
+  /**
+   * @param why empty text for a run that has completed
+   */
+  public record Past(Instant due, Instant endedAt, Result result, String why) {
+    public String text(Schedule schedule) {
+      boolean ran = result == Result.COMPLETED || result == Result.FAILED;
+      return "the run of "
+          + schedule.show(due)
+          + (ran ? " " : " was ")
+          + result.apiName()
+          + (why.isEmpty() ? "" : ": " + why);
+    }
+  }
+
+  /** What became of an instant. */
+  public enum Result {
+    COMPLETED,
+    FAILED,
+    REPLACED,
+    SKIPPED,
+    MISSED;
+
+    public String apiName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public CronState plus(Past newest) {
+    return withPast(
+        Stream.concat(past.stream().skip(Math.max(0, past.size() + 1 - KEPT)), Stream.of(newest))
+            .toList());
+  }
+
+  public Optional<Past> last() {
+    return past.stream().reduce((older, newer) -> newer);
+  }
+}

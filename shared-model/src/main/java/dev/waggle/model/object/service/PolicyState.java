@@ -1,0 +1,31 @@
+package dev.waggle.model.object.service;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.policy.Policies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The policies in force for a service, and what they have done. A service that an older version has
+ * stored has none, whatever its labels say.
+ *
+ * @param writtenOver the version over which its spec was last written: all later ones have it
+ * @param moves those of the rebalancer that have ended, oldest first
+ */
+@RecordBuilder
+public record PolicyState(
+    Policies policies,
+    long writtenOver,
+    Optional<Hold> hold,
+    Optional<CronState> cron,
+    List<EndedMove> moves)
+    implements PolicyStateBuilder.With {
+  public PolicyState {
+    moves = Copies.of(moves);
+  }
+
+  public static PolicyState over(long version) {
+    return new PolicyState(Policies.NONE, version, Optional.empty(), Optional.empty(), List.of());
+  }
+}
