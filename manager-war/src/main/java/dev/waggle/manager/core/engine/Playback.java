@@ -186,16 +186,16 @@ final class Playback {
   private boolean mayWait() {
     return events.size() < FEW_CHANGES
         && events.stream()
-            .allMatch(
-                event ->
-                    event.after().isPresent()
-                        && !(event.after().get() instanceof Service service
-                            && service.bookkeeping().policy().isPresent())
-                        && !(event.after().get() instanceof Task moving
-                            && moving.openMove().isPresent())
-                        && !(event.after().get() instanceof Task task
-                            && (task.state().isTerminal()
-                                || task.state().isBefore(TaskState.ASSIGNED))));
+            .allMatch(event -> event.after().filter(after -> !needsRound(after)).isPresent());
+  }
+
+  private static boolean needsRound(StoredObject changed) {
+    if (changed instanceof Task task) {
+      return task.state().isTerminal()
+          || task.state().isBefore(TaskState.ASSIGNED)
+          || task.openMove().isPresent();
+    }
+    return changed instanceof Service service && service.bookkeeping().policy().isPresent();
   }
 
   private long nextMillis() {

@@ -127,8 +127,18 @@ public final class ForecastTrace {
   }
 
   private void enter(ServiceId id, List<ServiceId> entered) {
+    int from = entered.size();
     if (enter(id)) {
       entered.add(id);
+    }
+    // What a service waits for must go on, or it would wait for ever.
+    for (int next = from; next < entered.size(); next++) {
+      last.services().get(entered.get(next)).stream()
+          .flatMap(service -> service.policies().dependsOn().stream())
+          .flatMap(name -> last.serviceNamed(name).stream())
+          .map(Service::id)
+          .filter(this::enter)
+          .forEach(entered::add);
     }
   }
 

@@ -51,6 +51,7 @@ final class ServiceTrace {
         .forEach(task -> running.put(task.id(), task.nodeId().orElseThrow()));
     beganAtRest =
         service.bookkeeping().updateRun().isEmpty()
+            && service.hold().isEmpty()
             && tasks.stream().allMatch(ServiceTrace::isAtRest);
     long lately = beginMillis - Scheduler.FAILURE_WINDOW.toMillis();
     hasFailedLately =
@@ -75,7 +76,7 @@ final class ServiceTrace {
 
   private static boolean isAtRest(Task task) {
     return !DesiredState.isWanted(task)
-        || task.state() == DesiredState.of(task)
+        || (task.state() == DesiredState.of(task) && task.openMove().isEmpty())
         || (waits(task) && task.status().err().isPresent());
   }
 
@@ -93,7 +94,10 @@ final class ServiceTrace {
       return;
     }
     if (runs) {
-      boolean isAwaited = task.bookkeeping().trial().isPresent() || !at(task).stops().isEmpty();
+      boolean isAwaited =
+          task.bookkeeping().trial().isPresent()
+              || task.bookkeeping().move().isPresent()
+              || !at(task).stops().isEmpty();
       if (!isAwaited) {
         extra.add(task.id());
       }
@@ -142,7 +146,7 @@ final class ServiceTrace {
     if (!state.services().contains(service.id())) {
       return;
     }
-    boolean isUpdating = service.bookkeeping().updateRun().isPresent();
+    boolean isUpdating = service.bookkeeping().updateRun().isPresent() && service.hold().isEmpty();
     Set<Place> updatable =
         isUpdating ? UpdatableSlots.of(state, service, nowMillis).keySet() : Set.of();
     UpdateRules rules = UpdateRules.of(service);

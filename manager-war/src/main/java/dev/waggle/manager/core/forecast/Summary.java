@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.forecast;
 
+import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
@@ -74,7 +75,13 @@ final class Summary {
       sentences.add(isNothing ? "Nothing changes." : "No task starts or stops.");
     }
     if (effects.waiting() > 0) {
-      sentences.add(Words.count(effects.waiting(), "task") + " would wait for a node.");
+      boolean held =
+          effects.services().stream()
+              .flatMap(effect -> effect.waiting().stream())
+              .anyMatch(Scheduler::isHeld);
+      sentences.add(
+          Words.count(effects.waiting(), "task")
+              + (held ? " would wait." : " would wait for a node."));
     }
     long still = stillWaiting();
     if (still > 0) {

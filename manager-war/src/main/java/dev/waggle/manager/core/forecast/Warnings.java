@@ -6,8 +6,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.spec.volume.MountType;
-import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +101,14 @@ final class Warnings {
     if (effects.ending() == ForecastTrace.Ending.SETTLED
         && effects.asked().names(service.id())
         && last.updatingServices().contains(service.id())) {
-      all.add("The update of " + name + " would not finish while its new tasks wait for a node.");
+      all.add(
+          "The update of "
+              + name
+              + service
+                  .updateStatus()
+                  .filter(any -> service.hold().isPresent())
+                  .map(status -> " would not begin: it " + status.message() + ".")
+                  .orElse(" would not finish while its new tasks wait for a node."));
     }
     if (hasLocalData(service) && effect.moves().stream().anyMatch(Moves::changeNode)) {
       all.add(
@@ -124,9 +131,8 @@ final class Warnings {
             mount ->
                 switch (mount.kind().orElse(MountType.BIND)) {
                   case BIND -> true;
-                  // A driver with options, such as NFS, may well keep the data elsewhere.
-                  case VOLUME ->
-                      mount.volumeOptions().flatMap(VolumeOptions::driverConfig).isEmpty();
+
+                  case VOLUME -> LocalVolumes.isLocal(mount);
                   default -> false;
                 });
   }
