@@ -211,10 +211,24 @@ public record Cluster(
    *
    * @param grace how long a node may be silent and yet answer probes
    * @param rebalance whether tasks move to nodes that come back
+   * @param cleanup whether nodes remove unused images that they have pulled
+   * @param cleanupAfter how long such an image must have been unused
    */
-  public record Settings(Duration grace, boolean rebalance) {
-    /** 30 s, and tasks stay where they are. */
-    public static final Settings DEFAULT = new Settings(Duration.ofSeconds(30), false);
+  public record Settings(
+      Duration grace, boolean rebalance, boolean cleanup, Duration cleanupAfter) {
+    private static final Duration WEEK = Duration.ofDays(7);
+
+    /** 30 s, and tasks and images stay where they are. */
+    public static final Settings DEFAULT = new Settings(Duration.ofSeconds(30), false, false, WEEK);
+
+    public Settings {
+      cleanupAfter = cleanupAfter.isZero() ? WEEK : cleanupAfter; // older versions store none
+    }
+
+    /** Whether an older leader would ignore or drop one of them. */
+    public boolean needPolicies() {
+      return rebalance || cleanup || !cleanupAfter.equals(WEEK);
+    }
   }
 
   public Cluster withJoinTokens(JoinTokens joinTokens) {

@@ -16,10 +16,17 @@ import java.util.Optional;
  * @param grace how long a node whose process is silent is waited for while its machine answers; 5 s
  *     to 24 h
  * @param rebalance whether tasks of all services that are safe may move
+ * @param cleanup whether nodes remove unused images that they have pulled
+ * @param cleanupAfter how long such an image must have been unused; at least a minute
  */
-public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalance) {
+public record SettingsChange(
+    Optional<Duration> grace,
+    Optional<Boolean> rebalance,
+    Optional<Boolean> cleanup,
+    Optional<Duration> cleanupAfter) {
   private static final Duration SHORTEST = Duration.ofSeconds(5);
   private static final Duration LONGEST = Duration.ofHours(24);
+  private static final Duration SOONEST_CLEANUP = Duration.ofMinutes(1);
 
   /**
    * Makes the change; answers the settings that hold now.
@@ -35,9 +42,12 @@ public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalan
               Cluster.Settings before = cluster.bookkeeping().settings();
               Cluster.Settings after =
                   new Cluster.Settings(
-                      grace.orElse(before.grace()), rebalance.orElse(before.rebalance()));
+                      grace.orElse(before.grace()),
+                      rebalance.orElse(before.rebalance()),
+                      cleanup.orElse(before.cleanup()),
+                      cleanupAfter.orElse(before.cleanupAfter()));
               Optional<Rejection> refusal =
-                  after.rebalance()
+                  after.needPolicies()
                       ? Features.require(draft, context, Feature.POLICIES)
                       : Optional.empty();
               if (refusal.isPresent()) {
@@ -55,12 +65,17 @@ public record SettingsChange(Optional<Duration> grace, Optional<Boolean> rebalan
   }
 
   private Optional<Rejection> faults() {
-    if (grace.isEmpty() && rebalance.isEmpty()) {
-      return Optional.of(Rejection.badParameter("nothing to change: set Grace, in nanoseconds"));
+    if (grace.isEmpty() && rebalance.isEmpty() && cleanup.isEmpty() && cleanupAfter.isEmpty()) {
+      return Optional.of(
+          Rejection.badParameter(
+              "nothing to change: set Grace, Rebalance, Cleanup or CleanupAfter"));
     }
     if (grace.filter(g -> g.compareTo(SHORTEST) < 0 || g.compareTo(LONGEST) > 0).isPresent()) {
       return Optional.of(
           Rejection.badParameter("invalid Grace: must be between 5 seconds and 24 hours"));
+    }
+    if (cleanupAfter.filter(after -> after.compareTo(SOONEST_CLEANUP) < 0).isPresent()) {
+      return Optional.of(Rejection.badParameter("invalid CleanupAfter: must be at least 1 minute"));
     }
     return Optional.empty();
   }

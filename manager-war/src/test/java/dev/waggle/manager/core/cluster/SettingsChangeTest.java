@@ -1,16 +1,20 @@
 package dev.waggle.manager.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.CommandRunner;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsChangeTest {
   private final CommandRunner runner = ClusterCommandsTest.founded();
@@ -27,10 +31,27 @@ class SettingsChangeTest {
   void what_is_named_is_changed_and_answered() {
     Cluster.Settings answer = runner.done(of("{\"Grace\":90000000000}").command());
 
-    assertThat(answer).isEqualTo(new Cluster.Settings(Duration.ofSeconds(90), false));
+    assertThat(answer)
+        .isEqualTo(new Cluster.Settings(Duration.ofSeconds(90), false, false, Duration.ofDays(7)));
     assertThat(settings()).isEqualTo(answer);
     assertThat(EngineJson.api().toJson(answer))
-        .isEqualTo("{\"Grace\":90000000000,\"Rebalance\":false}");
+        .isEqualTo(
+            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000}");
+    assertThat(Features.isEnabled(runner.state(), Feature.POLICIES)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"Cleanup\":true", "\"CleanupAfter\":60000000000"})
+  void a_setting_of_cleanup_waits_for_all_managers(String field) {
+    assertThatThrownBy(() -> runner.done(of("{" + field + "}").command()))
+        .hasMessageContaining("needs a version that supports it on every manager");
+    assertThat(settings()).isEqualTo(Cluster.Settings.DEFAULT);
+  }
+
+  @Test
+  void what_an_older_version_has_stored_reads_as_the_defaults() {
+    assertThat(EngineJson.log().fromJson("{\"Grace\":30000000000}", Cluster.Settings.class))
+        .isEqualTo(Cluster.Settings.DEFAULT);
   }
 
   @Test
@@ -47,9 +68,10 @@ class SettingsChangeTest {
       delimiter = '|',
       textBlock =
           """
-          {}                       | nothing to change: set Grace, in nanoseconds
+          {}                       | nothing to change: set Grace, Rebalance, Cleanup or CleanupAfter
           {"Grace":4999999999}     | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":86400000000001} | invalid Grace: must be between 5 seconds and 24 hours
+          {"CleanupAfter":0}       | invalid CleanupAfter: must be at least 1 minute
           {"Grace":-1}             | invalid Grace: must be between 5 seconds and 24 hours
           """)
   void what_cannot_be_is_refused(String json, String message) {

@@ -162,7 +162,13 @@ class NodeLivenessTest {
   @Test
   void grace_is_what_the_swarm_was_told() {
     world.ready("w1");
-    world.run(new SettingsChange(Optional.of(Duration.ofSeconds(90)), Optional.empty()).command());
+    world.run(
+        new SettingsChange(
+                Optional.of(Duration.ofSeconds(90)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
+            .command());
     world.passWithProbes(89_500, true, "m1");
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.READY);
 
