@@ -4,6 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The completion for bash: tables from {@code waggle help}, and the function that reads them. */
@@ -32,9 +34,13 @@ final class Completion {
         esac
         if [[ ${kind[0]} != -W ]]; then compopt -o filenames 2>/dev/null; fi
         mapfile -t COMPREPLY < <(compgen "${kind[@]}" -- "$current")
+        if [[ ${COMPREPLY[0]:-} == *= ]]; then compopt -o nospace 2>/dev/null; fi
       }
       complete -F _waggle waggle
       """;
+
+  /** Such as {@code [cleanup=on|off]}. */
+  private static final Pattern SETTING = Pattern.compile("\\[([a-z][a-z-]*)=([^]]+)]");
 
   private Completion() {}
 
@@ -50,6 +56,11 @@ final class Completion {
       at(next, command).addAll(help.optionsOf(row));
       if (row.term().startsWith(command + " FILE")) {
         at(forms, command).add("FILE");
+      }
+      Matcher setting = SETTING.matcher(row.term());
+      while (setting.find()) {
+        at(next, command).add(setting.group(1) + "=");
+        at(forms, setting.group(1)).add(setting.group(2));
       }
       help.optionsOf(row).forEach(option -> at(forms, option).add(help.formOf(option)));
     }

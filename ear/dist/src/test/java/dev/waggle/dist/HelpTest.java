@@ -65,6 +65,9 @@ class HelpTest {
     "node --console-key some, somefile something",
     "console --role o, operator",
     "console end all --k, --keep-made",
+    "settings cl, cleanup= cleanup-after=",
+    "settings grace = 9s rebalance =, on off",
+    "explain --, --data-dir --rebalance",
     "up --nodes '', ''",
   })
   void bash_completes(String typed, String offered) throws IOException {

@@ -110,6 +110,20 @@ class ScriptTest {
 
   @ParameterizedTest
   @CsvSource({
+    "explain, either one service or --rebalance",
+    "explain web --rebalance, either one service or --rebalance",
+    "settings --rebalance=on, like rebalance=on",
+  })
+  void a_bad_request_to_explain_or_set_is_one_line_and_status_2(String words, String line)
+      throws Exception {
+    Ended ended = waggle(List.of((words + " --data-dir=" + directory).split(" ")));
+
+    assertThat(ended.lines()).singleElement().asString().contains(line);
+    assertThat(ended.status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "--role root, is neither viewer nor operator nor administrator",
     "--for 1y, is not a duration",
     "--as a/b, is not a valid name",
@@ -127,6 +141,8 @@ class ScriptTest {
   @ParameterizedTest
   @CsvSource({
     "backup --help, backup, use the node in, --listen",
+    "settings --help, settings, use the node in, SERVICE",
+    "help explain, explain, use the node in, grace",
     "help restore, restore, --check, --unlock-key",
     "client add -h, client, client revoke, --listen",
     "node --help, node, --heap SIZE, Run console",
