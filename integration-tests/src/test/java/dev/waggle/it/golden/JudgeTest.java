@@ -7,6 +7,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings are spoiled one way at a time: no mask and no list may hide it. */
 class JudgeTest {
@@ -56,6 +57,24 @@ class JudgeTest {
 
     Judge.Verdict verdict =
         verdict(docker, Calls.rewritten(docker, text -> text.replace("failure", "failure: 5 s")));
+
+    assertThat(verdict.unlisted()).isEmpty();
+    assertThat(verdict.holds()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"13/11", "16/03", "16/05", "16/06", "16/70", "17/10"})
+  void the_warning_of_a_bare_quorum_is_listed(String call) throws IOException {
+    String warning = "\"WARNING: 2 of 3 managers answer (missing: rec1): one more failure\"";
+    JsonNode docker = recorded(call);
+    String warned =
+        docker
+            .toString()
+            .replace("\"Warnings\":null", "\"Warnings\":[" + warning + "]")
+            .replace("\"Managers\":3", "\"Managers\":3,\"Warnings\":[" + warning + "]")
+            .replace("\"stderr\":\"\"", "\"stderr\":" + warning);
+
+    Judge.Verdict verdict = verdict(docker, Calls.JSON.readTree(warned));
 
     assertThat(verdict.unlisted()).isEmpty();
     assertThat(verdict.holds()).isFalse();

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.backup.RestoreHold;
 import dev.waggle.manager.core.cluster.Autolock;
 import dev.waggle.manager.core.cluster.LocalSwarm;
 import dev.waggle.manager.core.cluster.ManagerView;
+import dev.waggle.manager.core.cluster.QuorumMargin;
 import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
@@ -79,6 +80,7 @@ public class SwarmSection {
     if (managers == 2) {
       warn(section, ManagerNodes.TWO_MANAGERS_WARNING);
     }
+    QuorumMargin.warning(state, view.log()).ifPresent(warning -> warn(section, warning));
     RestoreHold.warning(state).ifPresent(warning -> warn(section, warning));
     Map<NodeId, ShownStatus> others = new TreeMap<>(view.shown());
     view.leaderNode().ifPresent(others::remove); // it has a warning of its own

@@ -300,6 +300,11 @@ public final class ManagerRuntime implements AutoCloseable {
     }
 
     @Override
+    public boolean hasCaughtUp() {
+      return ManagerRuntime.this.hasCaughtUp();
+    }
+
+    @Override
     public ClusterState state() {
       return ManagerRuntime.this.state();
     }

@@ -1,6 +1,7 @@
 package dev.waggle.manager.app.manager;
 
 import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.cluster.QuorumMargin;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.cluster.RoleStep;
 import dev.waggle.manager.core.decision.Command;
@@ -21,7 +22,8 @@ import java.util.concurrent.TimeoutException;
 /**
  * The leader's reconciliation of the Raft voters with the managers that the state lists: one {@link
  * RoleStep} at a time, on its own thread. Each pass starts from the current state, so a step that
- * failed or has an unknown outcome is simply retried.
+ * failed or has an unknown outcome is simply retried. On any manager, it says when there are two
+ * voters.
  */
 final class RoleManager implements AutoCloseable {
   private static final Logger LOG = System.getLogger(RoleManager.class.getName());
@@ -31,6 +33,9 @@ final class RoleManager implements AutoCloseable {
   /** What it works on; no call blocks. */
   interface Seats {
     boolean leads();
+
+    /** Until then its voters may be those of long ago. */
+    boolean hasCaughtUp();
 
     ClusterState state();
 
@@ -46,6 +51,7 @@ final class RoleManager implements AutoCloseable {
   private final String self;
   private final Seats seats;
   private final ScheduledExecutorService thread;
+  private final QuorumMargin margin = new QuorumMargin();
 
   /**
    * @param self this manager's raft id
@@ -77,10 +83,13 @@ final class RoleManager implements AutoCloseable {
       while (seats.leads()) {
         Optional<RoleStep> step = RoleStep.next(seats.state(), seats.log(), self);
         if (step.isEmpty()) {
-          return;
+          break;
         }
         LOG.log(Level.INFO, "reconciling manager roles: {0}", step.get());
         carryOut(step.get());
+      }
+      if (seats.hasCaughtUp()) {
+        margin.notice(seats.log(), self).ifPresent(line -> LOG.log(Level.WARNING, line));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -23,6 +23,11 @@ class RoleManagerTest {
     }
 
     @Override
+    public boolean hasCaughtUp() {
+      throw new AssertionError();
+    }
+
+    @Override
     public ClusterState state() {
       throw new AssertionError();
     }
