@@ -5,7 +5,7 @@ import { action, button, filterBox, pageHead } from "../parts/controls.js";
 import { load } from "../parts/load.js";
 import { mark } from "../parts/mark.js";
 import { pager, table } from "../parts/table.js";
-import { capital, number, text, titled, visible } from "../parts/text.js";
+import { capital, count, number, text, titled, visible } from "../parts/text.js";
 import { since } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
 import { addNode, setAvailability, whatIf } from "./node-changes.js";
@@ -25,11 +25,13 @@ const COLUMNS = [
   {
     title: "Name",
     sort: "name",
-    cell: ({ Name, Health, Labels }) =>
+    cell: ({ Name, Health, Labels, Pins, MorePins }) =>
       mark(
         Health,
         html`<a href=${href(["nodes"], { q: Name })}>${titled(Name)}</a>
-          <span class="muted small">${titled(Labels.join(", "))}</span>`,
+          <span class="muted small"
+            >${titled([...Labels, ...(Pins.length ? [count(Pins.length + MorePins, "pinned volume")] : [])].join(", "))}</span
+          >`,
       ),
   },
   { title: "Role", sort: "role", size: "s", cell: ({ Role }) => capital(Role) },
@@ -62,7 +64,7 @@ const COLUMNS = [
 ];
 
 /** What is wrong with a node; and all about it, where the list has only this one. @param {SwarmNode} node @param {boolean} alone */
-function detail({ Why, Since, Address, Waggle, Engine, Platform, Labels }, alone) {
+function detail({ Why, Since, Address, Waggle, Engine, Platform, Labels, Pins, MorePins }, alone) {
   const why = Why
     ? html`<p>
         ${text(Why)} ${Since ? html`<span class="muted">For ${since(Since)}.</span>` : nothing}
@@ -75,6 +77,7 @@ function detail({ Why, Since, Address, Waggle, Engine, Platform, Labels }, alone
     Waggle,
     Engine,
     Labels: Labels.join(", "),
+    "Pinned volumes": Pins.join(", ") + (MorePins ? ` and ${number(MorePins)} more` : ""),
   }).filter(([, value]) => value);
   return html`<div class="stack">
     ${why}

@@ -48,11 +48,17 @@ export function update(service) {
   });
 }
 
+/** A forced update begins a run of a job. @param {Service} service */
+export const isJob = ({ Mode }) => Mode.endsWith("-job");
+
+/** @param {Service} service */
+export const restartLabel = (service) => (isJob(service) ? "Run now" : "Restart");
+
 /** @param {Service} service */
 export function restart(service) {
   planDialog({
-    title: `Restart ${service.Name}`,
-    confirm: "Restart",
+    title: isJob(service) ? `Run ${service.Name} now` : `Restart ${service.Name}`,
+    confirm: restartLabel(service),
     requests: () => adjust(service, { Force: true }),
   });
 }

@@ -11,7 +11,15 @@ import { may } from "../session.js";
 import { definitionTab } from "./definition.js";
 import { historyTab } from "./history.js";
 import { logsTab } from "./logs.js";
-import { remove, restart, rollBack, scale, update } from "./service-changes.js";
+import {
+  isJob,
+  remove,
+  restart,
+  restartLabel,
+  rollBack,
+  scale,
+  update,
+} from "./service-changes.js";
 import { tasksTab } from "./tasks.js";
 
 /** @typedef {import("../types.js").Service} Service */
@@ -35,7 +43,7 @@ function actions(service) {
   const first = service.RollBackTo ? "" : "This service has no previous definition.";
   return html`<div class="row">
     ${action("Scale", () => scale(service), { role, icon: "scaling", off: fixed })}
-    ${action("Restart", () => restart(service), { role, icon: "rotate-cw" })}
+    ${action(restartLabel(service), () => restart(service), { role, icon: isJob(service) ? "play" : "rotate-cw" })}
     ${action("Roll back", () => rollBack(service), { role, icon: "undo-2", off: first })}
     ${action("Remove", () => remove(service), { role: "administrator", icon: "trash-2" })}
     ${action("Update", () => update(service), { role, icon: "upload", primary: true })}

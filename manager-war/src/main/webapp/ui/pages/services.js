@@ -5,9 +5,9 @@ import { action, choice, filterBox, pageHead } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
 import { pager, table } from "../parts/table.js";
 import { text, titled, visible } from "../parts/text.js";
-import { ago } from "../parts/time.js";
+import { ago, until } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
-import { restart, rollBack, scale } from "./service-changes.js";
+import { restart, restartLabel, rollBack, scale } from "./service-changes.js";
 import { createService } from "./service-create.js";
 import { servicePage } from "./service.js";
 
@@ -19,7 +19,7 @@ function actions(service) {
   const look = /** @type {const} */ ({ role: "operator", quiet: true, of: Name });
   return html`${service.Replicas === undefined ? nothing : action("Scale", () => scale(service), look)}
     <span class="on-phone">
-      ${action("Restart", () => restart(service), look)}
+      ${action(restartLabel(service), () => restart(service), look)}
       ${service.RollBackTo ? action("Roll back", () => rollBack(service), look) : nothing}
     </span>
     <a
@@ -31,9 +31,10 @@ function actions(service) {
 }
 
 /** @param {Service} service */
-function status({ Why, Update, Ports }) {
+function status({ Why, Update, NextRun, Ports }) {
   const news = Why ?? Update?.Text;
   if (news) return html`<span class="reason">${titled(news)}</span>`;
+  if (NextRun) return html`<span class="reason muted">Next run ${until(NextRun)}</span>`;
   return Ports.length
     ? html`<span class="reason muted">${titled(`Publishes ${Ports.join(", ")}`)}</span>`
     : nothing;

@@ -18,6 +18,7 @@ import { clients, endAll, invite, sessions } from "./access.js";
 
 const SETTINGS = "/waggle/v1/settings";
 const SECOND = 1e9;
+const MINUTE = 60 * SECOND;
 
 /** @param {string} title @param {string} about @param {unknown} content */
 const setting = (title, about, content) =>
@@ -35,7 +36,9 @@ const period = (seconds) =>
     ? count(seconds, "second")
     : seconds % 3600
       ? count(seconds / 60, "minute")
-      : count(seconds / 3600, "hour");
+      : seconds % 86_400
+        ? count(seconds / 3600, "hour")
+        : count(seconds / 86_400, "day");
 
 /** @param {number} seconds */
 function changeGrace(seconds) {
@@ -72,6 +75,89 @@ const grace = () =>
       ${action("Change", () => changeGrace(seconds), { role: "administrator", of: "the grace period" })}
     </div>`;
   });
+
+/** @param {string} name @param {string} label @param {boolean} on @returns {import("../parts/form.js").Field} */
+const onOrOff = (name, label, on) => ({
+  name,
+  label,
+  type: "select",
+  options: [
+    ["off", "Off"],
+    ["on", "On"],
+  ],
+  value: on ? "on" : "off",
+});
+
+/** @param {boolean} on */
+function changeRebalance(on) {
+  formDialog({
+    title: "Change rebalancing",
+    confirm: "Save",
+    intro: "A move starts the new task before it stops the old one.",
+    fields: [onOrOff("Rebalance", "Rebalancing", on)],
+    submit: async ({ Rebalance }) => {
+      await request("POST", SETTINGS, { Rebalance: Rebalance === "on" });
+      toast(`Rebalancing is ${Rebalance}`);
+    },
+  });
+}
+
+const rebalance = () =>
+  loaded(
+    read(SETTINGS),
+    ({ Rebalance }) =>
+      html`<div class="card value">
+        <div>
+          <strong id="rebalance">${Rebalance ? "On" : "Off"}</strong>
+          <p class="muted">A service's label <code>dev.waggle.rebalance</code> overrides this.</p>
+        </div>
+        ${action("Change", () => changeRebalance(Rebalance), { role: "administrator", of: "rebalancing" })}
+      </div>`,
+  );
+
+/** @param {boolean} on @param {number} minutes */
+function changeCleanup(on, minutes) {
+  formDialog({
+    title: "Change the image clean-up",
+    confirm: "Save",
+    fields: [
+      onOrOff("Cleanup", "Clean-up", on),
+      {
+        name: "After",
+        label: "Minutes without use",
+        type: "number",
+        min: 1,
+        required: true,
+        value: minutes,
+        hint: "A day has 1440, a week 10080.",
+      },
+    ],
+    fieldOf: (message) => (/CleanupAfter/.test(message) ? "After" : undefined),
+    submit: async ({ Cleanup, After }) => {
+      await request("POST", SETTINGS, {
+        Cleanup: Cleanup === "on",
+        CleanupAfter: Math.round(Number(After) * MINUTE),
+      });
+      toast("Saved the image clean-up");
+    },
+  });
+}
+
+/** An older leader has no such setting. */
+const cleanup = () =>
+  loaded(
+    read(SETTINGS),
+    ({ Cleanup, CleanupAfter }) =>
+      html`<div class="card value">
+        <div>
+          <strong id="cleanup"
+            >${Cleanup ? `After ${period(CleanupAfter / SECOND)} without use` : "Off"}</strong
+          >
+          <p class="muted">A node's label <code>dev.waggle.cleanup</code> overrides this.</p>
+        </div>
+        ${action("Change", () => changeCleanup(Cleanup, CleanupAfter / MINUTE), { role: "administrator", of: "the image clean-up", off: CleanupAfter ? "" : "Upgrade all managers first." })}
+      </div>`,
+  );
 
 const reach = () =>
   loaded(
@@ -139,6 +225,8 @@ export function settingsPage({ query }) {
     "How long the swarm waits for a silent node whose machine is alive. Then its tasks move.",
     grace(),
   )}
+  ${setting("Rebalancing", "Moves tasks to nodes that have fewer, for each service where that is safe.", rebalance())}
+  ${setting("Image clean-up", "Nodes remove images that they have pulled and that no service needs.", cleanup())}
   ${setting("Managers", "Each manager's version, compared with the one that serves this page.", managers())}
   ${setting("History", "How far the history of this manager reaches back.", reach())}
   ${may("administrator") ? access() : nothing}

@@ -11,6 +11,7 @@ import { ago, since } from "../parts/time.js";
 import { redraw } from "../redraw.js";
 import { href } from "../router.js";
 import { whatIfAnother } from "./node-changes.js";
+import { policy } from "./policies.js";
 
 /** @typedef {import("../types.js").Task} Task */
 /** @typedef {import("../types.js").View<"services/{id}">} ServiceView */
@@ -215,6 +216,7 @@ export function tasksTab(source, { Service, Detail, Rows }) {
         ${filterBox("Filter tasks")} ${choice("State", "state", STATES)} ${pager(source)}
       </div>
       ${table({ label: "Tasks", source, columns: columns(Service.Image), key, detail: tries, empty: { icon: "boxes", title: "No tasks", text: "This service wants none at the moment." } })}
+      ${Detail.Policies.map(policy)}
     </div>
     <div class="beside">${diagnosis(Service, Detail)} ${facts(Service, Detail)}</div>
   </div>`;

@@ -26,7 +26,7 @@ function changes({ Changes, ChangesTotal }) {
         <dd>${text(Name)}</dd>`;
     if (Field === "Restart")
       return html`<dt>${text(Name)}</dt>
-        <dd>restarts its tasks</dd>`;
+        <dd>gets new tasks</dd>`;
     const values =
       From === undefined && To === undefined
         ? "changes"

@@ -25,17 +25,18 @@ export function duration(ms) {
     : `${Math.floor(seconds / 86_400)} d`;
 }
 
-/** @param {string | undefined} iso @param {string} suffix */
-function age(iso, suffix) {
+/** @param {string | undefined} iso @param {(ms: number) => string} words */
+function age(iso, words) {
   if (!iso) return html`<span class="muted">–</span>`;
   const now = Date.parse(route().query.at ?? "") || Date.now();
-  return html`<time datetime=${iso} title=${dateTime(iso)}
-    >${duration(now - Date.parse(iso)) + suffix}</time
-  >`;
+  return html`<time datetime=${iso} title=${dateTime(iso)}>${words(now - Date.parse(iso))}</time>`;
 }
 
 /** "3 min ago" @param {string | undefined} iso */
-export const ago = (iso) => age(iso, " ago");
+export const ago = (iso) => age(iso, (ms) => `${duration(ms)} ago`);
 
 /** "3 min" @param {string | undefined} iso */
-export const since = (iso) => age(iso, "");
+export const since = (iso) => age(iso, duration);
+
+/** "in 3 min" @param {string} iso */
+export const until = (iso) => age(iso, (ms) => `in ${duration(-ms)}`);

@@ -69,6 +69,14 @@ class ConsoleIT {
 
   @Nested
   @Order(4)
+  class Policy extends PolicyScenes {
+    Policy() {
+      super(shop());
+    }
+  }
+
+  @Nested
+  @Order(5)
   class Outages extends OutageScenes {
     Outages() {
       super(shop());

@@ -18,6 +18,9 @@ public record ChangedPart(String name, Optional<String> from, Optional<String> t
   public static final String ROLE = "role";
   public static final String AVAILABILITY = "availability";
 
+  /** The name of a volume follows. */
+  public static final String PINNED = "pinned volume ";
+
   /** All that is said of a secret or config whose name a new one takes over. */
   public static final String REPLACED = "replaced";
 

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.model.policy.Label;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -43,6 +44,11 @@ public record HistoryRow(
 
   public HistoryRow withFacts(HistoryFacts other) {
     return new HistoryRow(key, at, by, type, action, id, other);
+  }
+
+  /** Whether somebody asked for it, and not a decider or a policy. */
+  public boolean wasAsked() {
+    return by.filter(who -> !Label.isKey(who)).isPresent();
   }
 
   public boolean isCreation() {

@@ -208,7 +208,7 @@ public final class HistoryRows {
         .err()
         .filter(text -> !text.isEmpty())
         .map(CheckOutput::without)
-        .map(text -> spec.map(known -> TaskErrors.hidden(text, known)).orElse(text))
+        .map(text -> spec.map(known -> TaskErrors.hidden(task, text, known)).orElse(text))
         .ifPresent(words::add);
     task.status()
         .containerStatus()

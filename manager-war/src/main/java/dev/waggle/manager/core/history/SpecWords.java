@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -8,13 +9,17 @@ import dev.waggle.model.spec.service.TaskSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
  * Which parts of a spec were changed, by name. A value is shown only where it cannot be a secret:
- * replicas, image, role, availability.
+ * replicas, image, role, availability, pinned volumes.
  */
 public final class SpecWords {
+  private static final int NAMED_PINS = 5;
+
   private final List<String> words = new ArrayList<>();
 
   private SpecWords() {}
@@ -69,7 +74,15 @@ public final class SpecWords {
     words.value("availability", before.availability(), after.availability());
     words.part("name", before, after, NodeSpec::name);
     words.part("labels", before, after, NodeSpec::labels);
+    words.pins(ChangedPart.PINNED, after, before);
+    words.pins("un" + ChangedPart.PINNED, before, after);
     return words.text(before, after);
+  }
+
+  private void pins(String verb, NodeSpec with, NodeSpec without) {
+    Set<String> volumes = new TreeSet<>(Labels.pins(with));
+    Labels.pins(without).forEach(volumes::remove);
+    volumes.stream().limit(NAMED_PINS).forEach(volume -> words.add(verb + volume));
   }
 
   static String cluster(ClusterSpec before, ClusterSpec after) {

@@ -1,7 +1,9 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.Healthcheck;
@@ -117,6 +119,11 @@ public final class TaskErrors {
   private static String withoutCredentials(String error) {
     String text = MOUNT_DATA.matcher(error).replaceFirst("$1" + MORE + "$2");
     return URL_USER.matcher(text).replaceAll("$1" + MORE + "$2");
+  }
+
+  /** The leader words a held task's error. The dependency is a label's value, but no secret. */
+  public static String hidden(Task task, String error, RetainedSpec spec) {
+    return Scheduler.isHeld(task) ? error : hidden(error, spec);
   }
 
   /** The error without the spec's variables, arguments, driver options and label values. */

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,6 +20,12 @@ public record TaskRow(HistoryRow row) {
   /** Whether nobody had told it to stop. */
   public boolean isWanted() {
     return desired().isBefore(TaskState.SHUTDOWN) && !row.isRemoval();
+  }
+
+  /** Whether start order kept it from the scheduler. */
+  public boolean isHeld() {
+    return state().isBefore(TaskState.ASSIGNED)
+        && row.facts().message().orElse("").startsWith(Scheduler.HELD);
   }
 
   public boolean hasFailed() {

@@ -146,7 +146,7 @@ final class SwarmMetrics {
         gauge(
             "waggle_service_update_paused",
             "1 while an update or a rollback is paused because a task failed.",
-            each(named, one -> UpdateFailure.hasPaused(one.service().service()) ? 1 : 0)),
+            each(named, one -> one.service().isUpdatePaused() ? 1 : 0)),
         gauge(
             "waggle_service_update_rolled_back",
             "1 from the automatic rollback of an update until the service is changed again.",

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.past;
 import dev.waggle.manager.core.history.ChangedPart;
 import dev.waggle.manager.core.history.HistoryFacts;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.PolicyRow;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.ObjectRef;
@@ -20,6 +21,7 @@ import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.NodeStatus;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.ConfigSpecBuilder;
@@ -94,7 +96,11 @@ record PastObjects(Draft draft, Unknowns unknowns) {
       return NodeStatus.of(next == NodeState.DOWN ? NodeState.READY : NodeState.UNKNOWN);
     }
     return NodeStatus.of(facts.get().state().flatMap(NodeState::fromApi).orElse(NodeState.UNKNOWN))
-        .withMessage(facts.get().message());
+        .withMessage(
+            trace
+                .then()
+                .filter(row -> !new PolicyRow(row).isBy(Label.CLEANUP))
+                .flatMap(row -> row.facts().message()));
   }
 
   private Node removedNode(NodeId id, Trace trace, Instant at) {

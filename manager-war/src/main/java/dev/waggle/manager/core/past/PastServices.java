@@ -5,6 +5,7 @@ import dev.waggle.manager.core.history.HistoryFacts;
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.history.TaskRow;
+import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.id.NodeId;
@@ -116,7 +117,9 @@ final class PastServices {
             .withUpdatedAt(trace.changedAt().orElse(today.createdAt()))
             .withUpdateStatus(trace.then().flatMap(PastServices::update));
     return service.withBookkeeping(
-        Service.Bookkeeping.NONE.withSpecVersion(version(service, image)));
+        Service.Bookkeeping.NONE
+            .withSpecVersion(version(service, image))
+            .withPolicy(PastPolicies.of(today, trace)));
   }
 
   private static Optional<UpdateStatus> update(HistoryRow row) {
@@ -177,9 +180,13 @@ final class PastServices {
     return task.withNodeId(then.row().facts().nodeId().map(NodeId::new))
         .withDesiredState(then.desired())
         .withUpdatedAt(since)
-        .withStatus(TaskStatus.of(since, then.state(), "").withErr(then.error()))
+        .withStatus(
+            TaskStatus.of(since, then.state(), then.isHeld() ? Scheduler.HELD : "")
+                .withErr(then.error()))
+        .withBookkeeping(task.bookkeeping().withMove(Optional.empty()))
         .withJobIteration(
             task.jobIteration()
+                .filter(any -> !PastPolicies.isOfEarlierRun(service, then))
                 .flatMap(
                     run ->
                         then.isWanted()

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.story;
 
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.PolicyRow;
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ record Event(HistoryRow head, List<Move> moves) {
           .thenComparingLong(Move::slot);
 
   Story told(NodeNameIndex names) {
-    boolean ofTasks = head.type().equals("task");
+    boolean ofTasks = isOfTasks();
     boolean folds = moves.size() > (ofTasks ? 1 : 0);
     return new Story(
         head.key(),
@@ -37,8 +38,12 @@ record Event(HistoryRow head, List<Move> moves) {
         folds ? Optional.of(folded(names)) : Optional.empty());
   }
 
+  private boolean isOfTasks() {
+    return head.type().equals("task") && !new PolicyRow(head).beginsMove();
+  }
+
   String text(NodeNameIndex names) {
-    if (!head.type().equals("task") || moves.isEmpty()) {
+    if (!isOfTasks() || moves.isEmpty()) {
       return new Sentences(names).of(head);
     }
     List<Move> failed =

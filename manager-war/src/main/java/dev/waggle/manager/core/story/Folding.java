@@ -2,6 +2,7 @@ package dev.waggle.manager.core.story;
 
 import dev.waggle.manager.core.history.ChangedPart;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.PolicyRow;
 import dev.waggle.manager.core.history.TaskRow;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,9 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>a task's failure, for what followed in its slot;
  *   <li>a change of a node, for the slots that had a task there and began to change right away;
- *   <li>a change of the service's spec, unless the service's tasks were quiet in between.
+ *   <li>the beginning of a rebalancing move, for its slot;
+ *   <li>a change of the service's spec or the beginning of a run, unless the service's tasks were
+ *       quiet in between.
  * </ul>
  *
  * <p>It is told entries newest first, and keeps moves open until it meets their cause. A service's
@@ -108,7 +111,10 @@ final class Folding {
     open.put(id, service);
     service.oldest = row.at();
     Optional<Move> later = Optional.ofNullable(service.moves.get(Move.place(row)));
-    if (task.hasFailed()) {
+    if (new PolicyRow(row).beginsMove()) {
+      service.moves.remove(Move.place(row));
+      closed.accept(new Event(row, later.stream().toList()));
+    } else if (task.hasFailed()) {
       if (service.failed.add(row.id())) {
         service.failures.add(new Move(task));
         service.moves.remove(Move.place(row));
@@ -126,7 +132,8 @@ final class Folding {
   private List<Move> causedBy(HistoryRow row) {
     List<Move> caused = new ArrayList<>();
     Open own = open.get(row.id());
-    if (row.type().equals("node")) {
+    PolicyRow act = new PolicyRow(row);
+    if (row.type().equals("node") && !act.leavesNodeAsItWas()) {
       Instant latest = row.at().plus(RIGHT_AWAY);
       open.values()
           .forEach(
@@ -136,7 +143,10 @@ final class Folding {
                       move -> move.touches(row.id()) && !move.began().isAfter(latest),
                       caused));
     } else if (own != null
-        && (row.isCreation() || row.isRemoval() || row.facts().changed().isPresent())) {
+        && (row.isCreation()
+            || row.isRemoval()
+            || row.facts().changed().isPresent()
+            || act.beginsRun())) {
       take(own, move -> true, caused);
     }
     return caused;

@@ -14,6 +14,7 @@ final class Move {
   enum Outcome {
     FAILED("failed"),
     WAITED("had to wait"),
+    HELD("waited for another service"),
     MOVED("moved to another node"),
     REPLACED("started again"),
     STARTED("started"),
@@ -97,6 +98,9 @@ final class Move {
     if (!last.isWanted() || state.isTerminal()) {
       return state.isTerminal() || last.row().isRemoval() ? Outcome.STOPPED : Outcome.TOLD_TO_STOP;
     }
+    if (last.isHeld()) {
+      return Outcome.HELD;
+    }
     if (state != TaskState.RUNNING) {
       return node(last).isEmpty() || last.error().isPresent() ? Outcome.WAITED : Outcome.ASSIGNED;
     }
@@ -113,6 +117,7 @@ final class Move {
         + " "
         + switch (outcome()) {
           case FAILED, WAITED -> outcome().words + on + Sentences.because(last.error());
+          case HELD -> last.error().orElse(outcome().words);
           case MOVED ->
               "moved from " + former.flatMap(Move::node).map(names::of).orElse("") + " to " + node;
           case ASSIGNED -> "was assigned to " + node;

@@ -56,9 +56,10 @@ final class NodeNameIndex {
             });
   }
 
-  /** As "anna". */
+  /** As "anna"; a policy is nobody. */
   Optional<String> subject(HistoryRow row) {
     return who(row)
+        .filter(any -> row.wasAsked())
         .map(who -> who.contains(" @ ") ? who.substring(0, who.lastIndexOf(" @ ")) : who);
   }
 

@@ -3,7 +3,9 @@ package dev.waggle.manager.core.story;
 import dev.waggle.manager.core.history.ChangedPart;
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.history.HistoryRows;
+import dev.waggle.manager.core.history.PolicyRow;
 import dev.waggle.manager.core.history.TaskRow;
+import dev.waggle.model.policy.Label;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,9 +19,13 @@ record Sentences(NodeNameIndex names) {
     String name = row.facts().name().filter(text -> !text.isEmpty()).orElse(row.id());
     return switch (row.type()) {
       case HistoryRow.GAP_TYPE -> "The history has a gap" + because(row.facts().message());
-      case "task" -> new Move(new TaskRow(row)).line(names);
+      case "task" ->
+          PolicySentences.task(new PolicyRow(row), names)
+              .orElseGet(() -> new Move(new TaskRow(row)).line(names));
       case "service" -> service(row, name);
-      case "node" -> node(row, names.of(row.id()));
+      case "node" ->
+          PolicySentences.node(new PolicyRow(row), names.of(row.id()))
+              .orElseGet(() -> node(row, names.of(row.id())));
       case "session" -> session(row, name);
       case "swarm" -> swarm(row);
       default -> did(row, verb(row), row.type() + " " + name) + because(row.facts().message());
@@ -29,10 +35,17 @@ record Sentences(NodeNameIndex names) {
   /** Whether the row tells of something that went wrong. */
   static boolean isTrouble(HistoryRow row) {
     String state = row.facts().state().orElse("");
-    boolean ownDoing = row.by().isEmpty() && !row.isRemoval();
+    boolean ownDoing = !row.wasAsked() && !row.isRemoval();
     return switch (row.type()) {
-      case "node" -> ownDoing && state.equals("down") && row.facts().changed().isEmpty();
-      case "service" -> ownDoing && (state.endsWith("paused") || state.equals("rollback_started"));
+      case "node" ->
+          ownDoing
+              && state.equals("down")
+              && (row.facts().changed().isEmpty() || new PolicyRow(row).isByPolicy());
+      case "service" ->
+          ownDoing
+              && (state.endsWith("paused")
+                  || state.equals("rollback_started")
+                  || new PolicyRow(row).isSetback());
       default -> false;
     };
   }
@@ -55,18 +68,26 @@ record Sentences(NodeNameIndex names) {
     }
     List<ChangedPart> parts = ChangedPart.of(row);
     String state = row.facts().state().orElse("");
+    PolicyRow act = new PolicyRow(row);
+    Optional<String> ofPolicy = PolicySentences.service(act, name);
+    if (parts.isEmpty() && ofPolicy.isPresent()) {
+      return ofPolicy.get();
+    }
     if (parts.isEmpty() && !state.isEmpty()) {
       return progress(row, name, state);
     }
+    if (act.isBy(Label.DEPENDS_ON) && state.startsWith("rollback")) {
+      return "Service " + name + " was rolled back because a dependency failed";
+    }
     if (state.equals("rollback_started")) {
       return did(row, "rolled back", name, "service " + name)
-          + (row.by().isPresent() ? parts(row) : cause(row));
+          + (row.wasAsked() ? parts(row) : cause(row));
     }
     if (parts.size() == 1 && parts.get(0).name().equals(ChangedPart.REPLICAS)) {
       return did(row, "scaled", name, "service " + name) + " " + values(parts.get(0));
     }
     return parts.size() == 1 && parts.get(0).name().equals("force update")
-        ? did(row, "restarted", name, "service " + name)
+        ? did(row, act.beginsRun() ? "started a run of" : "restarted", name, "service " + name)
         : did(row, "updated", name, "service " + name) + parts(row);
   }
 

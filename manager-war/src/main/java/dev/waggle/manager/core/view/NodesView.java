@@ -10,6 +10,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
 import java.time.Instant;
@@ -24,11 +25,13 @@ import java.util.stream.Collectors;
 public record NodesView(long index, Frame frame, String summary, Window window, List<Row> rows)
     implements ViewAnswer {
   private static final int LABELS = 8;
+  private static final int PINS = 20;
 
   /**
    * One node.
    *
    * @param waggle how its version compares with this manager's: nodes report no number
+   * @param pins the volumes that are pinned to it
    */
   public record Row(
       String id,
@@ -47,6 +50,8 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
       Optional<String> engine,
       Optional<String> platform,
       List<String> labels,
+      List<String> pins,
+      int morePins,
       Optional<String> why,
       Optional<Instant> since) {}
 
@@ -100,6 +105,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
 
   private static Row row(Survey survey, NodeHealth judged) {
     Node node = judged.node();
+    List<String> pins = Labels.pins(node.spec());
     Platform platform = node.description().platform();
     return new Row(
         node.key(),
@@ -120,6 +126,8 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
             .os()
             .map(os -> Texts.cut(os + platform.architecture().map(kind -> "/" + kind).orElse(""))),
         Texts.names(judged.labels(), LABELS),
+        Texts.names(pins.stream(), PINS),
+        Math.max(0, pins.size() - PINS),
         judged.why(survey),
         judged.since());
   }

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.history.SpecWords;
+import dev.waggle.manager.core.policy.PolicyReport;
 import dev.waggle.manager.core.view.survey.PayloadUse;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Survey;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param environment the names of its variables
  * @param labels their names
  * @param rollBackChanges what a rollback would change
+ * @param policies none in the past: the history does not keep what they would have done next
  */
 public record ServiceDetail(
     String summary,
@@ -43,7 +45,8 @@ public record ServiceDetail(
     List<Ref> secrets,
     List<Ref> configs,
     List<OpenPort> ports,
-    List<String> rollBackChanges) {
+    List<String> rollBackChanges,
+    List<PolicyReport> policies) {
   private static final int REFUSALS = 20;
   private static final int MOST = 100;
   private static final int PORTS = 20;
@@ -68,7 +71,7 @@ public record ServiceDetail(
             .toList();
     return new ServiceDetail(
         judged.summary(),
-        waiting.map(Waiting::help).orElse(List.of()),
+        judged.help(),
         refusals,
         waiting.map(why -> why.refusals().size()).orElse(0) - refusals.size(),
         Texts.cut(container.imageOrEmpty()),
@@ -88,10 +91,10 @@ public record ServiceDetail(
             .limit(PORTS)
             .map(port -> OpenPort.of(survey, judged, port))
             .toList(),
-        service
-            .previousSpec()
-            .map(previous -> changes(service.spec(), previous))
-            .orElse(List.of()));
+        service.previousSpec().map(previous -> changes(service.spec(), previous)).orElse(List.of()),
+        survey.facts().managers().isPresent()
+            ? PolicyReport.of(survey.state(), service, survey::takesTasks)
+            : List.of());
   }
 
   static boolean isAmong(Service service, List<Service> services) {

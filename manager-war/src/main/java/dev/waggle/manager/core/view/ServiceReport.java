@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.view;
 
-import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.policy.PolicyReport;
 import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.Health;
@@ -8,7 +7,6 @@ import dev.waggle.manager.core.view.survey.NodeRefusals;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.SlotChain;
 import dev.waggle.manager.core.view.survey.Survey;
-import dev.waggle.manager.core.view.survey.Waiting;
 import dev.waggle.model.object.Node;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +37,7 @@ public record ServiceReport(
   public record NodeAnswer(Ref node, boolean accepts, String text) {}
 
   static ServiceReport of(Survey survey, ServiceHealth service) {
-    NodeRefusals refusals = new NodeRefusals(survey, TaskFactory.retainedSpec(service.service()));
+    NodeRefusals refusals = service.refusals();
     List<NodeAnswer> nodes =
         survey.nodes().stream().limit(NODES).map(one -> answer(one.node(), refusals)).toList();
     List<Attempt> notable =
@@ -57,7 +55,7 @@ public record ServiceReport(
         service.health(),
         service.summary(),
         service.why(),
-        service.waiting().map(Waiting::help).orElse(List.of()),
+        service.help(),
         nodes,
         survey.nodes().size() - nodes.size(),
         notable.stream()

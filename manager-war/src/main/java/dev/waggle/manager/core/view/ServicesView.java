@@ -11,6 +11,7 @@ import dev.waggle.manager.core.view.survey.UpdateProgress;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.time.Instant;
 import java.util.Comparator;
@@ -48,6 +49,7 @@ public record ServicesView(
       String image,
       Optional<String> why,
       Optional<UpdateProgress> update,
+      Optional<Instant> nextRun,
       Optional<String> rollBackTo,
       List<String> ports,
       Instant changed,
@@ -101,6 +103,7 @@ public record ServicesView(
         judged.image(),
         judged.why(),
         UpdateProgress.of(survey.state(), judged),
+        service.cron().flatMap(CronState::next),
         service.previousSpec().map(previous -> rollBackTo(spec, previous)),
         service.endpoint().portsOrEmpty().stream().limit(PORTS).map(OpenPort::brief).toList(),
         service.updatedAt(),

@@ -10,6 +10,7 @@ import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.manager.core.view.survey.Texts;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
     if (task.state().isTerminal()) {
       return task.state().apiName();
     }
-    if (attempt.phase() == Attempt.Phase.WAITS || task.desiredState() == TaskState.READY) {
+    if (attempt.isWaiting() || task.desiredState() == TaskState.READY) {
       return "waiting";
     }
     if (Attempt.isLost(survey.state(), task)) {
@@ -142,10 +143,21 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
     return attempt.phase() == Attempt.Phase.STOPS ? "stopping" : task.state().apiName();
   }
 
+  private static Optional<String> move(Survey survey, Task task) {
+    if (survey.state().isMovingAway(task)) {
+      return Optional.of("runs until the new task has taken over");
+    }
+    return task.bookkeeping()
+        .move()
+        .filter(TaskMove::open)
+        .flatMap(move -> survey.state().tasks().get(move.from()))
+        .map(old -> "moves here from " + nodeName(survey, old));
+  }
+
   private static Optional<String> why(Survey survey, ServiceHealth service, Attempt attempt) {
     Task task = attempt.task();
     return switch (attempt.phase()) {
-      case RUNS -> Optional.empty();
+      case RUNS -> move(survey, task);
       case WAITS -> Optional.of(service.waiting(task).of(task));
       case RETRIES -> Texts.error(survey.state(), attempt.before().get(0));
       case STARTS ->
@@ -153,7 +165,8 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
               .message()
               .filter(message -> task.state() == TaskState.PREPARING)
               .filter(message -> !message.equals(task.state().apiName()))
-              .map(Texts::cut);
+              .map(Texts::cut)
+              .or(() -> move(survey, task));
       case LOST -> Optional.of(nodeName(survey, task) + " is Down");
       default -> Texts.error(survey.state(), task);
     };

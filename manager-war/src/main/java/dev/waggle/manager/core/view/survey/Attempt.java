@@ -1,11 +1,13 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +26,10 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
     RUNS(Health.OK),
     STARTS(Health.BUSY),
     STOPS(Health.BUSY),
+    /** It waits for a service that is on its way. */
+    HELD(Health.BUSY),
+    /** It waits for a service that has failed or is missing. */
+    BLOCKED(Health.WARN),
     /** No node takes it, or its network has no address. */
     WAITS(Health.WARN),
     /** It has a node, and reports an error instead of starting. */
@@ -58,9 +64,14 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
    * The tasks of one slot, newest first.
    *
    * @param needed whether the service still counts on the slot if no task is wanted in it
+   * @param blocked whether what its held tasks wait for needs a person
    */
   static List<Attempt> ofSlot(
-      ClusterState state, Service service, List<Task> tasks, BooleanSupplier needed) {
+      ClusterState state,
+      Service service,
+      List<Task> tasks,
+      BooleanSupplier needed,
+      boolean blocked) {
     List<Task> sorted = tasks.size() == 1 ? tasks : tasks.stream().sorted(NEWEST_FIRST).toList();
     List<Attempt> attempts = new ArrayList<>(sorted.size());
     for (int i = 0; i < sorted.size(); i++) {
@@ -68,7 +79,7 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
       List<Task> before = sorted.subList(i + 1, sorted.size());
       Phase phase =
           DesiredState.isOfThisRun(service, task) && DesiredState.isWanted(task)
-              ? wanted(state, task, before)
+              ? wanted(state, task, before, blocked)
               : unwanted(
                   state,
                   task,
@@ -87,9 +98,12 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
     return before.stream().anyMatch(DesiredState::isWanted) && !(isPresent && hasFailed(task));
   }
 
-  private static Phase wanted(ClusterState state, Task task, List<Task> before) {
+  private static Phase wanted(ClusterState state, Task task, List<Task> before, boolean blocked) {
     if (task.state().isTerminal()) {
       return isDone(state, task) ? Phase.DONE : Phase.GAVE_UP;
+    }
+    if (Scheduler.isHeld(task)) {
+      return blocked ? Phase.BLOCKED : Phase.HELD;
     }
     boolean hasError = task.status().err().filter(text -> !text.isEmpty()).isPresent();
     if (task.state().isBefore(TaskState.ASSIGNED) && hasError) {
@@ -108,7 +122,7 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
         !before.isEmpty()
             && hasFailed(before.get(0))
             && before.get(0).bookkeeping().specVersion() == task.bookkeeping().specVersion();
-    return failedBefore ? Phase.RETRIES : Phase.STARTS;
+    return failedBefore && !takesOver(task) ? Phase.RETRIES : Phase.STARTS;
   }
 
   private static Phase unwanted(ClusterState state, Task task, boolean last) {
@@ -136,6 +150,11 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
     return task.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent();
   }
 
+  /** Whether it is the new task of a move that is under way. */
+  static boolean takesOver(Task task) {
+    return task.bookkeeping().move().filter(TaskMove::open).isPresent();
+  }
+
   public static boolean hasFailed(Task task) {
     return task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED;
   }
@@ -145,9 +164,13 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
     return phase != Phase.OVER;
   }
 
+  public boolean isWaiting() {
+    return phase == Phase.WAITS || phase == Phase.HELD || phase == Phase.BLOCKED;
+  }
+
   /** The scheduler stamps a task that waits anew whenever its reason changes. */
   public Instant since() {
-    return phase == Phase.WAITS ? task.createdAt() : task.status().timestamp();
+    return isWaiting() ? task.createdAt() : task.status().timestamp();
   }
 
   public Health health() {

@@ -7,6 +7,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.NodeStatus;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
@@ -142,6 +143,7 @@ public record NodeHealth(
 
   public Stream<String> labels() {
     return node.spec().labelsOrEmpty().entrySet().stream()
+        .filter(label -> !label.getKey().startsWith(Label.PIN.key()))
         .map(
             label ->
                 label.getValue().isEmpty()

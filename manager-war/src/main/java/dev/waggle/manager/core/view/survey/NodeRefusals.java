@@ -20,13 +20,14 @@ import java.util.stream.Stream;
 public final class NodeRefusals {
   private final Survey survey;
   private final RetainedSpec spec;
+  private final List<String> pinned;
   private final List<Constraint> constraints;
   private final Function<Node, Optional<NodeChecks.Refused>> check;
 
   /**
    * One node's refusal.
    *
-   * @param eligible whether the node meets the constraints
+   * @param eligible whether the node meets the constraints, and no pin rules it out
    * @param text worded only for nodes that are shown
    */
   public record Refusal(
@@ -45,7 +46,8 @@ public final class NodeRefusals {
     }
   }
 
-  public NodeRefusals(Survey survey, RetainedSpec spec) {
+  NodeRefusals(Survey survey, RetainedSpec spec, List<String> pinned) {
+    this.pinned = pinned;
     this.survey = survey;
     this.spec = spec;
     this.constraints =
@@ -55,7 +57,10 @@ public final class NodeRefusals {
 
   /** Empty if the node would take a task. */
   public Optional<Refusal> by(Node node) {
-    return check.apply(node).map(this::refusal);
+    Optional<String> pin =
+        pinned.isEmpty() ? Optional.empty() : survey.pins().refusal(pinned, node);
+    return pin.map(why -> new Refusal(node, NodeChecks.Cause.OTHER, false, () -> Texts.cut(why)))
+        .or(() -> check.apply(node).map(this::refusal));
   }
 
   private Refusal refusal(NodeChecks.Refused refused) {

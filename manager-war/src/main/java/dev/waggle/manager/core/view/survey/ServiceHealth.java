@@ -1,14 +1,20 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.history.PolicyRow;
+import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.spec.service.ServiceMode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** How one service is doing, from one pass over its tasks. Its reasons are worded when asked. */
 public final class ServiceHealth {
@@ -28,7 +35,8 @@ public final class ServiceHealth {
   private final List<Attempt> attempts = new ArrayList<>();
   private final Map<Attempt.Phase, List<Attempt>> byPhase = new EnumMap<>(Attempt.Phase.class);
   private final Set<Place> runningIn = new HashSet<>();
-  private final Map<Long, Waiting> waiting = new HashMap<>();
+  private final Map<Map.Entry<Long, List<String>>, Waiting> waiting = new HashMap<>();
+  private final Optional<DependencyWait> dependency;
   private final long wanted;
   private final Health health;
 
@@ -38,11 +46,14 @@ public final class ServiceHealth {
     ClusterState state = survey.state();
     Once<Set<Place>> held =
         new Once<>(() -> UpdatableSlots.of(state, service, state.clusterMillis()).keySet());
+    List<Task> tasks = state.tasksOf(service.id());
+    this.dependency = DependencyWait.of(state, service, tasks);
     long places = 0;
-    for (var slot : Place.group(service, state.tasksOf(service.id())).entrySet()) {
+    for (var slot : Place.group(service, tasks).entrySet()) {
       boolean counted = false;
       for (Attempt attempt :
-          Attempt.ofSlot(state, service, slot.getValue(), () -> isNeeded(slot.getKey(), held))) {
+          Attempt.ofSlot(
+              state, service, slot.getValue(), () -> isNeeded(slot.getKey(), held), isBlocked())) {
         attempts.add(attempt);
         byPhase.computeIfAbsent(attempt.phase(), first -> new ArrayList<>()).add(attempt);
         counted |= attempt.isCurrent() && attempt.phase() != Attempt.Phase.STOPS;
@@ -71,11 +82,21 @@ public final class ServiceHealth {
   }
 
   private Health judge() {
-    if (byPhase.values().stream().anyMatch(some -> some.get(0).health().isProblem())) {
+    if (runFailure().isPresent()) {
+      return Health.BAD;
+    }
+    if (isBetweenRuns()) {
+      return Health.IDLE;
+    }
+    if (isBlocked()
+        || byPhase.values().stream().anyMatch(some -> some.get(0).health().isProblem())) {
       return running() == 0 ? Health.BAD : Health.WARN;
     }
     if (UpdateFailure.hasPaused(service)) {
       return Health.WARN;
+    }
+    if (dependency.isPresent()) {
+      return Health.BUSY;
     }
     if (service.spec().isJob()) {
       return done() >= wanted ? Health.IDLE : Health.OK;
@@ -133,16 +154,67 @@ public final class ServiceHealth {
     return in(Attempt.Phase.DONE).size();
   }
 
+  Optional<DependencyWait> dependency() {
+    return dependency;
+  }
+
+  private boolean isBlocked() {
+    return dependency.filter(DependencyWait::isBlocked).isPresent();
+  }
+
+  private boolean isBetweenRuns() {
+    return service.cron().filter(cron -> cron.run().isEmpty()).isPresent();
+  }
+
+  /** Why the run of a job with a schedule, or of one in a start order, has failed. */
+  Optional<String> runFailure() {
+    return failedRun()
+        .map(CronState.Past::why)
+        .or(
+            () ->
+                service
+                    .updateStatus()
+                    .filter(
+                        any ->
+                            service.spec().isJob()
+                                && UpdateFailure.hasPaused(service)
+                                && dependency.isEmpty())
+                    .map(status -> status.message().replaceFirst("^the run failed: ", "")));
+  }
+
+  /** It counts until the next run begins: a deploy does not make up for a backup. */
+  private Optional<CronState.Past> failedRun() {
+    return service.cron().filter(any -> isBetweenRuns()).stream()
+        .flatMap(cron -> cron.past().stream())
+        .filter(run -> run.result() != CronState.Result.MISSED)
+        .reduce((older, newer) -> newer)
+        .filter(run -> run.result() == CronState.Result.FAILED);
+  }
+
+  /** The status of a rolling update. Cron and start order use the same field for their own ends. */
+  Optional<UpdateStatus> update() {
+    boolean ofRun =
+        service.cron().isPresent() || (service.spec().isJob() && UpdateFailure.hasPaused(service));
+    return service.updateStatus().filter(status -> !ofRun && !PolicyRow.isWait(status.message()));
+  }
+
+  public boolean isUpdatePaused() {
+    return isUpdate(UpdateState.PAUSED) || isUpdate(UpdateState.ROLLBACK_PAUSED);
+  }
+
   public boolean isUpdating() {
     return isUpdate(UpdateState.UPDATING) || isUpdate(UpdateState.ROLLBACK_STARTED);
   }
 
   boolean isUpdate(UpdateState state) {
-    return service.updateStatus().filter(status -> status.state() == state).isPresent();
+    return update().filter(status -> status.state() == state).isPresent();
   }
 
   /** "3 of 5". */
   public String count() {
+    if (isBetweenRuns()) {
+      return "–";
+    }
     return service.spec().isJob()
         ? done() + " of " + wanted + " done"
         : running() + " of " + wanted;
@@ -150,6 +222,9 @@ public final class ServiceHealth {
 
   /** "3 of 5 tasks run". */
   public String summary() {
+    if (isBetweenRuns()) {
+      return "No run is under way";
+    }
     if (service.spec().isJob()) {
       return Words.of(done(), wanted, "task", "has completed", "have completed");
     }
@@ -158,10 +233,28 @@ public final class ServiceHealth {
         : Words.of(running(), wanted, "task", "runs", "run");
   }
 
-  /** The nodes' answers to the task, which all tasks of its spec share. */
+  /** The nodes' answers to the task, which all tasks of its spec and pinned volumes share. */
   public Waiting waiting(Task task) {
+    List<String> pinned =
+        service.policies().pinned() ? VolumePins.volumes(survey.state(), task) : List.of();
     return waiting.computeIfAbsent(
-        task.bookkeeping().specVersion(), version -> new Waiting(survey, this, task));
+        Map.entry(task.bookkeeping().specVersion(), pinned),
+        key -> new Waiting(survey, this, task, pinned));
+  }
+
+  /** The nodes' answers to one more task: in the first slot that waits, else in a new one. */
+  public NodeRefusals refusals() {
+    long slot =
+        in(Attempt.Phase.WAITS).stream()
+            .findFirst()
+            .map(first -> first.task().slot())
+            .orElse(wanted + 1);
+    return new NodeRefusals(
+        survey,
+        TaskFactory.retainedSpec(service),
+        service.policies().pinned()
+            ? LocalVolumes.of(name(), service.spec().taskTemplateOrEmpty(), slot)
+            : List.of());
   }
 
   /** The nodes' answers to the first task that waits. */
@@ -174,7 +267,21 @@ public final class ServiceHealth {
     return attempts.stream()
         .filter(attempt -> attempt.health().isProblem())
         .map(Attempt::since)
-        .min(Comparator.naturalOrder());
+        .min(Comparator.naturalOrder())
+        .or(() -> failedRun().map(CronState.Past::endedAt));
+  }
+
+  /** What would help, a sentence each. */
+  public List<String> help() {
+    if (runFailure().isPresent()) {
+      return List.of(
+          "Look for the cause: docker service logs " + name(),
+          "Run it again: docker service update --force " + name());
+    }
+    return Stream.concat(
+            dependency.flatMap(DependencyWait::remedy).stream(),
+            waiting().stream().flatMap(why -> why.help().stream()))
+        .toList();
   }
 
   /** Empty if there is nothing to explain. */

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.history.PolicyRow;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
@@ -23,8 +24,12 @@ final class ServiceReasons {
 
   static Optional<String> of(Survey survey, ServiceHealth service) {
     ServiceReasons reasons = new ServiceReasons(survey, service);
+    Optional<String> failed = service.runFailure();
+    if (failed.isPresent()) {
+      return Optional.of(Texts.sentence("The last run failed: " + failed.get()));
+    }
     if (!service.health().isProblem()) {
-      return Stream.of(reasons.rolledBack(), reasons.harmless())
+      return Stream.of(reasons.rolledBack(), reasons.held().or(reasons::harmless))
           .flatMap(Optional::stream)
           .map(Texts::sentence)
           .reduce((one, other) -> one + " " + other);
@@ -32,6 +37,7 @@ final class ServiceReasons {
     return Optional.of(
         Stream.of(
                 reasons.paused(),
+                reasons.held(),
                 reasons.tasks(
                     Attempt.Phase.GAVE_UP,
                     "failed and is not restarted",
@@ -53,6 +59,20 @@ final class ServiceReasons {
             .collect(Collectors.joining(" ")));
   }
 
+  private Optional<String> held() {
+    boolean ofTasks = service.attempts().stream().anyMatch(Attempt::isWaiting);
+    return service.dependency().map(wait -> (ofTasks ? "It " : "The update ") + wait.text());
+  }
+
+  private Optional<String> moving() {
+    long moves = service.attempts().stream().filter(one -> Attempt.takesOver(one.task())).count();
+    return moves == 0
+        ? Optional.empty()
+        : Optional.of(
+            Words.of(
+                moves, service.wanted(), "task", "moves to another node", "move to other nodes"));
+  }
+
   private Optional<String> paused() {
     if (service.isUpdate(UpdateState.PAUSED)) {
       return Optional.of(becauseOfTask("The update is paused") + " Roll back, or update again");
@@ -70,7 +90,12 @@ final class ServiceReasons {
   private Optional<String> rolledBack() {
     return UpdateFailure.reasonOf(service.service())
         .filter(any -> UpdateFailure.wasRolledBack(service.service()))
-        .map(any -> becauseOfTask("The last update was rolled back"));
+        .map(
+            why ->
+                PolicyRow.isWait(why)
+                    ? "The last update was rolled back because of "
+                        + why.substring(PolicyRow.WAITS.length())
+                    : becauseOfTask("The last update was rolled back"));
   }
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
@@ -117,8 +142,9 @@ final class ServiceReasons {
     return service.wanted() == 0 && service.service().spec().isGlobal()
         ? Optional.of("No active node meets its placement rules")
         : tasks(
-            Attempt.Phase.DONE,
-            "has completed and is not restarted",
-            "have completed and are not restarted");
+                Attempt.Phase.DONE,
+                "has completed and is not restarted",
+                "have completed and are not restarted")
+            .or(this::moving);
   }
 }

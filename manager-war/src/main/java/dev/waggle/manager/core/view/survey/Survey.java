@@ -3,6 +3,7 @@ package dev.waggle.manager.core.view.survey;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.schedule.NodeChecks;
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -32,6 +33,8 @@ public final class Survey {
   private final Once<Map<NodeId, List<Placed>>> placed = new Once<>(this::place);
   private final Once<Some> meshNodes = new Once<>(this::findMeshNodes);
 
+  private final Once<VolumePins> pins = new Once<>(() -> VolumePins.of(state()));
+
   /** A task with its service. */
   public record Placed(ServiceHealth service, Attempt attempt) {}
 
@@ -55,6 +58,10 @@ public final class Survey {
 
   public NodeChecks checks() {
     return checks;
+  }
+
+  VolumePins pins() {
+    return pins.get();
   }
 
   public Frame frame() {

@@ -62,7 +62,7 @@ public final class Texts {
                 Printable.cut(
                     state
                         .specWithDefaultsOf(task)
-                        .map(spec -> TaskErrors.hidden(text, spec))
+                        .map(spec -> TaskErrors.hidden(task, text, spec))
                         .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))),
                     LONGEST_ERROR));
   }

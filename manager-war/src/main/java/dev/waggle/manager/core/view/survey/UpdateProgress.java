@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -20,8 +21,7 @@ public record UpdateProgress(
   /** Empty without an update, and after one that went well. */
   public static Optional<UpdateProgress> of(ClusterState state, ServiceHealth service) {
     return service
-        .service()
-        .updateStatus()
+        .update()
         .filter(status -> status.state() != UpdateState.COMPLETED)
         .map(status -> of(state, service, status));
   }
@@ -33,6 +33,8 @@ public record UpdateProgress(
             total,
             service.in(Attempt.Phase.RUNS).stream()
                 .filter(attempt -> isUpToDate(state, service.service(), attempt.task()))
+                .map(attempt -> Place.of(service.service(), attempt.task()))
+                .distinct()
                 .count());
     String count = done + " of " + total + " replaced";
     String text =

@@ -8,6 +8,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
@@ -33,6 +34,10 @@ public final class Waiting {
   private final String service;
   private final Task task;
   private final boolean startsFirst;
+
+  /** A volume that ties the task to a node. The task's own error names both. */
+  private final Optional<String> pin;
+
   private final Map<NodeId, NodeRefusals.Refusal> byNode = new LinkedHashMap<>();
   private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
 
@@ -42,10 +47,12 @@ public final class Waiting {
    */
   private final Optional<NodeRefusals> refusals;
 
-  Waiting(Survey survey, ServiceHealth service, Task task) {
+  Waiting(Survey survey, ServiceHealth service, Task task, List<String> pinned) {
     this.survey = survey;
     this.service = service.name();
     this.task = task;
+    this.pin =
+        pinned.stream().filter(volume -> survey.pins().holder(volume).isPresent()).findFirst();
     this.startsFirst =
         UpdateRules.of(service.service()).isStartFirst() && service.runsInSlotOf(task);
     List<Node> asked = asked(survey, service);
@@ -54,7 +61,7 @@ public final class Waiting {
             .state()
             .specOf(task)
             .filter(any -> task.state() == TaskState.PENDING)
-            .map(spec -> new NodeRefusals(survey, spec));
+            .map(spec -> new NodeRefusals(survey, spec, pinned));
     List<NodeRefusals.Refusal> all = known.map(of -> of.by(asked)).orElse(List.of());
     this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
     if (refusals.isPresent()) {
@@ -78,7 +85,7 @@ public final class Waiting {
 
   /** What stands in the row of a task that waits. */
   public String of(Task waiting) {
-    if (refusals.isEmpty()) {
+    if (refusals.isEmpty() || pin.isPresent()) {
       return Texts.error(survey.state(), waiting).orElse("");
     }
     return waiting
@@ -100,7 +107,7 @@ public final class Waiting {
 
   /** The end of "2 of 5 tasks wait: …". */
   String summary() {
-    if (refusals.isEmpty() || task.nodeId().isPresent()) {
+    if (refusals.isEmpty() || pin.isPresent() || task.nodeId().isPresent()) {
       return of(task);
     }
     NodeRefusals of = refusals.get();
@@ -146,7 +153,7 @@ public final class Waiting {
   }
 
   /** What would help, a sentence each. */
-  public List<String> help() {
+  List<String> help() {
     return refusals
         .map(
             of -> Stream.of(stopFirst(), comebacks(of), changes(of)).flatMap(some -> some).toList())
@@ -179,6 +186,17 @@ public final class Waiting {
 
   private Stream<String> changes(NodeRefusals of) {
     NodeRefusals.Refusal nearest = nearest();
+    if (pin.isPresent()) {
+      return Stream.concat(
+          reserveLess(of, nearest)
+              .filter(any -> nearest.cause() == NodeChecks.Cause.RESOURCES)
+              .stream(),
+          Stream.of(
+              "To run it elsewhere, stop it, copy the volume's data, and move the node label "
+                  + Label.PIN.key()
+                  + Texts.cut(pin.get())
+                  + "."));
+    }
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {
       case RESOURCES -> Stream.concat(reserveLess(of, nearest).stream(), Stream.of(moreRoom(of)));
       case CONSTRAINTS ->

@@ -1,0 +1,84 @@
+package dev.waggle.it.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.Test;
+
+/** A job with a schedule, a service that waits for it, a pin, and the settings of policies. */
+abstract class PolicyScenes {
+  private final Shop shop;
+  private final Browser browser;
+
+  PolicyScenes(Shop shop) {
+    this.shop = shop;
+    this.browser = shop.browser;
+  }
+
+  private void create(String name, String mode, int seconds, String labels) {
+    shop.swarm.send(
+        "POST",
+        "/services/create",
+        """
+        {"Name":"%s","Mode":{"%s":{}},"Labels":{%s},
+         "TaskTemplate":{"ContainerSpec":{"Image":"shop:1","Command":["sleep","%d"]}}}"""
+            .formatted(name, mode, labels, seconds));
+  }
+
+  @Test
+  void an_operator_runs_a_job_now_and_what_waits_for_it_starts() {
+    create("prices", "ReplicatedJob", 1, "\"dev.waggle.cron\":\"15 3 29 2 *\"");
+    create(
+        "cart",
+        "Replicated",
+        3600,
+        "\"dev.waggle.depends-on\":\"prices\",\"dev.waggle.rebalance\":\"auto\"");
+    try {
+      shop.signIn("otto", "operator");
+      browser.visit("services");
+      browser.shows("main", "Next run in", "It waits for prices");
+      browser.assertAccessible("policy-list");
+      browser.click("cart");
+      browser.shows(".policy", "Start order", "prices is not ready", "Rebalancing");
+      browser.assertAccessible("policy-waits");
+
+      browser.visit("services/prices");
+      browser.click("Run now");
+      browser.shows("#plan");
+      browser.shows("#confirm", "Start 1 task");
+      browser.assertAccessible("policy-plan");
+      browser.clickAt("#confirm:not([aria-disabled=true])");
+      browser.shows(".policy", "Next run", "03:15 UTC", "completed");
+      browser.assertAccessible("policy-runs");
+      shop.awaitRunning("cart", 1);
+      browser.visit("history");
+      browser.shows(".history-text", "otto started a run of prices");
+    } finally {
+      shop.remove("cart");
+      shop.remove("prices");
+      shop.signIn("anna", "administrator");
+    }
+  }
+
+  @Test
+  void a_node_shows_its_pins_and_an_administrator_turns_the_clean_up_on() {
+    JsonNode node = shop.swarm.get("/nodes/waggle-2");
+    ((ObjectNode) node.path("Spec")).putObject("Labels").put("dev.waggle.volume.shop_data", "here");
+    shop.swarm.send(
+        "POST",
+        "/nodes/waggle-2/update?version=" + node.at("/Version/Index"),
+        node.path("Spec").toString());
+    shop.signIn("anna", "administrator");
+    browser.visit("nodes?q=waggle-2");
+    browser.shows(".facts", "Pinned volumes", "shop_data");
+    browser.assertAccessible("policy-pins");
+
+    browser.visit("settings");
+    browser.click("Change the image clean-up");
+    browser.shows("[name=Cleanup]:focus");
+    browser.press("On");
+    browser.fill("After", "2880");
+    browser.clickAt("#confirm");
+    browser.shows("#cleanup", "After 2 days");
+    browser.assertAccessible("policy-settings");
+  }
+}

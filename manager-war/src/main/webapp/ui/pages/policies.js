@@ -1,0 +1,39 @@
+// What a service's policies have done and do next. The manager words it, so any policy fits.
+import { html, nothing } from "../lit.js";
+import { mark } from "../parts/mark.js";
+import { capital, text } from "../parts/text.js";
+import { ago, until } from "../parts/time.js";
+
+/** @typedef {import("../types.js").View<"services/{id}">["Detail"]["Policies"][number]} Report */
+
+/** @type {Record<string, string>} */
+const TITLES = {
+  cron: "Schedule",
+  "depends-on": "Start order",
+  rebalance: "Rebalancing",
+  run: "Container options",
+  volumes: "Pinned volumes",
+};
+
+/** @param {Report["Facts"][number]} fact */
+const line = ({ Text, At, Trouble }) =>
+  html`<li>
+    <span>${Trouble ? mark("warn") : nothing} ${text(Text)}</span>
+    ${At ? html`<span class="muted whole">${ago(At)}</span>` : nothing}
+  </li>`;
+
+/** @param {Report} report */
+export function policy({ Policy, Summary, NextRun, Facts }) {
+  const name = Policy.replace("dev.waggle.", "");
+  return html`<section class="card policy">
+    <h2>${TITLES[name] ?? capital(name)} <code class="muted small">${Policy}</code></h2>
+    <p>${text(capital(Summary))}${NextRun ? html`, ${until(NextRun)}` : nothing}</p>
+    ${
+      Facts.length
+        ? html`<ul>
+            ${Facts.map(line)}
+          </ul>`
+        : nothing
+    }
+  </section>`;
+}
