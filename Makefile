@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -69,6 +69,9 @@ chaos: ## check histories of API calls to three and five managers under faults f
 	  $(if $(SEED),-Dwaggle.chaos.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.chaos.minutes=$(MINUTES)) \
 	  $(if $(MANAGERS),-Dwaggle.chaos.managers=$(MANAGERS)) $(if $(FAULTS),-Dwaggle.chaos.faults=$(FAULTS)) \
 	  $(if $(READS),-Dwaggle.chaos.reads=$(READS))
+
+policies: ## deploy a stack for each policy on three real hosts, in 20 minutes (needs dockerd, docker-registry and root)
+	$(ITS) -Dit.test=PoliciesIT
 
 networks: ## test overlay networks on real hosts under load, faults and unusual settings, in 30 minutes (needs dockerd and root)
 	$(ITS) -Dit.test='Overlay*IT' -Dwaggle.test.jvms=1

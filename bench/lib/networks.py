@@ -30,44 +30,17 @@ def server(name, port, replicas=1):
     }
 
 
-class Bench:
-    """A manager, two workers and a machine outside. A task on one worker asks one on the other."""
+class Clients:
+    """A machine outside the swarm that asks its published ports."""
 
     def __init__(self, swarm, results):
         self.swarm, self.hosts, self.api, self.results = swarm, swarm.hosts, swarm.api(1), results
         self.hosts.tool("traffic")
         self.hosts.tool("up", str(OUTSIDE), "--bare")
-        self.hosts.start(SERVER, [TRAFFIC, "serve", "80"], {}, os.devnull)
-        self.api.call("DELETE", "/networks/ingress")  # each service with a port takes an address there
-        self.api.post("/networks/create", {
-            "Name": "ingress", "Driver": "overlay", "Ingress": True,
-            "IPAM": {"Config": [{"Subnet": "10.201.0.0/20"}]}})
-        self.api.post("/networks/create", {
-            "Name": "app", "Driver": "overlay", "IPAM": {"Config": [{"Subnet": "10.200.0.0/20"}]}})
-        self.start("server", 8080, SERVER)
-        self.client = "/proc/%d/ns/net" % self.start("client", 8081, CLIENT)["Pid"]
         self.outside = "/run/netns/" + self.hosts.name(OUTSIDE)
-        self.until_answered(8080)
 
     def add(self, event, value, unit, goal=""):
         self.results.add(event, self.swarm.label, value, unit, goal)
-
-    def start(self, name, port, host):
-        """Starts a service of one task on that host; returns the state of its container."""
-        spec = server(name, port)
-        spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.hostname==" + self.hosts.name(host)]}
-        self.api.post("/services/create", spec)
-        try:
-            eventually(name + " runs", lambda: self.swarm.running(1, name), every=0.2)
-        except CannotRun as e:
-            raise CannotRun("%s: %s" % (e, [t["Status"] for t in self.api.get("/tasks", service=name)])) from e
-        engine = self.swarm.engine(host)
-        found = engine.get("/containers/json", label="com.docker.swarm.service.name=" + name)
-        return engine.get("/containers/%s/json" % found[0]["Id"])["State"]
-
-    def update(self, name, spec):
-        version = self.api.get("/services/" + name)["Version"]["Index"]
-        self.api.post("/services/%s/update?version=%d" % (name, version), spec)
 
     def targets(self, port, hosts=NODES):
         return ["%s:%d" % (self.hosts.address(host), port) for host in hosts]
@@ -90,6 +63,40 @@ class Bench:
                 time.sleep(0.2)
             out.seek(0)
             requests.extend(line.split("\t") for line in out)
+
+
+class Bench(Clients):
+    """A manager, two workers and a machine outside. A task on one worker asks one on the other."""
+
+    def __init__(self, swarm, results):
+        super().__init__(swarm, results)
+        self.hosts.start(SERVER, [TRAFFIC, "serve", "80"], {}, os.devnull)
+        self.api.call("DELETE", "/networks/ingress")  # each service with a port takes an address there
+        self.api.post("/networks/create", {
+            "Name": "ingress", "Driver": "overlay", "Ingress": True,
+            "IPAM": {"Config": [{"Subnet": "10.201.0.0/20"}]}})
+        self.api.post("/networks/create", {
+            "Name": "app", "Driver": "overlay", "IPAM": {"Config": [{"Subnet": "10.200.0.0/20"}]}})
+        self.start("server", 8080, SERVER)
+        self.client = "/proc/%d/ns/net" % self.start("client", 8081, CLIENT)["Pid"]
+        self.until_answered(8080)
+
+    def start(self, name, port, host):
+        """Starts a service of one task on that host; returns the state of its container."""
+        spec = server(name, port)
+        spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.hostname==" + self.hosts.name(host)]}
+        self.api.post("/services/create", spec)
+        try:
+            eventually(name + " runs", lambda: self.swarm.running(1, name), every=0.2)
+        except CannotRun as e:
+            raise CannotRun("%s: %s" % (e, [t["Status"] for t in self.api.get("/tasks", service=name)])) from e
+        engine = self.swarm.engine(host)
+        found = engine.get("/containers/json", label="com.docker.swarm.service.name=" + name)
+        return engine.get("/containers/%s/json" % found[0]["Id"])["State"]
+
+    def update(self, name, spec):
+        version = self.api.get("/services/" + name)["Version"]["Index"]
+        self.api.post("/services/%s/update?version=%d" % (name, version), spec)
 
     def ways(self, prefix):
         vips = self.api.get("/services/server")["Endpoint"]["VirtualIPs"]

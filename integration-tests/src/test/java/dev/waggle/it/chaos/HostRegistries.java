@@ -1,0 +1,86 @@
+package dev.waggle.it.chaos;
+
+import dev.waggle.it.compat.Client;
+import dev.waggle.it.compat.Hosts;
+import dev.waggle.testing.PrivateRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One registry behind a password, on the loopback of each machine: only there it needs no TLS. */
+final class HostRegistries implements AutoCloseable {
+  private final List<PrivateRegistry> servers = new ArrayList<>();
+  private final Hosts hosts;
+  private final Path directory;
+
+  HostRegistries(FaultSwarm swarm) throws IOException {
+    hosts = swarm.hosts();
+    directory = hosts.directory(1).resolve("registry");
+    for (int host : swarm.machines()) {
+      servers.add(
+          PrivateRegistry.start(
+              directory, 5000, List.of("nsenter", "--net=/run/netns/" + hosts.name(host))));
+      StackUser.soon(
+          () ->
+              on(
+                  host,
+                  "docker --config %s login -u %s -p %s %s"
+                      .formatted(
+                          directory, PrivateRegistry.USER, PrivateRegistry.PASSWORD, name())));
+    }
+    writeLogin(PrivateRegistry.USER);
+  }
+
+  private String name() {
+    return servers.get(0).name();
+  }
+
+  private String on(int host, String line) {
+    return new Client(hosts.engineSocket(host)).shell(line).required();
+  }
+
+  String image(int build) {
+    return name() + "/app:" + build;
+  }
+
+  /** Leaves no copy on a machine, and returns its {@link #variables}. */
+  String push(int build) {
+    on(
+        1,
+        ("c=$(docker create busybox true) && docker commit -c 'ENV BUILD=%1$d' $c %2$s && docker rm $c"
+                + " && docker --config %3$s push %2$s && docker rmi %2$s")
+            .formatted(build, image(build), directory));
+    return variables(build);
+  }
+
+  /** What the stack file reads. */
+  String variables(int build) {
+    return "IMAGE=%s REGISTRY=%s LOGIN=%s"
+        .formatted(image(build), name(), directory.resolve("login"));
+  }
+
+  List<String> buildsOn(int host) {
+    return on(host, "docker images --format '{{.Tag}}' " + name() + "/app")
+        .lines()
+        .sorted()
+        .toList();
+  }
+
+  /** The old login is refused from now on. */
+  void changeLogin() throws IOException {
+    Path users = directory.resolve("htpasswd");
+    Files.writeString(users, Files.readString(users).replace(PrivateRegistry.USER, "successor"));
+    writeLogin("successor");
+  }
+
+  private void writeLogin(String user) throws IOException {
+    Files.writeString(directory.resolve("login"), user + ":" + PrivateRegistry.PASSWORD + "\n");
+  }
+
+  @Override
+  public void close() {
+    servers.forEach(PrivateRegistry::close);
+  }
+}

@@ -1,0 +1,231 @@
+package dev.waggle.it.chaos;
+
+import static dev.waggle.it.chaos.StackUser.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.compat.Command;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The stacks of the policies on three managers with an engine each, by the docker command. */
+@Tag("broad")
+@Timeout(900)
+class PoliciesIT {
+  @AutoClose private static StackUser user;
+
+  @BeforeAll
+  static void form() {
+    user = new StackUser(FaultSwarm.ofPatientManagers());
+  }
+
+  @AfterEach
+  void removeStack() {
+    user.reset();
+  }
+
+  @Test
+  void a_slip_in_a_label_makes_no_service_and_says_what_to_write() {
+    Map.of(
+            "", "misspelt dev.waggle.cron",
+            "LABEL=dev.wagle.cron=@daily", "misspelt dev.waggle.cron",
+            "LABEL='dev.waggle.cron=0 0 3 * * *'", "leave out the seconds",
+            "LABEL='dev.waggle.cron=0 3 30 2 *'", "never comes",
+            "LABEL=dev.waggle.cron.zone=UTC", "needs a schedule",
+            "LABEL=dev.waggle.autoscale=1-4", "needs the mode replicated",
+            "LABEL=dev.waggle.depends-on=job", "wait for itself",
+            "LABEL='dev.waggle.run=--cap-add NET_ADMIN'", "cap_add",
+            "LABEL=a=b CONTAINER_LABEL=dev.waggle.cron=@daily", "deploy.labels")
+        .forEach(
+            (variables, advice) -> {
+              Command.Answer answer = user.tryDeploy("mistyped-labels", variables, true);
+              assertThat(answer.exitCode()).isEqualTo(1);
+              assertThat(answer.errors()).contains(advice, "Example: ");
+            });
+    assertThat(user.docker("service ls -q")).isEmpty();
+    user.deploy("mistyped-labels", "LABEL=dev.waggle.cron=@daily");
+  }
+
+  @Test
+  void a_node_that_comes_back_gets_work() {
+    user.update(3, "--availability drain");
+    user.deploy("rebalance", "");
+    List<String> others = user.ids("s_plain s_store");
+    List<String> store = user.ids("s_store");
+    user.update(3, "--availability active");
+    soon(() -> assertThat(user.waggle("explain --rebalance")).contains("s_web", "volume"));
+
+    List<Boolean> answered = new ArrayList<>();
+    soon(
+        () -> {
+          user.machines().forEach(host -> answered.add(user.get(host, 8120).ok()));
+          assertThat(user.hostsOf("s_web")).containsExactly(1, 1, 2, 2, 3, 3);
+        });
+    assertThat(answered).containsOnly(true);
+    assertThat(user.ids("s_web")).hasSize(8);
+    assertThat(user.ids("s_plain s_store")).isEqualTo(others);
+    assertThat(user.waggle("explain s_web")).containsIgnoringCase("moved s_web.");
+
+    user.waggle("settings rebalance=on");
+    soon(() -> assertThat(user.hostsOf("s_plain")).containsExactly(1, 2, 3));
+    assertThat(user.ids("s_store")).isEqualTo(store);
+    user.waggle("settings rebalance=off");
+  }
+
+  @Test
+  void a_secret_lets_every_node_pull_and_a_labelled_node_removes_old_images() throws IOException {
+    try (HostRegistries registry = new HostRegistries(user.swarm())) {
+      user.update(2, "--label-add dev.waggle.cleanup=auto");
+      user.waggle("settings cleanup-after=1m");
+      for (int build = 1; build <= 3; build++) {
+        user.deploy("old-images", registry.push(build));
+      }
+      soon(() -> assertThat(registry.buildsOn(2)).containsExactly("2", "3"));
+      assertThat(List.of(1, 3))
+          .allSatisfy(host -> assertThat(registry.buildsOn(host)).containsExactly("1", "2", "3"));
+      assertThat(user.engine(2, "docker images -q busybox")).isNotEmpty();
+
+      user.update(3, "--availability drain");
+      soon(() -> user.engine(3, "docker container prune -f && docker rmi " + registry.image(3)));
+      List<String> tasks = user.ids("s_app");
+      registry.changeLogin();
+      user.deploy("old-images", registry.variables(3));
+      assertThat(user.ids("s_app")).isEqualTo(tasks);
+      user.update(3, "--availability active");
+      soon(() -> assertThat(user.hostsOf("s_app")).containsExactly(1, 2, 3));
+    }
+  }
+
+  @Test
+  void options_that_are_root_need_the_nodes_consent() {
+    user.tryDeploy("run-options", "", true).required();
+    soon(
+        () ->
+            assertThat(user.docker("service logs --raw s_browser"))
+                .contains("262144", "NoNewPrivs:\t1"));
+    assertThat(user.tasks("s_stick", "{{.Error}}").toString())
+        .contains("dev.waggle.privileged=allow");
+    assertThat(user.docker("service ls -f name=s_builder")).contains("0/0");
+
+    user.update(2, "--label-add dev.waggle.privileged=allow");
+    soon(() -> assertThat(user.hostsOf("s_stick s_builder")).containsExactly(2, 2));
+    soon(() -> assertThat(user.docker("service logs --raw s_stick")).contains("device works"));
+    assertThat(
+            user.engine(
+                2,
+                "docker inspect -f '{{.HostConfig.Privileged}}' $(docker ps -qf name=s_builder)"))
+        .isEqualTo("true");
+
+    List<String> others = user.ids("s_stick s_builder");
+    user.deploy("run-options", "SHM=512m");
+    soon(() -> assertThat(user.docker("service logs --raw s_browser")).contains("524288"));
+    assertThat(user.ids("s_stick s_builder")).isEqualTo(others);
+
+    user.update(2, "--label-rm dev.waggle.privileged");
+    soon(() -> assertThat(user.engine(2, "docker ps")).doesNotContain("s_stick", "s_builder"));
+  }
+
+  @Test
+  void the_migration_runs_between_database_and_application() {
+    user.tryDeploy("start-order", "", true).required();
+    assertThat(user.tasks("s_app", "{{.Error}}"))
+        .hasSize(2)
+        .allMatch(error -> error.contains("waits for s_"));
+    user.awaitAnswer(8124, "release 1");
+    for (int release = 2; release <= 6; release++) {
+      user.deploy("start-order", "RELEASE=" + release);
+      user.awaitAnswer(8124, "release " + release);
+      assertThat(user.docker("stack ps s")).doesNotContain("Failed");
+    }
+
+    Command.Answer failed = user.tryDeploy("start-order", "RELEASE=9 FAIL=1", false);
+    assertThat(failed.exitCode()).isEqualTo(1);
+    assertThat(failed.errors()).contains("waits for s_migrate", "non-zero exit");
+    assertThat(user.waggle("explain s_app")).contains("s_migrate", "non-zero exit");
+    user.awaitAnswer(8124, "release 6");
+  }
+
+  @Test
+  void jobs_run_on_their_schedule_also_when_the_leader_is_lost() {
+    user.update(3, "--availability drain");
+    user.deploy("cron", "");
+    assertThat(user.docker("service inspect --pretty s_nightly")).contains("03:15 Europe/Berlin");
+    user.docker("service update --force s_nightly");
+    user.update(3, "--availability active");
+
+    soon(() -> assertThat(user.hostsOf("s_slow")).hasSize(1));
+    List<String> slow = user.ids("s_slow");
+    user.deploy("cron", "");
+    assertThat(user.ids("s_slow")).containsAll(slow);
+    user.whileOff(
+        user.swarm().leader(),
+        () -> {
+          soon(
+              () ->
+                  assertThat(user.docker("info 2>&1"))
+                      .contains("one more failure stops the swarm"));
+          soon(() -> assertThat(completedRuns("s_report")).hasSizeGreaterThan(2));
+        });
+
+    List<String> runs = completedRuns("s_report");
+    assertThat(runs).doesNotHaveDuplicates();
+    assertThat(user.waggle("explain s_report")).doesNotContain("was missed", "was skipped");
+    assertThat(user.waggle("explain s_slow")).contains("was skipped");
+    assertThat(user.tasks("s_nightly", "{{.CurrentState}}"))
+        .hasSize(2)
+        .allMatch(state -> state.startsWith("Complete"));
+  }
+
+  private static List<String> completedRuns(String job) {
+    return Pattern.compile("run of (.*) UTC completed")
+        .matcher(user.waggle("explain " + job))
+        .results()
+        .map(run -> run.group(1))
+        .toList();
+  }
+
+  @Test
+  void a_database_stays_with_its_volume() {
+    user.deploy("pinned-volume", "");
+    int home = user.hostsOf("s_db").get(0);
+    String name = user.swarm().hosts().name(home);
+    soon(() -> user.get(home, 8126).required());
+    String word = user.get(home, 8126).required().strip();
+    assertThat(user.docker("node inspect --pretty " + name))
+        .contains("dev.waggle.volume.s_data=here");
+    user.docker("service update --force s_backup");
+    assertThat(user.docker("service logs s_backup")).contains(name, word);
+
+    user.update(home, "--availability drain");
+    soon(
+        () ->
+            assertThat(user.waggle("explain s_db"))
+                .contains(name + " has volume s_data and is drained"));
+    user.update(home, "--availability active");
+    user.awaitAnswer(8126, word);
+    user.whileOff(
+        home,
+        () ->
+            soon(
+                () ->
+                    assertThat(user.tasks("s_db", "{{.Error}}").toString())
+                        .contains(name + " has volume s_data and is Down")));
+    user.awaitAnswer(8126, word);
+
+    user.reset();
+    user.deploy("pinned-volume", "");
+    user.awaitAnswer(8126, word);
+    user.swarm()
+        .allBut(home)
+        .forEach(
+            host -> assertThat(user.engine(host, "docker volume ls")).doesNotContain("s_data"));
+  }
+}
