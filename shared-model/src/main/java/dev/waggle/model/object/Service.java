@@ -116,7 +116,7 @@ public record Service(
   }
 
   public boolean previousSpecServes() {
-    return hold().filter(Hold::previousServes).isPresent();
+    return hold().filter(hold -> hold.previous() == Hold.Previous.SERVES).isPresent();
   }
 
   public Optional<CronState> cron() {

@@ -15,7 +15,7 @@ public final class Labels {
   public static final String STACK = "com.docker.stack.namespace";
 
   /** {@code waggle import} writes these. */
-  private static final String IMPORT = Label.PREFIX + "import.";
+  static final String IMPORT = Label.PREFIX + "import.";
 
   private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][\\w.-]{0,254}");
 

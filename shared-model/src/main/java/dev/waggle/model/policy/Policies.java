@@ -1,6 +1,7 @@
 package dev.waggle.model.policy;
 
 import dev.waggle.model.meta.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,10 @@ import java.util.Optional;
  * @param dependsOn whole names of services
  * @param pinned whether tasks stay with their local volumes
  */
+@RecordBuilder
 public record Policies(
-    Optional<Boolean> rebalance, List<String> dependsOn, Optional<Schedule> cron, boolean pinned) {
+    Optional<Boolean> rebalance, List<String> dependsOn, Optional<Schedule> cron, boolean pinned)
+    implements PoliciesBuilder.With {
   public static final Policies NONE =
       new Policies(Optional.empty(), List.of(), Optional.empty(), false);
 

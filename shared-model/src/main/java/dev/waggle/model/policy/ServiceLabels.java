@@ -109,6 +109,14 @@ final class ServiceLabels {
     BadValue.unless(
         spec.labelsOrEmpty().keySet().stream().noneMatch(key -> key.startsWith("swarm.cronjob.")),
         "with the labels swarm.cronjob.* beside it the job would run twice: remove them");
+    boolean isEmpty =
+        spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob job
+            && Math.min(job.maxConcurrentOrDefault(), job.totalCompletionsOrDefault()) == 0;
+    BadValue.unless(
+        !isEmpty
+            || spec.labelsOrEmpty().keySet().stream()
+                .anyMatch(key -> key.startsWith(Labels.IMPORT)),
+        "a job with 0 replicas would never run: give it 1. The value manual suspends a job");
     // The list form of a stack file's labels keeps the quotes.
     String text =
         value

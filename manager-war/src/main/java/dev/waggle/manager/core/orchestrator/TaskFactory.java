@@ -11,6 +11,7 @@ import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.policy.Labels;
@@ -73,7 +74,12 @@ public final class TaskFactory {
 
   /** The service as tasks are made of it: with the previous spec while a new one is held. */
   public static Service inForce(Service service) {
-    if (!service.previousSpecServes()) {
+    return service.previousSpecServes() ? lastLetGo(service) : service;
+  }
+
+  /** The service with the last spec that was not held, if there was one. */
+  public static Service lastLetGo(Service service) {
+    if (service.hold().filter(hold -> hold.previous() != Hold.Previous.NONE).isEmpty()) {
       return service;
     }
     Service.Bookkeeping kept = service.bookkeeping();

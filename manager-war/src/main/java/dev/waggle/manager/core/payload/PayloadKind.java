@@ -4,8 +4,10 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.PayloadIds;
 import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.ServiceId;
@@ -15,6 +17,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -150,7 +153,8 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   private Verdict<I> remove(Draft draft, T stored) {
     List<T> all = stored.isSuperseded() ? List.of(stored) : contents(draft.state(), stored);
     Optional<Rejection> refusal =
-        PayloadRules.inUse(word, stored.name(), usersOf(draft.state(), all));
+        PayloadRules.inUse(word, stored.name(), usersOf(draft.state(), all))
+            .or(() -> PayloadRules.inUse(word, stored.name(), heldUsersOf(draft.state(), all)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -172,6 +176,18 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     objects.forEach(
         one -> users.apply(state, idOf(one)).forEach(user -> found.put(user.id(), user)));
     return List.copyOf(found.values());
+  }
+
+  /** While an update is held, new tasks are made from the previous spec. */
+  private List<Service> heldUsersOf(ClusterState state, List<T> objects) {
+    List<String> ids = objects.stream().map(T::key).toList();
+    return state.servicesWithPolicies().stream()
+        .filter(Service::previousSpecServes)
+        .filter(
+            held ->
+                !Collections.disjoint(
+                    ids, PayloadIds.of(TaskFactory.inForce(held).spec().taskTemplateOrEmpty())))
+        .toList();
   }
 
   I idOf(T object) {

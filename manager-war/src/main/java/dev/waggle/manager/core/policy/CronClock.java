@@ -4,15 +4,19 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.orchestrator.JobProgress;
 import dev.waggle.manager.core.restart.Concerned;
+import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -106,7 +110,31 @@ public final class CronClock implements Decider {
           ? job
           : CronRuns.shown(CronRuns.with(job, cron.withNext(first)), context);
     }
-    return due(state, job, context);
+    return due(state, withoutStuckRun(state, job, context), context);
+  }
+
+  /** A node that cannot take its task must not cost the other nodes all later runs. */
+  private static Service withoutStuckRun(ClusterState state, Service job, DecisionContext context) {
+    List<Task> left =
+        state.tasksOf(job.id()).stream()
+            .filter(task -> DesiredState.isWanted(task) && !DesiredState.isReached(task))
+            .toList();
+    boolean stuck =
+        Place.isOnNodes(job)
+            && job.cron().flatMap(CronState::run).isPresent()
+            && job.hold().isEmpty()
+            && !left.isEmpty()
+            && left.stream().allMatch(task -> task.state().isBefore(TaskState.ASSIGNED));
+    return stuck
+        ? CronRuns.ended(
+            job,
+            Optional.of(
+                "on "
+                    + OpenMove.name(state, left.get(0).nodeId())
+                    + ", "
+                    + UpdateFailure.ofTask(state, left.get(0))),
+            context)
+        : job;
   }
 
   /** Of the instants that have come only the newest runs, unless it is too late. */

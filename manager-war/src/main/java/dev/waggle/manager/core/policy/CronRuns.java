@@ -106,7 +106,7 @@ public final class CronRuns {
             failure.isPresent() ? CronState.Result.FAILED : CronState.Result.COMPLETED,
             failure.orElse(""),
             context);
-    Service ended = Holds.released(with(job, cron));
+    Service ended = with(job, cron);
     return Statuses.saying(
         ended,
         failure.isPresent() ? UpdateState.PAUSED : UpdateState.COMPLETED,

@@ -9,12 +9,15 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -22,9 +25,18 @@ import java.util.function.Predicate;
  * Whether the services that another depends on are ready.
  *
  * @param takesTasks after a power cut the state says "running" until a task's node is back
+ * @param known many services may wait for the same one
  */
-record Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMillis) {
+record Dependencies(
+    ClusterState state,
+    Predicate<NodeId> takesTasks,
+    long nowMillis,
+    Map<String, Optional<Unready>> known) {
   private static final int LONGEST = 400;
+
+  Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMillis) {
+    this(state, takesTasks, nowMillis, new HashMap<>());
+  }
 
   /**
    * @param failed whether it stays so until a person acts
@@ -51,6 +63,10 @@ record Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMi
   }
 
   Optional<Unready> of(String name) {
+    return known.computeIfAbsent(name, this::check);
+  }
+
+  private Optional<Unready> check(String name) {
     Service service = state.serviceNamed(name).orElse(null);
     if (service == null) {
       return Optional.of(new Unready(name, "no service " + name, false));
@@ -63,8 +79,18 @@ record Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMi
         service
             .updateStatus()
             .filter(any -> UpdateFailure.hasPaused(service))
-            .map(UpdateStatus::message);
+            .map(UpdateStatus::message)
+            .or(() -> failedRun(service));
     return why.map(text -> new Unready(name, failure.orElse(text), failure.isPresent()));
+  }
+
+  /** A deploy resets the status of a job with a schedule, and does not run it. */
+  private static Optional<String> failedRun(Service job) {
+    return job.cron()
+        .filter(cron -> cron.run().isEmpty())
+        .flatMap(CronState::last)
+        .filter(last -> last.result() == CronState.Result.FAILED)
+        .map(last -> last.text(CronRuns.schedule(job)));
   }
 
   private Optional<String> ofJob(Service job) {

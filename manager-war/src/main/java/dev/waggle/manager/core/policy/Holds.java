@@ -1,23 +1,23 @@
 package dev.waggle.manager.core.policy;
 
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Hold;
-import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Which writes of clients wait for a service's dependencies. {@link StartOrder} lets them go. */
 public final class Holds {
-  /** {@code stack deploy} writes its services in a random order, and does not say when it ends. */
-  private static final long QUIET_MILLIS = 10_000;
-
   private Holds() {}
 
   /**
@@ -31,71 +31,72 @@ public final class Holds {
       Service after,
       boolean rollback,
       DecisionContext context) {
-    if (after.policies().dependsOn().isEmpty() && after.hold().isEmpty()) {
+    Optional<Hold.Previous> previous = after.hold().map(Hold::previous);
+    if (after.policies().dependsOn().isEmpty() && previous.isEmpty()) {
       return after;
     }
-    if (after.cron().isPresent()) {
-      return after; // no deploy begins its runs
+    ClusterState state = draft.state();
+    boolean isNew =
+        before
+            .filter(old -> TaskDirt.isSameButForPlacement(TaskFactory.lastLetGo(old), after))
+            .isEmpty();
+    if (after.cron().isPresent() && (!isNew || CronRuns.isAwaited(after))) {
+      return after;
     }
     if (before.isEmpty()
         || after.spec().isJob()
-        || after.hold().filter(hold -> !hold.previousServes()).isPresent()) {
-      return held(draft, after, false, context);
+        || previous.equals(Optional.of(Hold.Previous.NONE))) {
+      return held(state, after, Hold.Previous.NONE, context);
     }
-    if (rollback || TaskDirt.isSameButForPlacement(TaskFactory.inForce(before.get()), after)) {
-      return released(after);
+    if (isNew && !rollback) {
+      boolean serves = state.tasksOf(after.id()).stream().anyMatch(DesiredState::isWanted);
+      return held(
+          state,
+          after,
+          previous.orElse(serves ? Hold.Previous.SERVES : Hold.Previous.STOPPED),
+          context);
     }
-    boolean serves =
-        after.hold().isPresent()
-            || draft.state().tasksOf(after.id()).stream().anyMatch(DesiredState::isWanted);
-    return held(draft, after, serves, context);
+    dropOutdated(draft, context, after);
+    // A second rollback must not start what was held.
+    return released(rollback && previous.isPresent() ? SpecChange.withoutPrevious(after) : after);
   }
 
   private static Service held(
-      Draft draft, Service service, boolean previousServes, DecisionContext context) {
+      ClusterState state, Service service, Hold.Previous previous, DecisionContext context) {
     List<String> unwritten =
         service.policies().dependsOn().stream()
             .filter(
                 name ->
-                    draft
-                        .state()
-                        .serviceNamed(name)
-                        .filter(other -> isSameStack(service, other) && !draft.changes(other))
-                        .isPresent())
+                    stack(service).isPresent()
+                        && state.serviceNamed(name).flatMap(Holds::stack).equals(stack(service)))
             .toList();
     Instant since = service.hold().map(Hold::since).orElse(context.wallClock());
-    return with(
-        service,
-        new Hold(previousServes, since, unwritten, context.clusterMillis() + QUIET_MILLIS));
+    return with(service, new Hold(previous, since, unwritten, context.clusterMillis()));
   }
 
-  /** Tells the held services of its stack that the deploy goes on, and has reached this one. */
-  public static void noteWrite(Draft draft, Service written, DecisionContext context) {
-    for (Service other : draft.state().servicesWithPolicies()) {
-      other
-          .hold()
-          .filter(hold -> !hold.unwritten().isEmpty() && isSameStack(other, written))
-          .map(
-              hold ->
-                  hold.withQuietAtMillis(context.clusterMillis() + QUIET_MILLIS)
-                      .withUnwritten(
-                          hold.unwritten().stream()
-                              .filter(name -> !name.equalsIgnoreCase(written.name()))
-                              .toList()))
-          .ifPresent(hold -> draft.byPolicy(Label.DEPENDS_ON, () -> draft.put(with(other, hold))));
+  static Optional<String> stack(Service service) {
+    return Optional.ofNullable(service.spec().labelsOrEmpty().get(Labels.STACK));
+  }
+
+  /** The tasks of a spec that was never let go must not start when its successor is. */
+  static void dropOutdated(Draft draft, DecisionContext context, Service service) {
+    if (service.hold().isPresent() && !service.previousSpecServes() && !service.spec().isJob()) {
+      draft.state().tasksOf(service.id()).stream()
+          .filter(
+              task ->
+                  task.state().isBefore(TaskState.ASSIGNED)
+                      && TaskDirt.isDirty(draft.state(), service, task))
+          .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
     }
-  }
-
-  private static boolean isSameStack(Service one, Service other) {
-    String stack = one.spec().labelsOrEmpty().get(Labels.STACK);
-    return stack != null && stack.equals(other.spec().labelsOrEmpty().get(Labels.STACK));
   }
 
   /** A run of a job with a schedule has begun. */
   static Service ofRun(Service job, DecisionContext context) {
-    return job.policies().dependsOn().isEmpty()
-        ? released(job)
-        : with(job, new Hold(false, context.wallClock(), List.of(), 0));
+    return job.policies().dependsOn().isEmpty() || job.hold().isPresent()
+        ? job
+        : with(
+            job,
+            new Hold(Hold.Previous.NONE, context.wallClock(), List.of(), context.clusterMillis()));
   }
 
   static Service with(Service service, Hold hold) {

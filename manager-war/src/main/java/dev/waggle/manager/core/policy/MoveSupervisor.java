@@ -80,7 +80,11 @@ public final class MoveSupervisor implements Decider {
     } else if (move.service().bookkeeping().updateRun().isPresent()) {
       move.callOff(draft, context, "the service was changed", false);
     } else if (isDrained(draft.state(), move.source())) {
-      move.callOff(draft, context, "its old node was drained", false);
+      if (runs(move.next()) || !startsFirst(move.service())) {
+        move.finish(draft, context);
+      } else {
+        move.callOff(draft, context, "its old node was drained", false);
+      }
     } else if (runs(move.next())) {
       if (isPast(kept.statusAppliedAtMillis() + monitor, context)) {
         move.finish(draft, context);
@@ -97,6 +101,7 @@ public final class MoveSupervisor implements Decider {
     if (move.hasOldEnded() || (runs(move.next()) && move.failure().isEmpty())) {
       move.finish(draft, context);
     } else if (outdated
+        || move.isTargetGone()
         || !isDrained(draft.state(), move.source())
         || move.service().policies().pinned()) {
       move.callOff(draft, context, "the service or its node was changed", false);

@@ -57,12 +57,16 @@ record OpenMove(ClusterState state, Service service, Task old, Task next) {
     return old.state().isTerminal() || NodeStanding.isLost(state, source());
   }
 
+  boolean isTargetGone() {
+    return next.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
+  }
+
   /** Why the new task will not run. */
   Optional<String> failure() {
     if (next.state().isTerminal()) {
       return Optional.of(UpdateFailure.ofTask(state, next));
     }
-    if (next.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent()) {
+    if (isTargetGone()) {
       return Optional.of("its new node is drained or Down");
     }
     return next.status().err().filter(any -> next.state().isBefore(TaskState.ASSIGNED));

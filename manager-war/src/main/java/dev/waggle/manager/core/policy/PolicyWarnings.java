@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.policy;
 
+import dev.waggle.manager.core.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.meta.Printable;
@@ -24,6 +25,7 @@ public final class PolicyWarnings {
   private static final int MOST = 10;
   private static final int SKIPPED_IN_A_ROW = 3;
   private static final Duration MISSING = Duration.ofMinutes(1);
+  private static final Duration LONG_WAIT = Duration.ofMinutes(10);
   private static final Duration WRONG_CLOCK = Duration.ofDays(1);
 
   private PolicyWarnings() {}
@@ -92,10 +94,25 @@ public final class PolicyWarnings {
             Stream.of(
                     "an older version has stored its dev.waggle labels, and they have no effect. Upgrade all managers, then update the service")
                 .filter(any -> dormant),
-            ofRisk(service).stream())
+            ofRisk(service).stream(),
+            ofHeldEndpoint(service).stream())
         .flatMap(some -> some)
         .limit(MOST)
         .toList();
+  }
+
+  private static Optional<String> ofHeldEndpoint(Service service) {
+    ServiceSpec held = service.spec();
+    return service
+        .previousSpec()
+        .filter(any -> service.previousSpecServes())
+        .filter(
+            serving ->
+                !SpecEquivalence.same(serving.endpointSpec(), held.endpointSpec())
+                    || !held.networksInForce().containsAll(serving.networksInForce()))
+        .map(
+            any ->
+                "its ports or networks have changed already, so its old tasks may be unreachable while the update waits for its dependencies");
   }
 
   static Optional<String> ofRisk(Service service) {
@@ -118,14 +135,19 @@ public final class PolicyWarnings {
                         + name
                         + ", which does not exist. Create it, or correct the label "
                         + Label.DEPENDS_ON.key());
-    Stream<String> paused =
+    Stream<String> waits =
         service
-            .updateStatus()
-            .filter(any -> service.hold().isPresent() && UpdateFailure.hasPaused(service))
-            .map(status -> "it " + status.message())
+            .hold()
+            .filter(
+                hold ->
+                    UpdateFailure.hasPaused(service) || hold.since().plus(LONG_WAIT).isBefore(now))
+            .flatMap(
+                any -> new Dependencies(state, node -> true, state.clusterMillis()).ofHeld(service))
+            .filter(unready -> state.serviceNamed(unready.name()).isPresent())
+            .map(unready -> "it " + unready.text())
             .stream();
     return Stream.of(
-            missing, paused, service.cron().stream().flatMap(cron -> runs(service, cron, now)))
+            missing, waits, service.cron().stream().flatMap(cron -> runs(service, cron, now)))
         .flatMap(some -> some);
   }
 
@@ -146,11 +168,14 @@ public final class PolicyWarnings {
                         + "\" runs it now"));
     if (cron.past().stream()
             .skip(Math.max(0, cron.past().size() - SKIPPED_IN_A_ROW))
-            .filter(past -> past.result() == CronState.Result.SKIPPED)
+            .filter(
+                past ->
+                    past.result() == CronState.Result.SKIPPED
+                        || past.result() == CronState.Result.REPLACED)
             .count()
         == SKIPPED_IN_A_ROW) {
       found.add(
-          "three runs in a row were skipped, because an earlier one has not ended. See \"docker service ps "
+          "three runs in a row were skipped or replaced, because none has ended in time. See \"docker service ps "
               + job.name()
               + "\"");
     }

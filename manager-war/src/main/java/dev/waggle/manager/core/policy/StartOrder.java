@@ -2,9 +2,7 @@ package dev.waggle.manager.core.policy;
 
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.orchestrator.JobProgress;
-import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.update.RegistryLogin;
@@ -16,7 +14,6 @@ import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.service.FailureAction;
-import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,6 +22,7 @@ import java.util.stream.Stream;
 /** Lets a held spec or run go when its dependencies are ready, and says what it waits for. */
 public final class StartOrder implements Decider {
   private final Predicate<NodeId> takesTasks;
+  private final Deploys deploys = new Deploys();
   private long nextMillis = Long.MAX_VALUE;
 
   public StartOrder(Predicate<NodeId> takesTasks) {
@@ -38,9 +36,19 @@ public final class StartOrder implements Decider {
       draft.byPolicy(
           Label.DEPENDS_ON,
           () -> {
+            deploys.observe(draft, context.clusterMillis());
             showFailedJobs(draft, context);
+            Dependencies dependencies =
+                new Dependencies(draft.state(), takesTasks, context.clusterMillis());
             for (Service service : draft.state().servicesWithPolicies()) {
-              service.hold().ifPresent(hold -> advance(draft, context, service, hold));
+              service
+                  .hold()
+                  .map(
+                      hold ->
+                          Holds.with(
+                              service,
+                              hold.withUnwritten(unwritten(draft, context, service, hold))))
+                  .ifPresent(held -> advance(draft, context, held, dependencies));
             }
           });
     }
@@ -63,12 +71,9 @@ public final class StartOrder implements Decider {
                         Stream.of(service),
                         service.policies().dependsOn().stream()
                             .flatMap(name -> state.serviceNamed(name).stream())))
-            .filter(
-                job ->
-                    job.spec().isJob()
-                        && job.cron().isEmpty()
-                        && job.hold().isEmpty()
-                        && isOrdered(state, job))
+            .filter(job -> job.spec().isJob() && job.cron().isEmpty() && job.hold().isEmpty())
+            .distinct()
+            .filter(job -> isOrdered(state, job))
             .toList();
     for (Service job : jobs) {
       draft.put(
@@ -92,16 +97,28 @@ public final class StartOrder implements Decider {
             .anyMatch(job.name()::equalsIgnoreCase);
   }
 
-  private void advance(Draft draft, DecisionContext context, Service stored, Hold hold) {
-    boolean deploying =
-        !hold.unwritten().isEmpty() && context.clusterMillis() < hold.quietAtMillis();
-    nextMillis = deploying ? Math.min(nextMillis, hold.quietAtMillis()) : nextMillis;
-    Service service = deploying ? stored : Holds.with(stored, hold.withUnwritten(List.of()));
-    if (!hold.previousServes() && !service.spec().isJob()) {
-      dropOutdated(draft, context, service);
-    }
-    Optional<Dependencies.Unready> unready =
-        new Dependencies(draft.state(), takesTasks, context.clusterMillis()).ofHeld(service);
+  private List<String> unwritten(Draft draft, DecisionContext context, Service service, Hold hold) {
+    long end = deploys.endMillis(service, hold);
+    List<String> left =
+        hold.unwritten().stream()
+            .filter(name -> context.clusterMillis() < end)
+            .filter(
+                name ->
+                    draft
+                        .state()
+                        .serviceNamed(name)
+                        .map(Service::id)
+                        .filter(draft.writtenServices()::contains)
+                        .isEmpty())
+            .toList();
+    nextMillis = left.isEmpty() ? nextMillis : Math.min(nextMillis, end);
+    return left;
+  }
+
+  private static void advance(
+      Draft draft, DecisionContext context, Service service, Dependencies dependencies) {
+    Holds.dropOutdated(draft, context, service);
+    Optional<Dependencies.Unready> unready = dependencies.ofHeld(service);
     if (service.cron().isPresent() && !CronRuns.isAwaited(service)) {
       draft.put(
           unready.isEmpty() ? Holds.released(service) : service); // its status is the schedule's
@@ -114,16 +131,6 @@ public final class StartOrder implements Decider {
     } else {
       draft.put(service.withoutUpdateStatus());
     }
-  }
-
-  /** The tasks of a spec that was never let go must not start when its successor is. */
-  private static void dropOutdated(Draft draft, DecisionContext context, Service service) {
-    draft.state().tasksOf(service.id()).stream()
-        .filter(
-            task ->
-                task.state().isBefore(TaskState.ASSIGNED)
-                    && TaskDirt.isDirty(draft.state(), service, task))
-        .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
   }
 
   private static Service failed(

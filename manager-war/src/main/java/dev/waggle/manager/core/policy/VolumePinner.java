@@ -14,6 +14,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,19 +37,29 @@ public final class VolumePinner implements Decider {
                         .map(service -> service.policies().pinned())
                         .orElse(true))
             .flatMap(id -> state.tasksOf(id).stream())
-            .filter(task -> VolumePins.isPinned(state, task) && mayHaveStarted(draft, task))
+            .filter(task -> VolumePins.isPinned(state, task))
+            .filter(task -> mayHaveStarted(draft, task) || ranBeforeLabel(draft, task))
+            .sorted(Comparator.comparingLong(task -> -task.bookkeeping().createdAtMillis()))
             .toList();
     if (!started.isEmpty()) {
-      VolumePins pins = VolumePins.ofLabels(state);
+      VolumePins pins = VolumePins.of(state);
       draft.byPolicy(Label.VOLUMES, () -> started.forEach(task -> pin(draft, context, pins, task)));
     }
   }
 
+  /** The label has just come, and no task may be running: the newest that ran has the data. */
+  private static boolean ranBeforeLabel(Draft draft, Task task) {
+    return !VolumePins.isPinned(draft.base(), task) && hasStarted(task);
+  }
+
+  private static boolean hasStarted(Task task) {
+    return task.state().isAfter(TaskState.READY)
+        && (task.state() != TaskState.REJECTED || RestartRule.wasEvicted(task));
+  }
+
   /** A task that ended in an earlier round pins nothing: an operator may have moved its data. */
   private static boolean mayHaveStarted(Draft draft, Task task) {
-    boolean started =
-        task.state().isAfter(TaskState.READY)
-            && (task.state() != TaskState.REJECTED || RestartRule.wasEvicted(task));
+
     return draft
         .base()
         .tasks()
@@ -56,7 +67,7 @@ public final class VolumePinner implements Decider {
         .flatMap(before -> VolumePins.boundTo(draft.base(), before))
         .filter(
             node ->
-                started
+                hasStarted(task)
                     || task.desiredState() == TaskState.REMOVE
                     || NodeStanding.isLost(draft.state(), node.id()))
         .isPresent();
@@ -65,13 +76,16 @@ public final class VolumePinner implements Decider {
   private static void pin(Draft draft, DecisionContext context, VolumePins pins, Task task) {
     List<String> volumes =
         VolumePins.volumes(draft.state(), task).stream()
-            .filter(volume -> pins.holder(volume).isEmpty())
+            .filter(
+                volume -> pins.holder(volume).map(Node::id).or(task::nodeId).equals(task.nodeId()))
             .toList();
     Node node = task.nodeId().flatMap(draft.state().nodes()::get).orElse(null);
     if (node != null && !volumes.isEmpty()) {
       Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
-      volumes.forEach(volume -> labels.put(Label.PIN.key() + volume, "here"));
-      draft.put(node.withSpec(node.spec().withLabels(labels)).withUpdatedAt(context.wallClock()));
+      volumes.forEach(volume -> labels.putIfAbsent(Label.PIN.key() + volume, "here"));
+      if (!labels.equals(node.spec().labelsOrEmpty())) {
+        draft.put(node.withSpec(node.spec().withLabels(labels)).withUpdatedAt(context.wallClock()));
+      }
       pins.take(volumes, node);
     }
   }

@@ -67,9 +67,9 @@ public final class RestartRule {
   private static boolean hasAttemptsLeft(
       RestartPolicy policy, long attempts, Task task, List<Task> slot, long nowMillis) {
 
+    Duration window = policy.maxAttemptsOrZero() == 0 ? Duration.ZERO : policy.windowOrZero();
     return attempts == 0
-        || RestartHistory.of(task, slot).within(policy.windowOrZero(), endOf(task, nowMillis))
-            < attempts;
+        || RestartHistory.of(task, slot).within(window, endOf(task, nowMillis)) < attempts;
   }
 
   /** A task that was given up while it ran ended when it was told to stop. */

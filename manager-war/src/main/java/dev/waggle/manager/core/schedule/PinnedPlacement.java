@@ -1,11 +1,14 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,6 +20,7 @@ final class PinnedPlacement {
   private final ClusterState state;
   private final VolumePins pins;
   private final Function<Node, NodeView> views;
+  private Optional<VolumePins> inUse = Optional.empty();
 
   PinnedPlacement(ClusterState state, Function<Node, NodeView> views) {
     this.state = state;
@@ -35,17 +39,23 @@ final class PinnedPlacement {
     List<String> obstacles = new ArrayList<>();
     Predicate<NodeView> take =
         view -> {
-          Optional<String> obstacle = pins.refusal(volumes, view.node());
-          obstacle.ifPresent(obstacles::add);
-          if (obstacle.isPresent() || group.ask(view).isPresent()) {
+          Optional<String> elsewhere = pins.refusal(volumes, view.node());
+          if (elsewhere.isEmpty() && group.ask(view).isPresent()) {
+            return false;
+          }
+          Optional<String> obstacle = elsewhere.or(() -> stillUsed(task, volumes, view.node()));
+          if (obstacle.isPresent()) {
+            obstacles.add(obstacle.get());
             return false;
           }
           pins.take(volumes, view.node());
           assign.accept(view);
           return true;
         };
+    VolumePins known =
+        volumes.stream().anyMatch(volume -> pins.holder(volume).isPresent()) ? pins : inUse();
     for (String volume : volumes) {
-      NodeView holder = pins.holder(volume).map(views).orElse(null);
+      NodeView holder = known.holder(volume).map(views).orElse(null);
       if (holder != null) {
         return take.test(holder)
             ? Optional.empty()
@@ -57,6 +67,27 @@ final class PinnedPlacement {
     return ranked.place(candidate -> take.test(candidate.view()))
         ? Optional.empty()
         : Optional.of(obstacles.stream().findFirst().orElseGet(group::tell));
+  }
+
+  private VolumePins inUse() {
+    inUse = inUse.or(() -> Optional.of(VolumePins.ofAllTasks(state)));
+    return inUse.orElseThrow();
+  }
+
+  /**
+   * Nobody waits for the end of a task on a lost node, or of a removed service, but this one must.
+   */
+  private Optional<String> stillUsed(Task task, List<String> volumes, Node node) {
+    return state.tasksOn(node.id()).stream()
+        .filter(old -> !DesiredState.isWanted(old) && VolumePins.boundTo(state, old).isPresent())
+        .filter(
+            old ->
+                old.serviceId().equals(task.serviceId())
+                    ? old.slot() == task.slot() && task.desiredState() != TaskState.READY
+                    : old.serviceId().flatMap(state.services()::get).isEmpty())
+        .filter(old -> !Collections.disjoint(volumes, VolumePins.volumes(state, old)))
+        .findFirst()
+        .map(old -> "an earlier task still uses it");
   }
 
   private static String whyNot(NodeView holder, RefusalMemory.Group group) {

@@ -63,6 +63,7 @@ final class RefusalMemory {
 
     private Optional<String> text = Optional.empty();
     private Optional<String> told = Optional.empty();
+    private boolean pinned;
 
     private Group(String spec, Demand demand) {
       this.spec = spec;
@@ -71,6 +72,14 @@ final class RefusalMemory {
 
     String spec() {
       return spec;
+    }
+
+    boolean isPinned() {
+      return pinned;
+    }
+
+    void setPinned(boolean now) {
+      pinned = now;
     }
 
     Demand demand() {

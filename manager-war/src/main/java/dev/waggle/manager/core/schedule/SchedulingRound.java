@@ -47,7 +47,7 @@ final class SchedulingRound {
   private final Outcomes outcomes;
   private final Set<ServiceId> servicesOfDecided = new HashSet<>();
   private Optional<PinnedPlacement> pinned = Optional.empty();
-  private boolean mustAskAgain;
+  private boolean hasUnknownSpecs;
 
   SchedulingRound(
       Draft draft,
@@ -93,6 +93,10 @@ final class SchedulingRound {
   private List<Task> dueTasks() {
     List<Task> tasks = new ArrayList<>();
     draft.changedTasks().forEach(id -> before.tasks().get(id).ifPresent(tasks::add));
+    // A pin depends on other nodes than the one that refuses.
+    memory.groups().stream()
+        .filter(Group::isPinned)
+        .forEach(group -> tasks.addAll(before.tasksOf(group.demand().service())));
     if (!changedNodes.isEmpty()) {
       changedNodes.forEach(node -> tasks.addAll(before.tasksOn(node)));
       memory.groups().stream()
@@ -124,7 +128,7 @@ final class SchedulingRound {
     memory.end(
         all ? Optional.empty() : Optional.of(groups.keySet()),
         waitingSpecs,
-        hasPlaced && !arrivals.holdsBack() && !mustAskAgain);
+        hasPlaced && !arrivals.holdsBack() && !hasUnknownSpecs);
   }
 
   private void write() {
@@ -154,7 +158,7 @@ final class SchedulingRound {
     Optional<Group> found = group(task);
     Optional<NodeView> view = task.task().nodeId().flatMap(this::view);
     if (found.isEmpty() || view.isEmpty()) {
-      mustAskAgain = true;
+      hasUnknownSpecs = true;
       refuse(task, found.isEmpty() ? UNKNOWN_SPEC : new Explanation(Map.of()).text());
       return;
     }
@@ -181,12 +185,13 @@ final class SchedulingRound {
   void place(List<WaitingTask> tasks) {
     Optional<Group> found = group(tasks.get(0));
     if (found.isEmpty()) {
-      mustAskAgain = true;
+      hasUnknownSpecs = true;
       tasks.forEach(task -> refuse(task, UNKNOWN_SPEC));
       return;
     }
     Group group = found.get();
-    if (VolumePins.isPinned(before, tasks.get(0).task())) {
+    group.setPinned(VolumePins.isPinned(before, tasks.get(0).task()));
+    if (group.isPinned()) {
       placePinned(tasks, group);
       return;
     }
@@ -204,7 +209,6 @@ final class SchedulingRound {
     }
   }
 
-  /** A pin depends on other nodes than the one that refuses, so no such refusal is remembered. */
   private void placePinned(List<WaitingTask> tasks, Group group) {
     PinnedPlacement placement = pinned.orElseGet(() -> new PinnedPlacement(before, this::view));
     pinned = Optional.of(placement);
@@ -214,7 +218,6 @@ final class SchedulingRound {
           placement.place(
               task.task(), group, ranked, view -> assign(task, view, group.demand(), ASSIGNED));
       why.ifPresent(text -> refuse(task, group, text));
-      mustAskAgain |= why.isPresent();
     }
     servicesOfDecided.add(group.demand().service());
   }

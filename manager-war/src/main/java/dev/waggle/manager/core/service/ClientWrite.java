@@ -19,7 +19,7 @@ enum ClientWrite {
     Optional<Service> before = draft.state().services().get(written.id());
     Service run = withRun(draft.state(), before, written, context);
     draft.put(Holds.written(draft, before, run, this == ROLLBACK, context));
-    Holds.noteWrite(draft, written, context);
+    draft.markWritten(written.id());
     return Verdict.accepted(written.id());
   }
 

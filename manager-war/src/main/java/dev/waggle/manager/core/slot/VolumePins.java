@@ -2,6 +2,7 @@ package dev.waggle.manager.core.slot;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
@@ -26,20 +27,32 @@ public final class VolumePins {
 
   private VolumePins() {}
 
-  public static VolumePins ofLabels(ClusterState state) {
+  public static VolumePins of(ClusterState state) {
     VolumePins pins = new VolumePins();
     state.nodes().forEach(node -> pins.take(Labels.pins(node.spec()), node));
+    state.servicesWithPolicies().stream()
+        .filter(service -> service.policies().pinned())
+        .forEach(service -> pins.takeTasksOf(state, service.id()));
     return pins;
   }
 
-  public static VolumePins of(ClusterState state) {
-    VolumePins pins = ofLabels(state);
-    state.servicesWithPolicies().stream()
-        .filter(service -> service.policies().pinned())
-        .flatMap(service -> state.tasksOf(service.id()).stream())
-        .forEach(
-            task -> boundTo(state, task).ifPresent(node -> pins.take(volumes(state, task), node)));
+  /**
+   * Where live tasks of any service mount volumes: a deploy may pin a database after its backup.
+   */
+  public static VolumePins ofAllTasks(ClusterState state) {
+    VolumePins pins = new VolumePins();
+    state.retainedSpecs().stream()
+        .filter(spec -> !LocalVolumes.of(spec.serviceName(), spec.taskTemplate(), 1).isEmpty())
+        .map(RetainedSpec::serviceId)
+        .distinct()
+        .forEach(service -> pins.takeTasksOf(state, service));
     return pins;
+  }
+
+  private void takeTasksOf(ClusterState state, ServiceId service) {
+    for (Task task : state.tasksOf(service)) {
+      boundTo(state, task).ifPresent(node -> take(volumes(state, task), node));
+    }
   }
 
   /**

@@ -36,6 +36,7 @@ public final class Draft {
   private final Set<ServiceId> dirtyServices;
   private final Set<NodeId> dirtyNodes;
   private final Set<NodeId> changedNodes;
+  private final Set<ServiceId> writtenServices = new HashSet<>();
 
   /** Of earlier rounds; one list for all forks. */
   private final List<ClusterEvent> events;
@@ -196,6 +197,15 @@ public final class Draft {
     dirtyServices.add(service);
   }
 
+  /** Say that a client has written the service in this round, if only as it was. */
+  public void markWritten(ServiceId service) {
+    writtenServices.add(service);
+  }
+
+  public Set<ServiceId> writtenServices() {
+    return Collections.unmodifiableSet(writtenServices);
+  }
+
   /** Say that the node must be checked in this round. */
   public void markDirty(NodeId node) {
     dirtyNodes.add(node);
@@ -324,6 +334,7 @@ public final class Draft {
             new HashSet<>(changedNodes),
             events);
     copy.everything = everything;
+    copy.writtenServices.addAll(writtenServices);
     return copy;
   }
 

@@ -34,7 +34,7 @@ public final class SpecChange {
       Service service, ServiceSpec spec, Optional<String> registryAuth, DecisionContext context) {
     Service.Bookkeeping kept = service.bookkeeping();
     // A spec that was held has never served, so no rollback may lead to it.
-    Service serving = TaskFactory.inForce(service);
+    Service serving = TaskFactory.lastLetGo(service);
     Service next =
         with(
             service.withPreviousSpec(serving.spec()).withoutUpdateStatus(),
@@ -131,6 +131,7 @@ public final class SpecChange {
                         new RegistryLogin(previous, RegistryLogin.forPrevious(service))
                             .renewedBy(sent)),
                     context))
+        .map(back -> stillPinned(service, back))
         .map(back -> isRolling(back) ? back : UpdateStatuses.completed(back, context));
   }
 
@@ -145,13 +146,29 @@ public final class SpecChange {
         .map(
             previous ->
                 with(
-                    UpdateStatuses.moved(
-                        service.withoutPreviousSpec(), UpdateState.ROLLBACK_STARTED, why),
+                    UpdateStatuses.moved(service, UpdateState.ROLLBACK_STARTED, why),
                     previous,
-                    swapped(service, registryAuth)
-                        .withPreviousSpecVersion(0)
-                        .withPreviousRegistryAuth(Optional.empty()),
-                    context));
+                    swapped(service, registryAuth),
+                    context))
+        .map(back -> stillPinned(service, withoutPrevious(back)));
+  }
+
+  /** With nothing to go back to. */
+  public static Service withoutPrevious(Service service) {
+    return service
+        .withoutPreviousSpec()
+        .withBookkeeping(
+            service
+                .bookkeeping()
+                .withPreviousSpecVersion(0)
+                .withPreviousRegistryAuth(Optional.empty()));
+  }
+
+  /** Going back from the update that has pinned it must not part a task from its data. */
+  private static Service stillPinned(Service before, Service back) {
+    return before.policies().pinned()
+        ? back.withPolicyState(kept -> kept.withPolicies(kept.policies().withPinned(true)))
+        : back;
   }
 
   /** Of the service that goes back. With other credentials than it had, a spec is a new version. */

@@ -90,11 +90,14 @@ class CronClockTest {
     assertThat(world.running("job")).hasSize(1);
     assertThat(world.explain("job"))
         .endsWith("the run of 2026-11-24 07:01 UTC was replaced: the next run began");
+    world.pass(120);
+    assertThat(world.warnings()).singleElement().asString().contains("skipped or replaced");
   }
 
   @Test
   void a_broken_run_ends_after_four_tries_and_is_paused_until_the_next() {
-    world.deploy(job("cron=1,10 * * * *"));
+    world.deploy(
+        spec(service("job").job(1, 1).restartWindow(Duration.ofSeconds(5)), "cron=1,10 * * * *"));
     world.pass(60);
     for (int tries = 0; tries < 4; tries++) {
       world.pass(10);
@@ -220,5 +223,23 @@ class CronClockTest {
         .containsExactly("anna", "dev.waggle.cron", "dev.waggle.cron");
     assertThat(world.forecast().plan(world.write(job("cron=*/2 * * * *"))).summary())
         .containsExactly("No task starts or stops.");
+  }
+
+  @Test
+  void a_job_without_tasks_is_refused() {
+    assertThatThrownBy(() -> world.deploy(spec(service("job").job(0, 0), EACH_MINUTE)))
+        .hasMessageContaining("0 replicas");
+  }
+
+  @Test
+  void a_node_without_room_does_not_stop_a_global_job_on_the_others() {
+    world.deploy(
+        spec(service("web").replicas(1).port("host", 80)),
+        spec(service("job").globalJob().port("host", 80), EACH_MINUTE));
+    world.pass(62);
+    complete();
+    world.pass(60);
+    assertThat(world.nodesOf("job")).containsExactly("n2", "n3");
+    assertThat(world.warnings()).singleElement().asString().contains("failed", "port");
   }
 }

@@ -76,4 +76,14 @@ class DrainTest {
     world.pass(20);
     assertThat(world.starts()).containsExactly("web:1", "web:2");
   }
+
+  @Test
+  void draining_the_new_node_too_keeps_the_old_task() {
+    drainOnlyTaskOf(startingFirst(service("web")));
+    world.set("n2", Availability.DRAIN);
+    assertThat(world.nodesOf("web")).containsExactly("n1");
+    world.hang(task -> false);
+    world.pass(1);
+    assertThat(world.nodesOf("web")).containsExactly("n3");
+  }
 }

@@ -227,4 +227,12 @@ class RebalancerTest {
     assertThat(larger.entries())
         .allMatch(entry -> entry.state().movingTasks().size() <= Rebalancer.MOST_MOVES);
   }
+
+  @Test
+  void a_drain_of_the_old_node_keeps_the_new_task() {
+    beginMove(service("web"));
+    world.pass(1);
+    world.set("n1", Availability.DRAIN);
+    assertThat(world.nodesOf("web")).containsExactly("n2", "n3");
+  }
 }

@@ -6,8 +6,12 @@ import static dev.waggle.manager.core.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -192,5 +196,90 @@ class StartOrderTest {
         .asString()
         .startsWith(
             "The update of shop_app would not begin: it waits for shop_migrate: the run failed");
+  }
+
+  @Test
+  void a_second_rollback_does_not_lead_to_the_held_spec() {
+    firstRelease();
+    world.deploy(DB, migrate(2), app(2));
+    migration(TaskState.FAILED);
+    world.rollBack("shop_app");
+    assertThatThrownBy(() -> world.rollBack("shop_app")).hasMessageContaining("no previous spec");
+  }
+
+  @Test
+  void a_service_that_was_stopped_for_its_migration_can_go_back() {
+    firstRelease();
+    world.scale("shop_app", 0);
+    world.pass(2);
+    world.deploy(DB, migrate(2), app(2).withReplicas(3));
+    migration(TaskState.FAILED);
+    assertThat(world.running("shop_app")).isEmpty();
+    world.rollBack("shop_app");
+    world.scale("shop_app", 1);
+    world.pass(10);
+    assertThat(world.starts()).endsWith("migrate:2", "app:1");
+  }
+
+  @Test
+  void writes_to_its_stack_hold_a_spec_for_five_minutes_at_most() {
+    firstRelease();
+    world.deploy(app(2));
+    for (int write = 0; write < 65; write++) {
+      world.deploy(inShop(spec(service("other").replicas(0))));
+      world.pass(5);
+    }
+    assertThat(world.starts()).endsWith("app:2");
+  }
+
+  @Test
+  void a_long_wait_and_a_port_that_changes_meanwhile_are_warnings() {
+    firstRelease();
+    world.scale("shop_db", 0);
+    world.deploy(app(service("app").port("host", 80), 2));
+    world.pass(601);
+    assertThat(world.warnings().toString())
+        .contains(
+            "it waits for shop_db: 0 of 0 tasks run", "ports or networks have changed already");
+  }
+
+  @Test
+  void a_secret_of_the_spec_that_serves_cannot_be_removed() {
+    world.submit(
+        SecretCommands.create(
+            EngineJson.api().fromJson("{\"Name\":\"key\",\"Data\":\"eA==\"}", SecretSpec.class)));
+    SecretReference key =
+        EngineJson.api()
+            .fromJson(
+                "{\"SecretName\":\"key\",\"SecretID\":\"%s\",\"File\":{\"Name\":\"key\"}}"
+                    .formatted(world.state().secretNamed("key").orElseThrow().key()),
+                SecretReference.class);
+    world.deploy(
+        inShop(
+            spec(
+                service("app")
+                    .task(
+                        task ->
+                            task.withContainerSpec(
+                                task.containerOrEmpty().withSecrets(Optional.of(List.of(key))))))),
+        app(2));
+    assertThatThrownBy(() -> world.submit(SecretCommands.remove("key")))
+        .hasMessageContaining("in use");
+  }
+
+  @Test
+  void a_scheduled_run_in_the_middle_of_a_deploy_waits_for_the_migration() {
+    firstRelease();
+    world.pass(25);
+    world.deploy(
+        inShop(
+            spec(
+                service("report").job(1, 1).image("report"),
+                "cron=* * * * *",
+                "depends-on=migrate")));
+    world.pass(8);
+    world.deploy(migrate(2), DB);
+    migration(TaskState.COMPLETE);
+    assertThat(world.starts()).endsWith("migrate:2", "report");
   }
 }

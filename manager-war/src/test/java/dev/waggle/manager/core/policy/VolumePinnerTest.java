@@ -158,4 +158,42 @@ class VolumePinnerTest {
     run(DB);
     assertThat(world.nodesOf("db")).containsExactly("n2");
   }
+
+  @Test
+  void after_a_partition_the_old_task_stops_before_the_new_one_starts() {
+    run(DB);
+    world.set("n1", NodeState.DOWN);
+    world.set("n1", NodeState.READY);
+    assertThat(world.waits("db"))
+        .containsExactly("n1 has volume data, but an earlier task still uses it");
+    world.pass(2);
+    assertThat(world.nodesOf("db")).containsExactly("n1");
+  }
+
+  @Test
+  void a_rollback_of_the_update_that_pinned_it_stays_on_the_node() {
+    run(
+        spec(mounting(service("db").replicas(1), "data")),
+        spec(service("other").replicas(2).constraints("node.hostname==n1")));
+    run(pinned(service("db").replicas(1).image("broken"), "data"));
+    world.rollBack("db");
+    world.pass(10);
+    assertThat(world.nodesOf("db")).containsExactly("n1");
+  }
+
+  @Test
+  void a_backup_that_a_deploy_sends_first_finds_the_database() {
+    run(spec(mounting(service("db").replicas(1), "data")));
+    run(pinned(service("backup").job(1, 1), "data"), DB);
+    assertThat(world.nodesOf("backup")).containsExactly("n1");
+  }
+
+  @Test
+  void between_two_runs_the_label_pins_where_the_last_one_was() {
+    ServiceFixture job = mounting(service("job").job(1, 1), "data");
+    run(spec(job));
+    world.end(world.running("job"), TaskState.COMPLETE);
+    run(spec(job, "cron=manual", "volumes=pinned"));
+    assertThat(labels("n1")).isEqualTo(PIN);
+  }
 }
