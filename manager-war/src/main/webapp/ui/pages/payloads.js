@@ -17,8 +17,11 @@ import { create, decoded, remove, replace } from "./payload-changes.js";
 const role = "administrator";
 const STACK_LABEL = "com.docker.stack.namespace";
 
-/** @param {Payload} row */
-const inUse = ({ UsedBy, Text }) => (UsedBy.Total ? `${Text}. Take it out of each first.` : "");
+/** No spec names a registry secret, so it can go while it is used. @param {Payload} row */
+const inUse = ({ UsedBy, Text, Labels }) =>
+  UsedBy.Total && !Labels.includes("dev.waggle.registry")
+    ? `${Text}. Take it out of each first.`
+    : "";
 
 /** @param {Payload} row */
 const labels = ({ Labels }) => Labels.filter((label) => label !== STACK_LABEL);

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param serviceName name of the service when the task was made
  * @param serviceLabels those of the service when the task was made
  * @param ports published ports of the service, numbers filled in
- * @param registryAuth credentials for pulling, as the client gave them: base64 of JSON
+ * @param registryAuth credentials for pulling, of a registry secret or the client: base64 of JSON
  */
 @RecordBuilder
 public record AssignedTask(

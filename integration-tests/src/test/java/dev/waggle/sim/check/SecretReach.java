@@ -6,6 +6,8 @@ import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.TaskAction;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.container.ConfigReference;
@@ -14,17 +16,23 @@ import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A secret or config reaches only nodes that run a task using it, and no such task is started
- * without it.
+ * without it. A registry secret reaches only tasks whose image lies below its prefix.
  */
 public final class SecretReach {
+  /** In a simulation the user of a registry secret is its prefix. */
+  private static final Pattern USER = Pattern.compile("\"username\":\"([^\"]+)");
+
   private final Simulation world;
 
   public SecretReach(Simulation world) {
@@ -33,6 +41,7 @@ public final class SecretReach {
 
   /** After each message: what the node knows is what its tasks name. */
   public void told(SimHost host, AssignedWork work) {
+    work.tasks().values().forEach(task -> checkLogin(host, task));
     Set<String> secrets =
         named(
             work, container -> container.secretsOrEmpty().stream().map(SecretReference::secretId));
@@ -53,6 +62,25 @@ public final class SecretReach {
               configs.contains(config.key()),
               host + " knows config " + config.name() + ", which no task of it uses");
     }
+  }
+
+  private void checkLogin(SimHost host, AssignedTask task) {
+    Matcher user = USER.matcher(login(task));
+    if (user.find()) {
+      String image = task.task().spec().orElseThrow().containerOrEmpty().imageOrEmpty();
+      world
+          .invariants()
+          .require(
+              image.startsWith(user.group(1) + "/"),
+              host + " has the login of " + user.group(1) + " for the image " + image);
+    }
+  }
+
+  /** The task's credentials as JSON; empty without any. */
+  public static String login(AssignedTask task) {
+    return task.registryAuth()
+        .map(auth -> new String(RegistryAuth.decode(auth), StandardCharsets.UTF_8))
+        .orElse("");
   }
 
   private static Set<String> named(

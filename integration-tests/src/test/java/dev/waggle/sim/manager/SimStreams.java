@@ -1,5 +1,7 @@
 package dev.waggle.sim.manager;
 
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
@@ -11,6 +13,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.sim.agent.SimAgent;
+import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Fault;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
@@ -66,6 +69,19 @@ final class SimStreams {
         .isPresent();
   }
 
+  private static ManagerMessage sharingLogin(ManagerMessage message) {
+    if (!(message instanceof ManagerMessage.Complete complete)) {
+      return message;
+    }
+    AssignmentSet set = complete.set();
+    Optional<String> login =
+        set.tasks().stream().flatMap(task -> task.registryAuth().stream()).findFirst();
+    List<AssignedTask> tasks =
+        set.tasks().stream().map(task -> task.withRegistryAuth(login)).toList();
+    return new ManagerMessage.Complete(
+        new AssignmentSet(set.fence(), set.sequence(), tasks, set.secrets(), set.configs()));
+  }
+
   private final class Connection implements AgentDispatch.Stream {
     private final SimHost to;
     private final int attempt;
@@ -93,7 +109,7 @@ final class SimStreams {
               && world.faults().strikes(Fault.ASSIGNMENT_LOST);
       if (!deaf && !lost) {
         remember(message);
-        deliver(Wire.of(message));
+        deliver(Wire.of(world.has(Bug.LOGIN_FOR_ALL_IMAGES) ? sharingLogin(message) : message));
       }
       return true;
     }

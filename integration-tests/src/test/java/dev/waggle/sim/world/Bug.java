@@ -9,6 +9,8 @@ public enum Bug {
   TABLE_CONFIRMED_NOT_APPLIED,
   /** An entry has its effect although its term was over when it came into the log. */
   TERM_NOT_CHECKED,
+  /** A leader sends the registry login of one task with all tasks. */
+  LOGIN_FOR_ALL_IMAGES,
   /** A report is acknowledged as soon as it came. */
   REPORT_ACKNOWLEDGED_BEFORE_COMMIT,
   /** A new leader begins to count the restarts of each slot anew. */

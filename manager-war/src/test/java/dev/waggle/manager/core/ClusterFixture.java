@@ -16,11 +16,17 @@ import java.util.stream.Stream;
 /** The cluster object with Docker's defaults, unless said otherwise. */
 public final class ClusterFixture implements Clusters.Part {
   private ClusterSpec spec = ClusterSpec.DEFAULT;
+  private long format = 1;
 
   ClusterFixture() {}
 
   public ClusterFixture historyLimit(long limit) {
     spec = spec.withOrchestration(new OrchestrationConfig(Optional.of(limit), Extra.NONE));
+    return this;
+  }
+
+  public ClusterFixture format(long format) {
+    this.format = format;
     return this;
   }
 
@@ -38,22 +44,23 @@ public final class ClusterFixture implements Clusters.Part {
         4789,
         Optional.empty(),
         new Cluster.Bookkeeping(
-            "",
-            "",
-            "",
-            "",
-            Optional.empty(),
-            Optional.empty(),
-            0,
-            0,
-            1,
-            1,
-            Map.of(),
-            Cluster.Settings.DEFAULT,
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty()));
+                "",
+                "",
+                "",
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                0,
+                1,
+                1,
+                Map.of(),
+                Cluster.Settings.DEFAULT,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
+            .withFormat(format));
   }
 
   @Override

@@ -1,11 +1,13 @@
 package dev.waggle.model.policy;
 
+import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -57,7 +59,28 @@ public final class Labels {
             spec.labelsOrEmpty(),
             spec instanceof SecretSpec ? Label.Owner.SECRET : Label.Owner.CONFIG);
     reader.exactly(Label.ON_CHANGE, "replace");
+    if (spec instanceof SecretSpec) {
+      reader.read(Label.REGISTRY, value -> registryPrefix(spec, value));
+    }
     return reader.faults();
+  }
+
+  /** The {@link RegistryPrefix} of a secret whose label and content are right. */
+  public static Optional<String> registry(PayloadSpec spec) {
+    return spec instanceof SecretSpec && spec.labelsOrEmpty().containsKey(Label.REGISTRY.key())
+        ? new LabelReader(spec.labelsOrEmpty(), Label.Owner.SECRET)
+            .read(Label.REGISTRY, value -> registryPrefix(spec, value))
+        : Optional.empty();
+  }
+
+  private static String registryPrefix(PayloadSpec spec, String value) {
+    String prefix = RegistryPrefix.parse(value);
+    BadValue.unless(
+        spec.templating().flatMap(Driver::name).orElse("").isEmpty(),
+        "the secret cannot be a template: leave out its template driver");
+    // An update of the labels comes without bytes.
+    spec.data().filter(data -> data.size() > 0).ifPresent(RegistryAccount::of);
+    return prefix;
   }
 
   /** The volumes that the node's labels pin there. */

@@ -31,6 +31,10 @@ final class TaskRunner {
   private Optional<TaskAction> underWay = Optional.empty();
   private boolean cancelled;
   private boolean awaited;
+
+  /** The pull under way has older credentials than the task, so its failure does not count. */
+  private boolean outdated;
+
   private OptionalLong notBefore = OptionalLong.empty();
 
   TaskRunner(LocalTask task) {
@@ -56,6 +60,9 @@ final class TaskRunner {
     if (task.withdrawn()) {
       return;
     }
+    outdated |=
+        underWay.filter(TaskAction.Prepare.class::isInstance).isPresent()
+            && !assigned.registryAuth().equals(task.assigned().registryAuth());
     boolean mustStop = !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
     change(task.withAssigned(assigned), mustStop, now, effects, outbox);
   }
@@ -97,8 +104,9 @@ final class TaskRunner {
       return false;
     }
     underWay = Optional.empty();
-    boolean brokenOff = cancelled && outcome instanceof StepOutcome.Failed;
+    boolean brokenOff = (cancelled || outdated) && outcome instanceof StepOutcome.Failed;
     cancelled = false;
+    outdated = false;
     if (outcome instanceof StepOutcome.Done done) {
       if (action instanceof TaskAction.Remove && task.withdrawn()) {
         return true;

@@ -470,4 +470,16 @@ class NodeTasksTest {
     millis += 60_000;
     assertThat(node.follows(now())).isEmpty();
   }
+
+  @Test
+  void a_pull_that_fails_with_replaced_credentials_is_tried_once_with_the_new_ones() {
+    set(assigned(1, TaskState.RUNNING).withRegistryAuth(Optional.of("old")));
+    finish(new TaskAction.Accept(), StepOutcome.done());
+    assertThat(set(assigned(1, TaskState.RUNNING).withRegistryAuth(Optional.of("new"))))
+        .noneMatch(Effect.Cancel.class::isInstance);
+    assertThat(begun(finish(new TaskAction.Prepare(), StepOutcome.fatal("denied"))))
+        .containsExactly(new TaskAction.Prepare());
+    finish(new TaskAction.Prepare(), StepOutcome.fatal("denied"));
+    assertThat(status().state()).isEqualTo(TaskState.REJECTED);
+  }
 }

@@ -6,15 +6,21 @@ import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.manager.core.policy.RegistrySecrets;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.RegistryAccount;
+import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.task.TaskState;
@@ -35,6 +41,15 @@ public final class AssignmentPlanner {
         .flatMap(event -> Stream.concat(event.before().stream(), event.after().stream()))
         .forEach(object -> nodeOf(object).ifPresent(nodes::add));
     return nodes;
+  }
+
+  /** Whether the event is about a registry secret, which any node may pull with. */
+  static boolean concernsAll(ClusterEvent event) {
+    return event.ref().kind() == ObjectKind.SECRET
+        && Stream.concat(event.before().stream(), event.after().stream())
+            .anyMatch(
+                object ->
+                    object instanceof Secret secret && Labels.registry(secret.spec()).isPresent());
   }
 
   private static Optional<NodeId> nodeOf(StoredObject object) {
@@ -82,7 +97,10 @@ public final class AssignmentPlanner {
     List<AssignedTask> changed =
         after.tasksOn(node).stream()
             .filter(AssignmentPlanner::isAssigned)
-            .filter(task -> isNewsToAgent(before.tasks().get(task.id()), task))
+            .filter(
+                task ->
+                    isNewsToAgent(before.tasks().get(task.id()), task)
+                        || !login(before, task).equals(login(after, task)))
             .map(task -> assigned(after, task))
             .toList();
     List<TaskId> removed =
@@ -126,12 +144,28 @@ public final class AssignmentPlanner {
         state
             .specWithDefaultsOf(task)
             .orElseThrow(() -> new AssertionError("no spec retained for task " + task.id()));
+    String image = spec.taskTemplate().containerOrEmpty().imageOrEmpty();
     return new AssignedTask(
         task.withSpec(spec.taskTemplate()),
         spec.serviceName(),
         spec.serviceLabels(),
         spec.endpoint().map(EndpointSpec::portsOrEmpty).orElse(List.of()),
-        spec.registryAuth());
+        login(state, task)
+            .map(data -> RegistryAccount.of(data).authFor(image))
+            .or(spec::registryAuth));
+  }
+
+  /** The content of the task's registry secret. A task that runs or is to stop pulls no more. */
+  private static Optional<Payload> login(ClusterState state, Task task) {
+    boolean mayPull =
+        task.state().isBefore(TaskState.RUNNING)
+            && task.desiredState().isBefore(TaskState.SHUTDOWN);
+    return mayPull && RegistrySecrets.areInUse(state)
+        ? state
+            .specOf(task)
+            .flatMap(spec -> RegistrySecrets.of(state, spec.taskTemplate()))
+            .flatMap(secret -> secret.spec().data())
+        : Optional.empty();
   }
 
   static ManagerMessage.NodeRemoved removed(ClusterState state, long term) {

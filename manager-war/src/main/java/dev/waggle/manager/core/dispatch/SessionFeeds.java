@@ -92,6 +92,9 @@ public final class SessionFeeds {
       concerned.addAll(open.keySet()); // it may be in a new life
       nodesMayDiffer = true; // or at another step of a root rotation
     }
+    if (events.stream().anyMatch(AssignmentPlanner::concernsAll)) {
+      concerned.addAll(open.keySet());
+    }
     nodesMayDiffer |= events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.NODE);
   }
 

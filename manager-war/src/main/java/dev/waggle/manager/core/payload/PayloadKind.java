@@ -5,6 +5,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.orchestrator.TaskFactory;
+import dev.waggle.manager.core.policy.RegistrySecrets;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.PayloadIds;
@@ -66,13 +67,21 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
               .then(replaced -> Verdict.accepted(id.apply(replaced.id())))
           : Verdict.refused(PayloadRules.nameTaken(word, created.name()));
     }
-    Optional<Rejection> refusal = PayloadRules.full(draft.state(), PayloadSize.of(created));
+    Optional<Rejection> refusal =
+        PayloadRules.full(draft.state(), PayloadSize.of(created))
+            .or(() -> admit(draft, holder, created, context));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, created);
   }
 
   private Optional<Rejection> labelFault(PayloadSpec sent, Optional<T> stored) {
     return SpecFaults.newLabel(
         Labels.faults(sent), () -> stored.map(old -> Labels.faults(old.spec())).orElse(List.of()));
+  }
+
+  /** The last check of each write. A request may bring only the labels, or only the bytes. */
+  Optional<Rejection> admit(Draft draft, Optional<T> stored, T next, DecisionContext context) {
+    return labelFault(next.spec(), stored)
+        .or(() -> RegistrySecrets.admit(draft, context, stored.map(T::spec), next.spec()));
   }
 
   Replacing<I, T> replacing() {
@@ -133,7 +142,8 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
             .superseded(stored)
             .or(() -> PayloadRules.notOnlyLabels(stored.spec(), sent))
             .or(() -> PayloadRules.outOfSequence(draft, stored, version))
-            .or(() -> more > 0 ? PayloadRules.full(draft.state(), more) : Optional.empty());
+            .or(() -> more > 0 ? PayloadRules.full(draft.state(), more) : Optional.empty())
+            .or(() -> admit(draft, Optional.of(stored), changed, context));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, changed);
   }
 

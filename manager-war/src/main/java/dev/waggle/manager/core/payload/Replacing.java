@@ -109,13 +109,14 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
 
   private Verdict<Replaced> relabelled(
       Draft draft, T stored, Map<String, String> labels, DecisionContext context) {
+    T changed = stored.labelled(labels, context.wallClock());
+    Optional<Rejection> refusal =
+        PayloadRules.full(draft.state(), PayloadSize.of(changed) - PayloadSize.of(stored))
+            .or(() -> kind.admit(draft, Optional.of(stored), changed, context));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
     if (!labels.equals(stored.spec().labelsOrEmpty())) {
-      T changed = stored.labelled(labels, context.wallClock());
-      Optional<Rejection> full =
-          PayloadRules.full(draft.state(), PayloadSize.of(changed) - PayloadSize.of(stored));
-      if (full.isPresent()) {
-        return Verdict.refused(full.get());
-      }
       draft.put(changed);
     }
     return Verdict.accepted(new Replaced(stored.key(), false));
@@ -147,6 +148,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
     // An older manager would drop the mark, and have two objects of one name.
     Optional<Rejection> refusal =
         PayloadRules.full(draft.state(), PayloadSize.of(next))
+            .or(() -> kind.admit(draft, Optional.of(stored), next, context))
             .or(() -> Features.require(draft, context, kind.replacement()));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());

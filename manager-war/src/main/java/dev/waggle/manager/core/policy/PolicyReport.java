@@ -60,6 +60,7 @@ public record PolicyReport(
         && (policies.rebalance().isPresent() || Mobility.isOn(state))) {
       reports.add(moves(state, service, takesTasks));
     }
+    RegistrySecrets.report(state, service).ifPresent(reports::add);
     return reports;
   }
 

@@ -48,6 +48,13 @@ public final class PolicyWarnings {
                                 node.displayName(),
                                 labels(Labels.faults(node.spec()), node.spec().labelsOrEmpty()))),
                 state.secrets().stream().flatMap(secret -> payload("Secret", secret)),
+                state.secrets().stream()
+                    .flatMap(
+                        secret ->
+                            named(
+                                "Secret",
+                                secret.name(),
+                                RegistrySecrets.warning(state, secret).stream())),
                 state.configs().stream().flatMap(config -> payload("Config", config)))
             .flatMap(some -> some)
             .toList();

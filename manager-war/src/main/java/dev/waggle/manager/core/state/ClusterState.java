@@ -20,6 +20,7 @@ import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.spec.Driver;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -254,6 +255,21 @@ public final class ClusterState {
   /** Whether the previous spec of some service uses the secret or config with this id. */
   public boolean isInPreviousSpec(String payloadId) {
     return serviceIndexes.byPreviousPayload().count(payloadId) > 0;
+  }
+
+  public boolean hasRegistrySecrets() {
+    return !secretIndex.byRegistry().isEmpty();
+  }
+
+  /**
+   * The current secret for this prefix. Of several that an older version took, the first by name.
+   */
+  public Optional<Secret> registrySecret(String prefix) {
+    return secretIndex
+        .byRegistry()
+        .get(prefix)
+        .flatMap(id -> secrets().get(id).stream())
+        .min(Comparator.comparing(Secret::name));
   }
 
   /** The secrets whose name a newer one has, in the order of names and ids. */

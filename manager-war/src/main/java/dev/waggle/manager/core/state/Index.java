@@ -24,6 +24,10 @@ final class Index<K extends Comparable<K>, M extends Comparable<M>> {
     return members(key).stream().map(Key::key);
   }
 
+  boolean isEmpty() {
+    return sets.isEmpty();
+  }
+
   /** How many members have the key. */
   int count(K key) {
     return members(key).size();

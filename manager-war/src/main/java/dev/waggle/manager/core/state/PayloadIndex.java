@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.state;
 
 import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.policy.Labels;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,13 +11,14 @@ import java.util.stream.Stream;
  *
  * @param byName identities of the current ones, by the {@link NameKey} of the name
  * @param superseded the same of those whose name a newer one has
+ * @param byRegistry the current registry secrets, by their prefix
  * @param bytes what all of them take, see {@link PayloadSize}
  */
 record PayloadIndex<I extends Comparable<I>>(
-    Index<String, I> byName, Index<String, I> superseded, long bytes) {
+    Index<String, I> byName, Index<String, I> superseded, Index<String, I> byRegistry, long bytes) {
 
   static <I extends Comparable<I>> PayloadIndex<I> empty() {
-    return new PayloadIndex<I>(Index.empty(), Index.empty(), 0);
+    return new PayloadIndex<I>(Index.empty(), Index.empty(), Index.empty(), 0);
   }
 
   PayloadIndex<I> moved(
@@ -26,6 +28,7 @@ record PayloadIndex<I extends Comparable<I>>(
     return new PayloadIndex<>(
         byName.moved(id, key(before, false), key(after, false)),
         superseded.moved(id, key(before, true), key(after, true)),
+        byRegistry.moved(id, registry(before), registry(after)),
         bytes - before.map(PayloadSize::of).orElse(0L) + after.map(PayloadSize::of).orElse(0L));
   }
 
@@ -38,5 +41,9 @@ record PayloadIndex<I extends Comparable<I>>(
     return object
         .filter(one -> one.isSuperseded() == superseded)
         .map(one -> NameKey.of(one.name()));
+  }
+
+  private static Optional<String> registry(Optional<? extends PayloadObject<?>> object) {
+    return object.filter(one -> !one.isSuperseded()).flatMap(one -> Labels.registry(one.spec()));
   }
 }

@@ -18,6 +18,8 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.policy.RegistryAccount;
+import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.testing.PrivateRegistry;
@@ -163,6 +165,12 @@ class PrivateRegistryIT {
   @Test
   void credentials_of_the_service_open_the_registry() {
     assertRuns(IMAGE, credentials());
+  }
+
+  @Test
+  void so_does_a_registry_secret() {
+    byte[] file = (PrivateRegistry.USER + ":" + PrivateRegistry.PASSWORD + "\r\n").getBytes(UTF_8);
+    assertRuns(IMAGE, Optional.of(RegistryAccount.of(Payload.of(file)).authFor(IMAGE)));
   }
 
   /** As docker-py sends them from a credential helper, and as scripts write them. */

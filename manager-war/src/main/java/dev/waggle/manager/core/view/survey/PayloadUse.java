@@ -1,12 +1,15 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.policy.RegistrySecrets;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Meta;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.PayloadSpec;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A secret or a config, without its bytes, and the services that use it.
@@ -33,9 +37,20 @@ public record PayloadUse(
     Optional<Long> bytes,
     List<Service> services) {
   static List<PayloadUse> secrets(ClusterState state) {
+    Map<SecretId, List<Service>> pulling = new HashMap<>();
+    for (Service service : state.services()) {
+      RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
+          .ifPresent(
+              secret ->
+                  pulling.computeIfAbsent(secret.id(), first -> new ArrayList<>()).add(service));
+    }
     return byName(
         state.secrets().values(),
-        secret -> state.servicesUsing(secret.id()),
+        secret ->
+            Stream.concat(
+                    state.servicesUsing(secret.id()).stream(),
+                    pulling.getOrDefault(secret.id(), List.of()).stream())
+                .toList(),
         (secret, users) -> of(secret.key(), secret.meta(), secret.spec(), Optional.empty(), users));
   }
 

@@ -1,0 +1,58 @@
+package dev.waggle.model.policy;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.validation.ImageReference;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The content of a registry secret: {@code USER:PASSWORD}, as any editor or shell writes it. */
+public final class RegistryAccount {
+  /** It travels with each task. The longest tokens of cloud registries have half of that. */
+  private static final int MOST_BYTES = 8_192;
+
+  /** A password may have colons and several lines, as a key in JSON has. */
+  private static final Pattern LOGIN =
+      Pattern.compile("(?s)\\x{FEFF}?+([^:\\s\"\\p{Cntrl}]++):(.*[^\r\n])[\r\n]*");
+
+  private final String user;
+  private final String password;
+
+  private RegistryAccount(String user, String password) {
+    this.user = user;
+    this.password = password;
+  }
+
+  /** Throws unless {@link Labels#registry} has accepted the secret. No error quotes the bytes. */
+  public static RegistryAccount of(Payload data) {
+    BadValue.unless(
+        data.size() <= MOST_BYTES, "the secret must hold USER:PASSWORD in 8 KB at most");
+    byte[] bytes = data.bytes();
+    // Windows PowerShell writes UTF-16. No UTF-8 has the bytes of its BOM.
+    boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+    Matcher login = LOGIN.matcher(new String(bytes, wide ? UTF_16 : UTF_8));
+    BadValue.unless(login.matches(), "the secret must hold USER:PASSWORD");
+    return new RegistryAccount(login.group(1), login.group(2));
+  }
+
+  /** As {@code X-Registry-Auth}. With containerd's image store it must name the image's host. */
+  public String authFor(String image) {
+    String host = RegistryPrefix.host(ImageReference.repository(image).orElse(""));
+    String server = host.equals(RegistryPrefix.HUB) ? "https://index." + host + "/v1/" : host;
+    String json =
+        "{\"username\":%s,\"password\":%s,\"serveraddress\":%s}"
+            .formatted(quoted(user), quoted(password), quoted(server));
+    return Base64.getUrlEncoder().encodeToString(json.getBytes(UTF_8));
+  }
+
+  private static String quoted(String text) {
+    return text.codePoints()
+        .mapToObj(
+            c -> c < ' ' || c == '"' || c == '\\' ? "\\u%04x".formatted(c) : Character.toString(c))
+        .collect(Collectors.joining("", "\"", "\""));
+  }
+}

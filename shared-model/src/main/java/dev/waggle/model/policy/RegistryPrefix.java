@@ -1,0 +1,52 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.validation.ImageReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** {@code HOST[/PATH]}: the images that a registry secret is for, in one spelling. */
+public final class RegistryPrefix {
+  static final String HUB = "docker.io";
+  private static final Set<String> HUB_ALIASES =
+      Set.of("index." + HUB, "registry-1." + HUB, "registry.hub.docker.com", "hub.docker.com");
+
+  /** As {@code docker login} takes a registry, and writes it into its config file. */
+  private static final Pattern URL = Pattern.compile("https?://(?:([^/]+)/v[12]/?|(.*))");
+
+  private RegistryPrefix() {}
+
+  static String parse(String value) {
+    Matcher url = URL.matcher(value);
+    String prefix =
+        canonical((url.matches() ? url.replaceFirst("$1$2") : value).replaceFirst("/$", ""));
+    BadValue.unless(
+        covering(prefix + "/image").contains(prefix),
+        "write HOST[:PORT][/PATH] as the images' names begin, without a tag or a wildcard; Docker Hub is "
+            + HUB);
+    return prefix;
+  }
+
+  /** The prefixes that the image lies below, the longest first. */
+  public static List<String> covering(String image) {
+    String name = ImageReference.repository(image).map(RegistryPrefix::canonical).orElse("");
+    List<String> prefixes = new ArrayList<>();
+    for (int end = name.length(); end > 0; end = name.lastIndexOf('/', end - 1)) {
+      prefixes.add(name.substring(0, end));
+    }
+    return prefixes;
+  }
+
+  private static String canonical(String name) {
+    String host = host(name);
+    String lower = host.toLowerCase(Locale.ROOT);
+    return (HUB_ALIASES.contains(lower) ? HUB : lower) + name.substring(host.length());
+  }
+
+  static String host(String name) {
+    return name.split("/", 2)[0];
+  }
+}
