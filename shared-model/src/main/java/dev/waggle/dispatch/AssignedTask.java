@@ -3,6 +3,7 @@ package dev.waggle.dispatch;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.TaskState;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param serviceLabels those of the service when the task was made
  * @param ports published ports of the service, numbers filled in
  * @param registryAuth credentials for pulling, of a registry secret or the client: base64 of JSON
+ * @param run as the leader has checked them. An older leader passes the label on unchecked, so no
+ *     agent may read it
  */
 @RecordBuilder
 public record AssignedTask(
@@ -25,7 +28,8 @@ public record AssignedTask(
     String serviceName,
     Map<String, String> serviceLabels,
     List<PortConfig> ports,
-    Optional<String> registryAuth)
+    Optional<String> registryAuth,
+    Optional<RunOptions> run)
     implements AssignedTaskBuilder.With {
   public AssignedTask {
     serviceLabels = Copies.of(serviceLabels);
@@ -38,7 +42,7 @@ public record AssignedTask(
   /** A task of a service without labels. */
   public AssignedTask(
       Task task, String serviceName, List<PortConfig> ports, Optional<String> registryAuth) {
-    this(task, serviceName, Map.of(), ports, registryAuth);
+    this(task, serviceName, Map.of(), ports, registryAuth, Optional.empty());
   }
 
   public TaskId id() {

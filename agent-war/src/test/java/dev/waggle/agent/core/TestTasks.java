@@ -12,8 +12,12 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -83,5 +87,13 @@ public final class TestTasks {
 
   public static LocalTask local(int number, TaskState desired, TaskState own) {
     return new LocalTask(assigned(number, desired), TaskStatus.of(THEN, own, own.apiName()), false);
+  }
+
+  /** The task with the options that a leader reads from these words of {@code docker run}. */
+  public static AssignedTask withOptions(AssignedTask task, String words) {
+    ServiceSpec spec =
+        ServiceSpec.of("web", task.task().spec().orElseThrow(), ServiceMode.Replicated.ONE)
+            .withLabels(Map.of(Label.RUN.key(), words));
+    return task.withRun(Labels.policies(spec).run());
   }
 }

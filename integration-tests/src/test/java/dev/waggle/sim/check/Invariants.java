@@ -119,6 +119,7 @@ public final class Invariants {
           .forEach(service -> updates.checkPace(before, service));
       List<Node> due = touched(applied, state.nodes(), Task::nodeId);
       due.forEach(nodes::check);
+      due.forEach(node -> ConsentChecks.check(this, node));
       due.forEach(starts::noteDown);
       if (world.hasNetworks()) {
         List<String> doubles = NetworkInvariants.doubles(state.objects());

@@ -93,6 +93,9 @@ public final class SimManager {
             world.has(Bug.PLACED_BEFORE_SESSIONS)
                 ? Deciders.inOrder(dispatcher, state -> true)
                 : Deciders.inOrder(dispatcher));
+    if (world.has(Bug.PAUSE_KEEPS_CONSENT)) {
+      inOrder.add(new SparesPaused());
+    }
     if (world.has(Bug.RESTARTS_FORGOTTEN)) {
       inOrder.add(0, forgetful);
     }

@@ -11,6 +11,8 @@ public enum Bug {
   TERM_NOT_CHECKED,
   /** A leader sends the registry login of one task with all tasks. */
   LOGIN_FOR_ALL_IMAGES,
+  /** A paused node keeps its privileged tasks when it takes back its consent. */
+  PAUSE_KEEPS_CONSENT,
   /** A report is acknowledged as soon as it came. */
   REPORT_ACKNOWLEDGED_BEFORE_COMMIT,
   /** A new leader begins to count the restarts of each slot anew. */

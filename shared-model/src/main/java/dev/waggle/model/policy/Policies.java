@@ -14,10 +14,14 @@ import java.util.Optional;
  */
 @RecordBuilder
 public record Policies(
-    Optional<Boolean> rebalance, List<String> dependsOn, Optional<Schedule> cron, boolean pinned)
+    Optional<Boolean> rebalance,
+    List<String> dependsOn,
+    Optional<Schedule> cron,
+    boolean pinned,
+    Optional<RunOptions> run)
     implements PoliciesBuilder.With {
   public static final Policies NONE =
-      new Policies(Optional.empty(), List.of(), Optional.empty(), false);
+      new Policies(Optional.empty(), List.of(), Optional.empty(), false, Optional.empty());
 
   public Policies {
     dependsOn = Copies.of(dependsOn);

@@ -33,7 +33,12 @@ final class ServiceLabels {
         reader.read(Label.REBALANCE, this::rebalance),
         reader.read(Label.DEPENDS_ON, this::dependencies).orElse(List.of()),
         cron(),
-        reader.read(Label.VOLUMES, this::pinned).isPresent());
+        reader.read(Label.VOLUMES, this::pinned).isPresent(),
+        reader
+            .read(
+                Label.RUN,
+                value -> RunParser.parse(value, spec.taskTemplateOrEmpty().reservations()))
+            .flatMap(options -> options));
   }
 
   List<LabelFault> faults() {

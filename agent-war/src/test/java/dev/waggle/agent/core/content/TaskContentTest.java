@@ -83,7 +83,12 @@ class TaskContentTest {
   private static AssignedTask task(ContainerSpec container) {
     AssignedTask plain = assigned(3, TaskState.RUNNING, container);
     return new AssignedTask(
-        plain.task(), "web", Map.of("tier", "front"), List.of(), Optional.empty());
+        plain.task(),
+        "web",
+        Map.of("tier", "front"),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static AssignedTask using(SecretReference... secrets) {

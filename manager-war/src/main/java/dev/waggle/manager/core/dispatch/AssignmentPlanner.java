@@ -152,7 +152,8 @@ public final class AssignmentPlanner {
         spec.endpoint().map(EndpointSpec::portsOrEmpty).orElse(List.of()),
         login(state, task)
             .map(data -> RegistryAccount.of(data).authFor(image))
-            .or(spec::registryAuth));
+            .or(spec::registryAuth),
+        spec.policiesOrNone().run());
   }
 
   /** The content of the task's registry secret. A task that runs or is to stop pulls no more. */

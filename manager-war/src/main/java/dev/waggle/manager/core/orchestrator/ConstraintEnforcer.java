@@ -5,6 +5,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.schedule.FreeResources;
+import dev.waggle.manager.core.schedule.RunFilter;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -63,12 +64,38 @@ public final class ConstraintEnforcer implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
+    for (NodeId id : draft.changedNodes()) {
+      draft.state().nodes().get(id).ifPresent(node -> enforceRunOptions(draft, context, node));
+    }
     for (NodeId id : nodes.apply(draft)) {
       activeNode(draft.state(), id).ifPresent(node -> enforce(draft, context, node));
     }
     for (ServiceId id : draft.dirtyServices()) {
       enforceConstraints(draft, context, draft.state().tasksOf(id));
     }
+  }
+
+  /** Consent is about what the container has: neither a pause nor an update lets the task stay. */
+  private static void enforceRunOptions(Draft draft, DecisionContext context, Node node) {
+    ClusterState state = draft.state();
+    for (Task task : state.tasksOn(node.id())) {
+      if (isEnforced(task)) {
+        state
+            .specOf(task)
+            .flatMap(spec -> RunFilter.refusal(node, spec.policiesOrNone()))
+            // On its own node a rejected task would count as a failed attempt.
+            .map(
+                why ->
+                    isOnNodes(state, task)
+                        ? Stamps.desired(task, TaskState.SHUTDOWN, context)
+                        : evicted(task, why, context))
+            .ifPresent(draft::put);
+      }
+    }
+  }
+
+  private static boolean isOnNodes(ClusterState state, Task task) {
+    return task.serviceId().flatMap(state.services()::get).filter(Place::isOnNodes).isPresent();
   }
 
   private static Optional<Node> activeNode(ClusterState state, NodeId id) {
@@ -88,7 +115,7 @@ public final class ConstraintEnforcer implements Decider {
       if (meetsConstraints(state, node, task) && fits(state, node, task, free)) {
         free.take(reservations(state, task), assigned(task));
       } else {
-        draft.put(evicted(task, context));
+        draft.put(evicted(task, WHY, context));
       }
     }
   }
@@ -100,7 +127,7 @@ public final class ConstraintEnforcer implements Decider {
     for (Task task : ofService) {
       Optional<Node> node = task.nodeId().flatMap(id -> activeNode(state, id));
       if (isEnforced(task) && node.isPresent() && !meetsConstraints(state, node.get(), task)) {
-        draft.put(evicted(task, context));
+        draft.put(evicted(task, WHY, context));
       }
     }
   }
@@ -114,9 +141,7 @@ public final class ConstraintEnforcer implements Decider {
 
   /** What does not belong on a node any more in a global service, its orchestrator stops itself. */
   private static boolean meetsConstraints(ClusterState state, Node node, Task task) {
-    boolean isOnNodes =
-        task.serviceId().flatMap(state.services()::get).filter(Place::isOnNodes).isPresent();
-    return isOnNodes || meetsConstraintsInForce(state, node, task);
+    return isOnNodes(state, task) || meetsConstraintsInForce(state, node, task);
   }
 
   private static boolean meetsConstraintsInForce(ClusterState state, Node node, Task task) {
@@ -181,13 +206,13 @@ public final class ConstraintEnforcer implements Decider {
     return task.genericResources().orElse(List.of());
   }
 
-  private static Task evicted(Task task, DecisionContext context) {
+  private static Task evicted(Task task, String why, DecisionContext context) {
     return Stamps.observed(
         task,
         task.status()
             .withState(TaskState.REJECTED)
             .withMessage(RestartRule.EVICTED)
-            .withErr(WHY)
+            .withErr(why)
             .withTimestamp(context.wallClock()),
         context);
   }

@@ -8,6 +8,7 @@ import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.Availability;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
 final class EligibleNodes {
   private final ClusterState state;
   private final List<Constraint> constraints;
+  private final Optional<RunOptions> run;
 
   /** What a node is to the service. */
   enum Eligibility {
@@ -34,19 +36,19 @@ final class EligibleNodes {
     GONE
   }
 
-  private EligibleNodes(ClusterState state, List<Constraint> constraints) {
+  private EligibleNodes(
+      ClusterState state, List<Constraint> constraints, Optional<RunOptions> run) {
     this.state = state;
     this.constraints = constraints;
+    this.run = run;
   }
 
   static EligibleNodes of(ClusterState state, Service service) {
+    Service inForce = TaskFactory.inForce(service);
     List<String> sent =
-        TaskFactory.inForce(service)
-            .spec()
-            .taskTemplateOrEmpty()
-            .placementOrDefault()
-            .constraintsOrEmpty();
-    return new EligibleNodes(state, ConstraintParser.parseAll(sent).orElse(List.of()));
+        inForce.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
+    return new EligibleNodes(
+        state, ConstraintParser.parseAll(sent).orElse(List.of()), inForce.policies().run());
   }
 
   Eligibility at(NodeId id) {
@@ -57,7 +59,9 @@ final class EligibleNodes {
     if (NodeStanding.losesTasks(state, id)) {
       return Eligibility.UNFIT;
     }
-    boolean fits = ConstraintMatcher.matches(node.get(), constraints);
+    boolean fits =
+        ConstraintMatcher.matches(node.get(), constraints)
+            && run.map(options -> options.areAllowedBy(node.get().spec())).orElse(true);
     return node.get().spec().availabilityOrDefault() == Availability.PAUSE
         ? fits ? Eligibility.CLOSED : Eligibility.MISFIT
         : fits ? Eligibility.OPEN : Eligibility.UNFIT;

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.orchestrator;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.schedule.FreeResources;
 import dev.waggle.manager.core.schedule.PlatformFilter;
+import dev.waggle.manager.core.schedule.RunFilter;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
@@ -24,8 +25,8 @@ public final class TaskDirt {
 
   /**
    * Whether the task was made from another spec than the service has now. It is not if only the
-   * number of replicas, labels, the way of updating or the spelling ({@link SpecEquivalence})
-   * differ, or a placement that suits the node that the task is on.
+   * number of replicas, other labels than its run options, the way of updating or the spelling
+   * ({@link SpecEquivalence}) differ, or a placement that suits the node that the task is on.
    */
   public static boolean isDirty(ClusterState state, Service service, Task task) {
     return task.bookkeeping().specVersion() != service.bookkeeping().specVersion()
@@ -55,6 +56,7 @@ public final class TaskDirt {
             .flatMap(state.nodes()::get)
             .filter(node -> node.status().state() == NodeState.READY)
             .filter(node -> node.spec().availabilityOrDefault() == Availability.ACTIVE)
+            .filter(node -> RunFilter.refusal(node, service.policies()).isEmpty())
             .filter(node -> PlatformFilter.suits(node, wanted.placementOrDefault()))
             .filter(
                 node -> FreeResources.of(node.description().resources()).has(wanted.reservations()))
@@ -67,8 +69,13 @@ public final class TaskDirt {
   }
 
   private static boolean sameButForPlacement(RetainedSpec made, RetainedSpec wanted) {
-    return SpecEquivalence.same(made.endpoint(), wanted.endpoint())
+    return sameBesideTemplate(made, wanted)
         && SpecEquivalence.sameButForPlacement(made.taskTemplate(), wanted.taskTemplate());
+  }
+
+  private static boolean sameBesideTemplate(RetainedSpec made, RetainedSpec wanted) {
+    return SpecEquivalence.same(made.endpoint(), wanted.endpoint())
+        && made.policiesOrNone().run().equals(wanted.policiesOrNone().run());
   }
 
   private static boolean differs(ClusterState state, Service service, Task task) {
@@ -77,7 +84,7 @@ public final class TaskDirt {
       return true;
     }
     RetainedSpec wanted = TaskFactory.retainedSpec(service);
-    return !SpecEquivalence.same(made.get().endpoint(), wanted.endpoint())
+    return !sameBesideTemplate(made.get(), wanted)
         || !sameCredentials(task, made.get(), wanted)
         || !sameTemplate(state, task, made.get().taskTemplate(), wanted.taskTemplate());
   }

@@ -15,6 +15,7 @@ import dev.waggle.model.object.service.EndedMove;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.PublishMode;
@@ -57,11 +58,12 @@ public record Mobility(ClusterState state, Service service) {
     if (Label.REBALANCE.is(service.spec().labelsOrEmpty(), "never")) {
       return Optional.of("its label " + Label.REBALANCE.key() + " says never");
     }
-    return policies.rebalance().isPresent() ? Optional.empty() : risk(service.spec());
+    return policies.rebalance().isPresent() ? Optional.empty() : risk(service);
   }
 
   /** Why a move could harm it: data stays behind, or two tasks of a slot must not overlap. */
-  public static Optional<String> risk(ServiceSpec spec) {
+  public static Optional<String> risk(Service service) {
+    ServiceSpec spec = service.spec();
     TaskSpec task = spec.taskTemplateOrEmpty();
     ContainerSpec container = task.containerOrEmpty();
     if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isLocal)) {
@@ -75,6 +77,8 @@ public record Mobility(ClusterState state, Service service) {
     } else if (spec.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
         .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {
       return Optional.of("it publishes a port in host mode");
+    } else if (service.policies().run().filter(RunOptions::needConsent).isPresent()) {
+      return Optional.of("it has a device or privileges on its node");
     } else if (SpecTemplates.texts(container).anyMatch(text -> text.contains(".Task.Slot"))) {
       return Optional.of("it has .Task.Slot in a template");
     } else if (task.restartOrDefault().conditionOrDefault() == RestartCondition.NONE) {

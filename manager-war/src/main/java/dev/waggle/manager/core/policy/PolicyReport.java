@@ -1,14 +1,17 @@
 package dev.waggle.manager.core.policy;
 
+import dev.waggle.manager.core.schedule.RunFilter;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.policy.Schedule;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +63,7 @@ public record PolicyReport(
         && (policies.rebalance().isPresent() || Mobility.isOn(state))) {
       reports.add(moves(state, service, takesTasks));
     }
+    policies.run().ifPresent(run -> reports.add(run(state, policies, run)));
     RegistrySecrets.report(state, service).ifPresent(reports::add);
     return reports;
   }
@@ -103,6 +107,28 @@ public record PolicyReport(
                             unready ->
                                 PolicyFact.of(name + " is not ready: " + unready.why(), true))
                         .orElse(PolicyFact.of(name + " is ready", false))));
+  }
+
+  /** Viewers read it, so it quotes no option. */
+  private static PolicyReport run(ClusterState state, Policies policies, RunOptions run) {
+    long fit =
+        state.nodes().stream().filter(node -> RunFilter.refusal(node, policies).isEmpty()).count();
+    return of(
+        Label.RUN,
+        "its options %s; %d of %s can take them"
+            .formatted(
+                run.needConsent() ? "need the node label " + RunOptions.CONSENT : "need no consent",
+                fit,
+                Words.count(state.nodes().size(), "node")),
+        state.nodes().stream()
+            .flatMap(
+                node ->
+                    RunFilter.refusal(node, policies)
+                        .map(
+                            why ->
+                                PolicyFact.of(
+                                    "not on " + node.displayName() + ": " + why, fit == 0))
+                        .stream()));
   }
 
   private static PolicyReport pins(ClusterState state, Service service) {

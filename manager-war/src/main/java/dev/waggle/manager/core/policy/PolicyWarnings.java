@@ -127,7 +127,7 @@ public final class PolicyWarnings {
         .policies()
         .rebalance()
         .filter(auto -> auto && !service.policies().pinned())
-        .flatMap(any -> Mobility.risk(service.spec()))
+        .flatMap(any -> Mobility.risk(service))
         .map(risk -> Label.REBALANCE.key() + "=auto moves its tasks although " + risk);
   }
 

@@ -7,11 +7,13 @@ import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.service.Placement;
 import dev.waggle.model.spec.volume.MountType;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,7 +31,8 @@ record Demand(
     Set<TakenPort> hostPorts,
     List<String> clusterVolumes,
     List<Overlay> overlays,
-    Placement placement) {
+    Placement placement,
+    Optional<RunOptions> run) {
 
   static Demand of(ClusterState state, RetainedSpec spec) {
     Placement placement = spec.taskTemplate().placementOrDefault();
@@ -45,7 +48,8 @@ record Demand(
             .stream()
             .flatMap(on -> Overlay.of(on.network()).stream())
             .toList(),
-        placement);
+        placement,
+        spec.policiesOrNone().run());
   }
 
   private static List<String> clusterVolumes(RetainedSpec spec) {

@@ -12,6 +12,8 @@ final class Pipeline {
           new PluginFilter(),
           new ConstraintFilter(),
           new PlatformFilter(),
+          RunFilter.ABILITY,
+          RunFilter.CONSENT,
           new HostPortFilter(),
           new MaxReplicasFilter(),
           new VolumesFilter(),

@@ -107,7 +107,7 @@ final class RefusalMemory {
       return refusal;
     }
 
-    /** What follows the reason of a node that has refused; empty text for nothing. */
+    /** What precedes the reason of a node that has refused; empty text for nothing. */
     String hintOf(NodeId node) {
       return hints.getOrDefault(node, "");
     }

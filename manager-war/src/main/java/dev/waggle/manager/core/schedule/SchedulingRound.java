@@ -167,7 +167,7 @@ final class SchedulingRound {
     group
         .ask(view.get())
         .ifPresentOrElse(
-            filter -> refuse(task, group, filter.explain(1) + group.hintOf(view.get().node().id())),
+            filter -> refuse(task, group, group.hintOf(view.get().node().id()) + filter.explain(1)),
             () -> assign(task, view.get(), group.demand(), CONFIRMED));
   }
 

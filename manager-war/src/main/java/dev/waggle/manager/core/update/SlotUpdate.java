@@ -12,6 +12,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
@@ -144,6 +145,7 @@ record SlotUpdate(
         .previousSpec()
         .filter(before -> before.taskTemplate().equals(service.spec().taskTemplate()))
         .filter(before -> !before.mode().equals(service.spec().mode()))
+        .filter(before -> Labels.policies(before).run().equals(service.policies().run()))
         .isPresent();
   }
 

@@ -223,6 +223,8 @@ class PipelineTest {
             "missing plugin on 4 nodes",
             "scheduling constraints not satisfied on 4 nodes",
             "unsupported platform on 4 nodes",
+            "dev.waggle.run not supported on 4 nodes",
+            "no label dev.waggle.privileged=allow on 4 nodes",
             "host-mode port already in use on 4 nodes",
             "max replicas per node limit exceed",
             "cannot fulfill requested CSI volume mounts on 4 nodes",

@@ -120,7 +120,8 @@ class RefusalMemoryTest {
             Set.of(),
             List.of(),
             List.of(),
-            demand().placement());
+            demand().placement(),
+            Optional.empty());
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }
 

@@ -10,6 +10,9 @@ public record EngineDescription(
     Optional<String> engineVersion,
     Optional<Map<String, String>> labels,
     Optional<List<PluginDescription>> plugins) {
+  /** The version that the process runtime reports. */
+  public static final String PROCESS = "process";
+
   public EngineDescription {
     labels = labels.map(Copies::of);
     plugins = plugins.map(Copies::of);
@@ -17,5 +20,9 @@ public record EngineDescription(
 
   public Map<String, String> labelsOrEmpty() {
     return labels.orElse(Map.of());
+  }
+
+  public boolean runsProcesses() {
+    return engineVersion.filter(PROCESS::equals).isPresent();
   }
 }

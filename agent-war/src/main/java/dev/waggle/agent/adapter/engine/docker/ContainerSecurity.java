@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.dispatch.AssignedTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,6 +41,13 @@ record ContainerSecurity(boolean selinux, int rootUid, int rootGid) {
   /** Whether the engine has SELinux or {@code userns-remap}. Unlike {@link #of} it never throws. */
   static boolean isAny(JsonNode info) {
     return has(info, "selinux") || has(info, "userns");
+  }
+
+  /** With {@code --userns host} a container has the host's users, whatever the engine remaps. */
+  ContainerSecurity forTask(AssignedTask task) {
+    return task.run().filter(run -> run.hostNamespaces().contains("userns")).isPresent()
+        ? new ContainerSecurity(selinux, 0, 0)
+        : this;
   }
 
   boolean remapsUsers() {

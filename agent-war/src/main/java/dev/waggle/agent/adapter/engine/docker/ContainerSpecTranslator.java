@@ -154,6 +154,12 @@ final class ContainerSpecTranslator {
     fillNames(host);
     fillLimits(host);
     SecurityTranslator.fill(host, container);
+    assigned
+        .run()
+        .ifPresent(
+            run ->
+                RunTranslator.fill(
+                    host, run, assigned.task().genericResources().orElse(List.of())));
     spec.logDriver().ifPresent(driver -> fillLogDriver(host, driver));
     return host;
   }

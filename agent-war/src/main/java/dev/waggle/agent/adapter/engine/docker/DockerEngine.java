@@ -211,7 +211,7 @@ public final class DockerEngine
     if (found.phase() != Phase.CREATED) {
       return found;
     }
-    files.write(ref, found.id(), contents, security(contents.size()));
+    files.write(ref, found.id(), contents, security(contents.size()).forTask(task));
     starting.add(ref.task());
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));

@@ -110,7 +110,8 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
         HostFacts.nanoCpus(),
         HostFacts.memoryBytes(),
         List.of(),
-        new EngineDescription(Optional.of("process"), Optional.empty(), Optional.of(List.of())),
+        new EngineDescription(
+            Optional.of(EngineDescription.PROCESS), Optional.empty(), Optional.of(List.of())),
         true,
         Optional.empty());
   }

@@ -94,6 +94,7 @@ final class ProcessRules {
   private static List<String> refused(AssignedTask task) {
     ContainerSpec c = container(task);
     List<String> names = new ArrayList<>();
+    note(names, "run options", task.run().isPresent());
     note(names, "mounts", !c.mountsOrEmpty().isEmpty());
     note(names, "limits", spec(task).resources().filter(ProcessRules::limits).isPresent());
     note(names, "non-overlay networks", spec(task).networksOrEmpty().size() > namedOverlays(task));

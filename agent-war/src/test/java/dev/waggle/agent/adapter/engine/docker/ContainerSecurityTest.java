@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.task.TaskState;
 import org.junit.jupiter.api.Test;
 
 class ContainerSecurityTest {
@@ -29,5 +32,14 @@ class ContainerSecurityTest {
     assertThatThrownBy(() -> of("['name=userns']", "/var/lib/docker"))
         .isInstanceOf(EngineFailure.Fatal.class)
         .hasMessageContaining("uses userns-remap");
+  }
+
+  @Test
+  void files_are_not_remapped_for_a_task_with_the_users_of_its_host() {
+    ContainerSecurity remapped = new ContainerSecurity(false, 100_000, 200_000);
+    AssignedTask task = TestTasks.assigned(1, TaskState.RUNNING);
+    assertThat(remapped.forTask(task)).isEqualTo(remapped);
+    assertThat(remapped.forTask(TestTasks.withOptions(task, "--userns host")))
+        .isEqualTo(ContainerSecurity.NONE);
   }
 }

@@ -11,9 +11,12 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.command.CreateContainerCmdImpl;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.TestTasks;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.GenericResource.DiscreteResourceSpec;
 import dev.waggle.model.spec.GenericResource.NamedResourceSpec;
@@ -206,5 +209,40 @@ class ContainerSpecTranslatorTest {
     translator.acceptEngine(() -> ApiVersion.parse("1.44"));
     assertThatThrownBy(() -> translator.acceptEngine(() -> ApiVersion.parse("1.43")))
         .hasMessageContaining("needs Docker Engine 25");
+  }
+
+  @Test
+  void the_label_alone_gives_no_option() {
+    AssignedTask task = assigned(1, TaskState.RUNNING, PLAIN);
+    assertThat(sent(task.withServiceLabels(Map.of(Label.RUN.key(), "--privileged"))))
+        .isEqualTo(sent(task));
+  }
+
+  @Test
+  void security_options_join_those_of_the_spec() {
+    AssignedTask task =
+        TestTasks.withOptions(
+            taskWith("'Privileges':{'NoNewPrivileges':true}"), "--security-opt label:disable");
+    assertThat(hostConfigOf(task).getSecurityOpts())
+        .containsExactly("no-new-privileges=true", "label=disable");
+  }
+
+  @Test
+  void a_kind_stands_for_each_name_that_the_task_was_given() {
+    RunOptions run =
+        EngineJson.log()
+            .fromJson("{\"Devices\":[\"a.test/gpu={gpu}\",\"/dev/{usb}:r\"]}", RunOptions.class);
+    AssignedTask task = assigned(1, TaskState.RUNNING, PLAIN).withRun(Optional.of(run));
+    JsonNode host =
+        sent(task.withTask(
+                task.task()
+                    .withGenericResources(
+                        List.of(named("gpu", "0"), named("usb", "tty1"), named("gpu", "2")))))
+            .get("HostConfig");
+    assertThat(host.at("/DeviceRequests/0/DeviceIDs"))
+        .extracting(JsonNode::asText)
+        .containsExactly("a.test/gpu=0", "a.test/gpu=2");
+    assertThat(host.at("/Devices/0/PathInContainer").asText()).isEqualTo("/dev/tty1");
+    assertThatThrownBy(() -> sent(task)).isInstanceOf(EngineFailure.Fatal.class);
   }
 }

@@ -101,6 +101,7 @@ class FieldEffectsTest {
         stored.nameOrEmpty(),
         stored.labelsOrEmpty(),
         stored.endpointSpec().map(EndpointSpec::portsOrEmpty).orElse(List.of()),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -1,0 +1,78 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.github.dockerjava.api.model.HostConfig;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.model.policy.RunDevice;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.spec.GenericResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** {@link RunOptions} as the docker command sends them. */
+final class RunTranslator {
+  private static final Map<String, String> MODES =
+      Map.of(
+          "pid", "PidMode", "ipc", "IpcMode", "userns", "UsernsMode", "cgroupns", "CgroupnsMode");
+
+  private RunTranslator() {}
+
+  /**
+   * @param given the task's generic resources
+   */
+  static void fill(HostConfig host, RunOptions run, List<GenericResource> given) {
+    host.withPrivileged(run.privileged()).withShmSize(run.shmBytes());
+    run.runtime().ifPresent(host::withRuntime);
+    MODES.forEach(
+        (namespace, field) ->
+            MountTranslator.raw(
+                host,
+                field,
+                Optional.of("host").filter(any -> run.hostNamespaces().contains(namespace))));
+    some(run.deviceCgroupRules()).ifPresent(host::withDeviceCgroupRules);
+    List<String> ofSpec = Objects.requireNonNullElse(host.getSecurityOpts(), List.of());
+    some(Stream.concat(ofSpec.stream(), run.securityOpts().stream()).distinct().toList())
+        .ifPresent(host::withSecurityOpts);
+
+    List<Map<String, String>> files = new ArrayList<>();
+    List<String> names = new ArrayList<>();
+    for (RunDevice device : devices(run, given)) {
+      if (device instanceof RunDevice.HostFile file) {
+        files.add(
+            Map.of(
+                "PathOnHost",
+                file.onHost(),
+                "PathInContainer",
+                file.inContainer(),
+                "CgroupPermissions",
+                file.permissions()));
+      } else if (device instanceof RunDevice.Cdi cdi) {
+        names.add(cdi.name());
+      }
+    }
+    List<Map<String, Object>> requests = new ArrayList<>();
+    if (run.allGpus()) {
+      requests.add(
+          Map.of("Count", -1, "Capabilities", List.of(List.of("gpu")), "Options", Map.of()));
+    }
+    some(names).ifPresent(ids -> requests.add(Map.of("Driver", "cdi", "DeviceIDs", ids)));
+    MountTranslator.raw(host, "Devices", some(files));
+    MountTranslator.raw(host, "DeviceRequests", some(requests));
+  }
+
+  private static List<RunDevice> devices(RunOptions run, List<GenericResource> given) {
+    try {
+      return run.devices().stream().flatMap(text -> RunDevice.of(text, given).stream()).toList();
+    } catch (IllegalArgumentException e) {
+      throw EngineFailure.fatal(
+          "the node's generic resources name no device: " + e.getMessage(), e);
+    }
+  }
+
+  private static <T> Optional<List<T>> some(List<T> values) {
+    return values.isEmpty() ? Optional.empty() : Optional.of(values);
+  }
+}

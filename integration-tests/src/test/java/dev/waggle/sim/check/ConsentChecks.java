@@ -1,0 +1,34 @@
+package dev.waggle.sim.check;
+
+import dev.waggle.manager.core.decision.Features;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.task.TaskState;
+
+/** After no entry is a privileged task wanted on a node without consent. */
+final class ConsentChecks {
+  private ConsentChecks() {}
+
+  /** Reads the labels themselves, so that it shares no mistake with the deciders. */
+  static void check(Invariants invariants, Node node) {
+    ClusterState state = invariants.newest();
+    if (!Features.isEnabled(state, Feature.POLICIES)) {
+      return;
+    }
+    for (Task task : state.tasksOn(node.id())) {
+      if (Invariants.wanted(task)
+          && !task.state().isBefore(TaskState.ASSIGNED)
+          && !task.state().isTerminal()) {
+        String words =
+            state.specOf(task).orElseThrow().serviceLabels().getOrDefault(Label.RUN.key(), "");
+        invariants.require(
+            !words.contains("--privileged")
+                || node.spec().labelsOrEmpty().containsKey(Label.PRIVILEGED.key()),
+            () -> task.id() + " is privileged without the consent of " + node.hostname());
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The options of {@code docker run} that {@link Label#RUN} asks for. Stored, and sent to agents.
+ *
+ * @param shmBytes 0 for the engine's default
+ * @param devices as {@link RunDevice} reads them
+ * @param hostNamespaces of {@code cgroupns}, {@code ipc}, {@code pid} and {@code userns}, sorted
+ */
+public record RunOptions(
+    long shmBytes,
+    boolean privileged,
+    List<String> devices,
+    List<String> deviceCgroupRules,
+    boolean allGpus,
+    Optional<String> runtime,
+    List<String> hostNamespaces,
+    List<String> securityOpts) {
+  /** The label by which a node consents. */
+  public static final String CONSENT = Label.PRIVILEGED.example();
+
+  static final String NO_NEW_PRIVILEGES = "no-new-privileges";
+
+  public RunOptions {
+    devices = Copies.of(devices);
+    deviceCgroupRules = Copies.of(deviceCgroupRules);
+    hostNamespaces = Copies.of(hostNamespaces);
+    securityOpts = Copies.of(securityOpts);
+  }
+
+  /** Whether they can give root on the node. All but two harmless ones count so. */
+  public boolean needConsent() {
+    return !equals(
+        harmless(shmBytes, securityOpts.stream().filter(NO_NEW_PRIVILEGES::equals).toList()));
+  }
+
+  static RunOptions harmless(long shmBytes, List<String> securityOpts) {
+    return new RunOptions(
+        shmBytes, false, List.of(), List.of(), false, Optional.empty(), List.of(), securityOpts);
+  }
+
+  public boolean areAllowedBy(NodeSpec node) {
+    return !needConsent() || Label.PRIVILEGED.is(node.labelsOrEmpty(), "allow");
+  }
+
+  /** The generic resources whose names stand in devices. */
+  public List<String> resourceKinds() {
+    return devices.stream().flatMap(device -> RunDevice.kind(device).stream()).distinct().toList();
+  }
+}
