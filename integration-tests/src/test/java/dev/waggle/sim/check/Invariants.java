@@ -14,6 +14,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.UpdateOrder;
@@ -189,7 +190,10 @@ public final class Invariants {
     if (event.after().orElse(null) instanceof Task after) {
       if (event.before().orElse(null) instanceof Task before) {
         checkTask(before, after);
-      } else {
+        if (before.openMove().isPresent() && after.desiredState() == TaskState.REMOVE) {
+          attempts.values().forEach(made -> made.remove(after.id())); // the move was called off
+        }
+      } else if (after.bookkeeping().move().map(TaskMove::drain).orElse(true)) {
         checkAttempts(after);
       }
     }
@@ -197,7 +201,8 @@ public final class Invariants {
 
   /**
    * Of one slot and one spec, no more tasks are ever made than first was asked for and its policy
-   * then allows, however often the leader changes. Only where the policy counts the whole life.
+   * then allows, however often the leader changes. Only where the policy counts the whole life. A
+   * task of the rebalancer is no attempt.
    */
   private void checkAttempts(Task task) {
     Service service = task.serviceId().flatMap(newest.services()::get).orElseThrow();
@@ -240,8 +245,15 @@ public final class Invariants {
             && service.filter(Invariants::startsFirst).isPresent()
             && live.stream().filter(t -> TaskDirt.isDirty(newest, service.get(), t)).count() == 1;
     require(
-        live.size() <= 1 || oneFollowsTheOther,
+        live.size() <= 1 || oneFollowsTheOther || isMove(live),
         () -> live.size() + " tasks are wanted in slot " + place);
+  }
+
+  private static boolean isMove(List<Task> live) {
+    return live.size() == 2
+        && live.stream()
+            .flatMap(next -> next.openMove().stream())
+            .anyMatch(move -> live.stream().anyMatch(old -> old.id().equals(move.from())));
   }
 
   /** In updates or in rollbacks: each has an order of its own. */

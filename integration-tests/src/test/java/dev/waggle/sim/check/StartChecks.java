@@ -30,6 +30,7 @@ final class StartChecks {
   private final Map<TaskId, Long> made = new TreeMap<>();
   private final Map<TaskId, Long> unwanted = new TreeMap<>();
   private final Map<TaskId, Long> toldToStop = new TreeMap<>();
+  private final Map<TaskId, TaskId> movedFrom = new TreeMap<>();
   private final Set<TaskId> overdue = new TreeSet<>();
 
   StartChecks(Simulation world, Invariants invariants) {
@@ -44,6 +45,7 @@ final class StartChecks {
   void changed(ClusterEvent event) {
     if (event.after().orElse(null) instanceof Task task) {
       made.putIfAbsent(task.id(), world.now());
+      task.openMove().ifPresent(move -> movedFrom.put(task.id(), move.from()));
       if (task.status().err().filter(err -> err.contains(OVERDUE)).isPresent()) {
         overdue.add(task.id());
       }
@@ -91,12 +93,13 @@ final class StartChecks {
   }
 
   /**
-   * No other of its slot may run, unless one of the two machines was taken for Down since the task
-   * was made, so that the leader could not know, or the slot has shown that the other is overdue,
-   * or the service starts first: then it waits for nobody, and those told to stop before may take
-   * their time. Nobody hears how a task of a removed node ends: it is given the time to stop, and
-   * no more; and none if the node was Down. What a former self of a machine left is told to stop
-   * when its node is removed. How many of them are wanted is checked at every entry.
+   * No other of its slot may run but the one that it was moved from, unless one of the two machines
+   * was taken for Down since the task was made, so that the leader could not know, or the slot has
+   * shown that the other is overdue, or the service starts first: then it waits for nobody, and
+   * those told to stop before may take their time. Nobody hears how a task of a removed node ends:
+   * it is given the time to stop, and no more; and none if the node was Down. What a former self of
+   * a machine left is told to stop when its node is removed. How many of them are wanted is checked
+   * at every entry.
    */
   private void isAlone(SimHost host, TaskId id) {
     Optional<SimContainers.Slot> slot = host.containers().slotOf(id);
@@ -107,7 +110,7 @@ final class StartChecks {
           other.containers().running().stream()
               .filter(task -> !task.equals(id) && other.containers().slotOf(task).equals(slot))
               .filter(task -> !overdue.contains(task) && other.containers().isOwn(task))
-              .filter(task -> !isGivenUp(other, task))
+              .filter(task -> !isGivenUp(other, task) && !task.equals(movedFrom.get(id)))
               .toList();
       invariants.require(
           twins.isEmpty() || mayDiffer || startsFirst(id),
