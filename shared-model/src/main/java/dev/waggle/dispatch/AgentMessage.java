@@ -82,6 +82,7 @@ public sealed interface AgentMessage {
    *     and from older versions
    * @param network empty from older versions, and until the agent has checked its host
    * @param faults empty for none, and from older versions
+   * @param images empty while it has no question, and from older versions
    */
   record Heartbeat(
       long sequence,
@@ -90,7 +91,8 @@ public sealed interface AgentMessage {
       List<NodeId> beside,
       Optional<String> remark,
       Optional<NetworkReport> network,
-      Optional<NodeFaults> faults)
+      Optional<NodeFaults> faults,
+      Optional<ImageQuestion> images)
       implements AgentMessage {
     public Heartbeat {
       beside = Copies.of(beside);
@@ -104,13 +106,18 @@ public sealed interface AgentMessage {
         List<NodeId> beside,
         Optional<String> remark,
         Optional<NetworkReport> network) {
-      this(sequence, refused, notReady, beside, remark, network, Optional.empty());
+      this(
+          sequence, refused, notReady, beside, remark, network, Optional.empty(), Optional.empty());
     }
 
     /** The same with what keeps the node from serving. */
     public Heartbeat with(NodeFaults found) {
       Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
-      return new Heartbeat(sequence, refused, notReady, beside, remark, network, any);
+      return new Heartbeat(sequence, refused, notReady, beside, remark, network, any, images);
+    }
+
+    public Heartbeat asking(Optional<ImageQuestion> question) {
+      return new Heartbeat(sequence, refused, notReady, beside, remark, network, faults, question);
     }
 
     /** One that says nothing of networks. */

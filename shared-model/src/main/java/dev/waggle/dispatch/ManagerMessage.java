@@ -114,6 +114,19 @@ public sealed interface ManagerMessage {
   }
 
   /**
+   * Answers the {@link ImageQuestion} of that number.
+   *
+   * @param after how long an image must have been unused; empty while clean-up is off for the node
+   * @param ids the images of the question that no spec names
+   */
+  record UnusedImages(Fence fence, long number, Optional<Duration> after, List<String> ids)
+      implements ManagerMessage {
+    public UnusedImages {
+      ids = Copies.of(ids);
+    }
+  }
+
+  /**
    * The node is no longer part of the swarm: its tasks are to be stopped and removed.
    *
    * @param fence where that comes from; older managers do not say it

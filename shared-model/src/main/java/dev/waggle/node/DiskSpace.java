@@ -66,6 +66,12 @@ public final class DiskSpace {
         : OptionalLong.of(path.toFile().getUsableSpace());
   }
 
+  /** As {@code df} shows it, without the blocks that are reserved; 0 if the system does not say. */
+  public static int percentUsed(Path path) {
+    long used = path.toFile().getTotalSpace() - path.toFile().getFreeSpace();
+    return used <= 0 ? 0 : (int) Math.ceil(100.0 * used / (used + path.toFile().getUsableSpace()));
+  }
+
   /** Below so many free bytes it is time to warn: 1 GB, or a tenth of a small disk. */
   public static long lowMark(long diskBytes) {
     return Math.min(LOW, diskBytes / 10);

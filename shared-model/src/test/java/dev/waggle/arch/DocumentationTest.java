@@ -25,6 +25,8 @@ class DocumentationTest {
   /** Not classes of ours, though they look so: fields and words of the API, settings of the JVM. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
+          "Cleanup",
+          "CleanupAfter",
           "CompilerThreadPriority",
           "ControlAvailable",
           "CreateMountpoint",

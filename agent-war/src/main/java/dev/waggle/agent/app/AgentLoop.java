@@ -74,6 +74,7 @@ final class AgentLoop
   private final Membership membership;
   private final NodeTasks tasks;
   private final DiskWatch disks;
+  private final ImageCleaner images;
   private final EpochChoice epochs;
   private final Thread thread = Threads.daemon("waggle-agent", this::run);
   private Optional<Member> member = Optional.empty();
@@ -111,6 +112,9 @@ final class AgentLoop
     this.membership = new Membership(ports.directory());
     this.tasks = new NodeTasks(ports.store().fence(), kept);
     this.disks = new DiskWatch(config.dataDir(), DiskWatch::measure);
+    this.images =
+        new ImageCleaner(
+            config.dataDir(), ports.images(), runner::askPatiently, inbox::add, this::nowMillis);
     this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
     engine.recall(kept);
     ports.networks().onReport(() -> inbox.add(() -> {})); // each turn ends by showing it
@@ -188,6 +192,7 @@ final class AgentLoop
     flush();
     engine.tick(nowMillis(), tasks);
     swarm.report(tasks);
+    images.step(tasks.tasks(), engine.facts().flatMap(EngineFacts::dataRoot));
     boolean well = show();
     requireEngineOfStranger();
     turnAtMillis =
@@ -261,6 +266,7 @@ final class AgentLoop
   private void leave() {
     LOG.log(Level.INFO, "this node has left the swarm: stopping and removing its tasks");
     swarm.leave();
+    images.sweeper().left();
     link = Optional.empty();
     perform(tasks.left(now()));
     flush();
@@ -304,7 +310,8 @@ final class AgentLoop
                 tasks.beside(),
                 remarks(),
                 ports.networks().report())
-            .with(faults));
+            .with(faults)
+            .asking(images.sweeper().question()));
     ports
         .condition()
         .set(
@@ -321,6 +328,7 @@ final class AgentLoop
     return Stream.of(
             epochs.remark().stream(), // first: the leader reads it, and cuts a long text
             disks.warnings(engine.facts().flatMap(EngineFacts::dataRoot), nowMillis()).stream(),
+            images.sweeper().warning().stream(),
             remark.filter(said -> nowMillis() < remarkUntilMillis).stream())
         .flatMap(some -> some)
         .reduce((one, another) -> one + "; " + another);
@@ -371,6 +379,8 @@ final class AgentLoop
   public void told(ManagerMessage message) {
     if (member.filter(m -> epochs.rejects(message, m.identity().nodeId())).isPresent()) {
       swarm.reject();
+    } else if (message instanceof ManagerMessage.UnusedImages answer) {
+      images.sweeper().answered(answer, tasks.work());
     } else if (!(message instanceof ManagerMessage.Networks table)) {
       perform(tasks.told(message, now()));
       member.ifPresent(m -> epochs.heard(m.identity().nodeId(), now()));

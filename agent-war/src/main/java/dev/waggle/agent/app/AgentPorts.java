@@ -5,6 +5,7 @@ import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.network.NetworkCoordinator;
+import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.object.node.TlsInfo;
@@ -21,7 +22,8 @@ record AgentPorts(
     LocalTaskStore store,
     NodeDirectory directory,
     AgentCondition condition,
-    NetworkCoordinator networks) {
+    NetworkCoordinator networks,
+    ImageStore images) {
 
   /** Makes the way to the managers of a swarm. */
   interface Dialer {

@@ -24,6 +24,7 @@ import dev.waggle.agent.app.network.LeaseKeeper;
 import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.app.network.NetworkKeeper;
 import dev.waggle.agent.app.network.NetworkedEngine;
+import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.Tenants;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.dispatch.exec.ExecFrame;
@@ -155,7 +156,8 @@ public class AgentWiring {
                 store,
                 new NodeDirectory(config.dataDir()),
                 condition,
-                coordinator));
+                coordinator,
+                clients.map(DockerEngine::imageStore).orElse(ImageStore.NONE)));
     agent = Optional.of(started);
     started.start();
   }

@@ -257,10 +257,12 @@ final class SwarmLink implements AutoCloseable {
     boolean awaited =
         !urgent(beat).equals(urgent(heartbeat)) || !beat.faults().equals(heartbeat.faults());
     boolean confirms = !applied(beat).equals(applied(heartbeat));
+    // A question expires, perhaps sooner than a long heartbeat period.
+    boolean asks = beat.images().isPresent() && !beat.images().equals(heartbeat.images());
     heartbeat = beat;
     if (awaited) {
       session.ifPresent(ManagerSession::hurry); // a task elsewhere may wait for it to stop
-    } else if (confirms) {
+    } else if (confirms || asks) {
       session.ifPresent(ManagerSession::confirm);
     }
     if (current.isPresent() && !introduction.equals(introduced)) {

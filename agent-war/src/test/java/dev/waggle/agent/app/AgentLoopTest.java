@@ -10,9 +10,13 @@ import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.managerlink.PlainManagers;
 import dev.waggle.agent.adapter.managerlink.TestManager;
 import dev.waggle.agent.adapter.observe.AgentCondition;
+import dev.waggle.agent.adapter.store.ImageFile;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.image.Answers;
+import dev.waggle.agent.core.image.ImageNotes;
+import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AssignedTask;
@@ -34,6 +38,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
@@ -122,7 +127,8 @@ class AgentLoopTest {
                 new LocalTaskStore(data),
                 new NodeDirectory(data),
                 condition,
-                networks));
+                networks,
+                ImageStore.NONE));
     started.start();
     return started;
   }
@@ -493,6 +499,34 @@ class AgentLoopTest {
     manager.say(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 6))));
     await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).isEmpty());
     await().atMost(BUDGET).until(() -> new AgentDirectory(data).isRemoved(NODE));
+  }
+
+  @Test
+  void an_image_that_was_noted_before_a_restart_is_swept_when_the_leader_says_so()
+      throws IOException {
+    loop.close();
+    ImageFile file = new ImageFile(data);
+    ImageNotes notes =
+        new ImageNotes(
+            List.of(new ImageNotes.Note("old", List.of("app:1"), 1, 120_000)),
+            Map.of(id(1), "other"),
+            RemovedImages.NONE);
+    file.write(notes);
+    assertThat(file.read()).isEqualTo(notes);
+    join();
+    loop = agent();
+    awaitSession(1);
+    say();
+    await()
+        .atMost(BUDGET)
+        .until(
+            () -> {
+              manager.heartbeats.stream()
+                  .flatMap(beat -> beat.images().stream())
+                  .reduce((older, newer) -> newer)
+                  .ifPresent(open -> manager.say(Answers.all(open, Duration.ofMinutes(1))));
+              return file.read().images().isEmpty();
+            });
   }
 
   @Test

@@ -63,6 +63,7 @@ public final class SimAgent {
   }
 
   public void start() {
+    host.engine().images().processStarted(tasks);
     if (world.has(Bug.STARTED_BEFORE_COMPLETE_SET)) {
       host.disk().fence().ifPresent(this::takeDiskForCompleteSet);
     }
@@ -252,6 +253,8 @@ public final class SimAgent {
       session.remember(changed.managers());
     } else if (message instanceof ManagerMessage.RoleAssigned assigned) {
       host.disk().storeRole(assigned.role());
+    } else if (message instanceof ManagerMessage.UnusedImages answer) {
+      host.engine().images().answered(answer);
     }
     long life = tasks.work().highest().map(Fence::epoch).orElse(0L);
     if (!(message instanceof ManagerMessage.NodesGone) || !world.has(Bug.FORMER_SELF_FORGOTTEN)) {

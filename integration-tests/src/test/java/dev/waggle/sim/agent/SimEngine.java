@@ -44,6 +44,7 @@ public final class SimEngine {
   private final Simulation world;
   private final SimHost host;
   private final SimContainers containers;
+  private final SimImages images;
   private final Set<TaskId> cancelled = new TreeSet<>();
   private Condition condition = Condition.ANSWERS;
   private Optional<Long> stopTakes = Optional.empty();
@@ -62,6 +63,11 @@ public final class SimEngine {
     this.world = world;
     this.host = host;
     this.containers = new SimContainers(host.id());
+    this.images = new SimImages(world, host);
+  }
+
+  public SimImages images() {
+    return images;
   }
 
   /** What it has, whether it answers or not. */
@@ -210,6 +216,10 @@ public final class SimEngine {
     if (imageOf(local).startsWith(MISSING)) {
       return StepOutcome.fatal("No such image: " + imageOf(local));
     }
+    if (images.isRemoving(imageOf(local))) {
+      return StepOutcome.temporary("the image is being removed");
+    }
+    images.pull(imageOf(local));
     Task task = local.assigned().task();
     return StepOutcome.done(
         containers.make(
@@ -220,7 +230,7 @@ public final class SimEngine {
             task.jobIteration().isPresent()));
   }
 
-  private static String imageOf(LocalTask task) {
+  static String imageOf(LocalTask task) {
     return task.assigned()
         .task()
         .spec()

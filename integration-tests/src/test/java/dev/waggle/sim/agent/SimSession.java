@@ -304,7 +304,8 @@ final class SimSession {
                     tasks.beside(),
                     Optional.empty(),
                     agent.table().report())
-                .with(agent.faults()));
+                .with(agent.faults())
+                .asking(host.engine().images().question()));
     world
         .network()
         .request(

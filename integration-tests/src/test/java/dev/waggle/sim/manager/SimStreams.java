@@ -119,6 +119,8 @@ final class SimStreams {
         role = Optional.of(told.role());
       } else if (message instanceof ManagerMessage.ManagersChanged told) {
         managers = told.managers();
+      } else if (message instanceof ManagerMessage.UnusedImages answer) {
+        to.engine().images().sent(answer, leader.state());
       }
     }
 

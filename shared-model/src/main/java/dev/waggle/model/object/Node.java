@@ -8,6 +8,7 @@ import dev.waggle.model.object.node.ManagerStatus;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeStatus;
+import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -84,6 +85,7 @@ public record Node(
    * @param impairment empty while nothing is wrong with its part in networks
    * @param demotedEpoch the epoch in which it was last demoted; older versions drop it, and then an
    *     old manager keeps its log until it leaves
+   * @param removedImages empty until its clean-up has removed one
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -102,7 +104,8 @@ public record Node(
       OptionalLong readsFormat,
       OptionalLong certifiedEpoch,
       Optional<Impairment> impairment,
-      OptionalLong demotedEpoch)
+      OptionalLong demotedEpoch,
+      Optional<RemovedImages> removedImages)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -125,7 +128,8 @@ public record Node(
             OptionalLong.empty(),
             OptionalLong.empty(),
             Optional.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.empty());
 
     public Bookkeeping withCertificatePem(String pem) {
       return withCertificatePem(Optional.of(pem));

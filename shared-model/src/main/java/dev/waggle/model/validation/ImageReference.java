@@ -2,6 +2,7 @@ package dev.waggle.model.validation;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The form of an image's name: {@code [domain[:port]/]path[:tag][@digest]}. */
@@ -17,6 +18,7 @@ public final class ImageReference {
   private static final Pattern WHOLE =
       Pattern.compile("(?:" + DOMAIN + "/)?" + PATH + TAG + DIGEST);
   private static final Pattern BARE_ID = Pattern.compile("[a-f0-9]{64}");
+  private static final Pattern ID = Pattern.compile("(?:sha256:)?([a-f0-9]{12})[a-f0-9]{0,52}");
   private static final int MAX_LENGTH = 1024;
   private static final String HUB = "docker.io";
 
@@ -72,6 +74,17 @@ public final class ImageReference {
     return hasTag(named)
         ? Optional.of(named.substring(named.lastIndexOf(':') + 1))
         : Optional.of("latest").filter(any -> !hasDigest(text));
+  }
+
+  /** The same text for all spellings of a name or an id. A tag beside a digest means nothing. */
+  public static String key(String text) {
+    Matcher id = ID.matcher(text);
+    if (id.matches()) {
+      return id.group(1);
+    }
+    String version =
+        hasDigest(text) ? text.substring(text.indexOf('@')) : ":" + tag(text).orElseThrow();
+    return repository(text).map(repository -> repository + version).orElse(text);
   }
 
   public static boolean hasDigest(String text) {

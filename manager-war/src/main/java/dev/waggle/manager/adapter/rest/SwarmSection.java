@@ -10,10 +10,12 @@ import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.cluster.SwarmMembership;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.dispatch.ImageCleanup;
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.payload.OutdatedUsers;
 import dev.waggle.manager.core.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.view.ViewSource;
 import dev.waggle.model.id.NodeId;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -31,12 +33,15 @@ public class SwarmSection {
   private final SwarmMembership membership;
   private final Proposals proposals;
   private final ManagerView view;
+  private final ViewSource views;
 
   @Inject
-  public SwarmSection(SwarmMembership membership, Proposals proposals, ManagerView view) {
+  public SwarmSection(
+      SwarmMembership membership, Proposals proposals, ManagerView view, ViewSource views) {
     this.membership = membership;
     this.proposals = proposals;
     this.view = view;
+    this.views = views;
   }
 
   Map<String, @Nullable Object> describe() {
@@ -85,6 +90,7 @@ public class SwarmSection {
     Map<NodeId, ShownStatus> others = new TreeMap<>(view.shown());
     view.leaderNode().ifPresent(others::remove); // it has a warning of its own
     RefusedCalls.reported(others).ifPresent(warning -> warn(section, warning));
+    ImageCleanup.warnings(state, views.shown()).forEach(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
     PolicyWarnings.of(state, Instant.now()).forEach(warning -> warn(section, warning));

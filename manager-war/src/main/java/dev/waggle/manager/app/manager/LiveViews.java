@@ -31,12 +31,16 @@ public final class LiveViews implements ViewSource {
   }
 
   @Override
+  public Map<NodeId, ShownStatus> shown() {
+    return current
+        .elsewhere()
+        .map(remarks::of)
+        .orElseGet(() -> current.thisNodeLeads() ? current.shown() : Map.of());
+  }
+
+  @Override
   public Moment now() {
-    Map<NodeId, ShownStatus> shown =
-        current
-            .elsewhere()
-            .map(remarks::of)
-            .orElseGet(() -> current.thisNodeLeads() ? current.shown() : Map.of());
+    Map<NodeId, ShownStatus> shown = shown();
     ManagerRuntime manager = current.manager();
     ClusterState state = manager.state();
     if (state.cluster().isEmpty()) {

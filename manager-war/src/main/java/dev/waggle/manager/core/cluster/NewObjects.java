@@ -85,6 +85,7 @@ final class NewObjects {
             OptionalLong.empty(),
             OptionalLong.of(epoch),
             Optional.empty(),
-            OptionalLong.empty()));
+            OptionalLong.empty(),
+            Optional.empty()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.dispatch.ImageQuestion;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
@@ -41,6 +42,7 @@ public final class SessionFeeds {
   private static final long LARGE_TABLE_MILLIS = 20_000;
 
   private final Pace sweeps = new Pace();
+  private final ImageCleanup cleanup = new ImageCleanup();
   private final Dispatcher dispatcher;
   private final TableFeeds tables;
   private final SortedMap<NodeId, Open> open = new TreeMap<>();
@@ -60,6 +62,7 @@ public final class SessionFeeds {
     private Optional<Role> role = Optional.empty();
     private Optional<String> trust = Optional.empty();
     private long sentMillis;
+    private long imageQuestion;
 
     /** By the sequence before a large table, until when that holds up the later assignments. */
     private final SortedMap<Long, Long> heldUp = new TreeMap<>();
@@ -134,6 +137,19 @@ public final class SessionFeeds {
       found.beside = others;
       nodesMayDiffer = true;
     }
+  }
+
+  /** Answers each question once on a stream; returns whether this one was new. */
+  public boolean answer(NodeId node, ImageQuestion question, ClusterState state, long nowMillis) {
+    Open found = open.get(node);
+    if (found == null
+        || !dispatcher.isCurrent(node, found.session)
+        || question.number() <= found.imageQuestion) {
+      return false;
+    }
+    found.imageQuestion = question.number();
+    deliver(node, found, cleanup.answer(state, term, node, question), nowMillis);
+    return true;
   }
 
   /**

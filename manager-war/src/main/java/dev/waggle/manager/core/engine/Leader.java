@@ -3,6 +3,7 @@ package dev.waggle.manager.core.engine;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AgentMessage.Statuses;
+import dev.waggle.dispatch.ImageQuestion;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.decision.Command;
@@ -13,6 +14,7 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.HeardByLog;
+import dev.waggle.manager.core.dispatch.ImageCleanup;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.manager.core.dispatch.SessionFeeds;
@@ -236,7 +238,23 @@ public final class Leader {
       return Dispatcher.Heard.NO_SESSION;
     }
     feeds.beside(node, beat.beside());
+    beat.images()
+        .filter(any -> dispatcher.isCurrent(node, session))
+        .ifPresent(question -> answer(node, question, nowMillis));
     return dispatcher.heartbeat(node, session, beat, feeds.sequence(node, nowMillis), nowMillis);
+  }
+
+  /** A total that is not written comes again with the next question. */
+  private void answer(NodeId node, ImageQuestion question, long nowMillis) {
+    if (feeds.answer(node, question, state(), nowMillis)
+        && ImageCleanup.isNews(state(), node, question.removed())) {
+      submitFor(
+          node,
+          WriteBudget.Cost.CHANGE,
+          ImageCleanup.store(node, question.removed()),
+          verdict -> {},
+          nowMillis);
+    }
   }
 
   /**

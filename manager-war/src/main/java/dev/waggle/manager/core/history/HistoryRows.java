@@ -248,8 +248,10 @@ public final class HistoryRows {
 
   private static Optional<HistoryFacts> node(Node node, Optional<Node> before) {
     String changed = before.map(b -> SpecWords.node(b.spec(), node.spec())).orElse("");
+    Optional<String> sweep = before.flatMap(b -> PolicyActs.sweep(b, node));
     boolean seen =
         before.isEmpty()
+            || sweep.isPresent()
             || !changed.isEmpty()
             || !before.get().status().equals(node.status())
             || before.get().role() != node.role();
@@ -257,7 +259,7 @@ public final class HistoryRows {
             HistoryFacts.named(node.hostname())
                 .withState(node.status().state().apiName())
                 .withChanged(changed)
-                .withMessage(node.status().message().orElse("")))
+                .withMessage(sweep.or(node.status()::message).orElse("")))
         .filter(f -> seen);
   }
 

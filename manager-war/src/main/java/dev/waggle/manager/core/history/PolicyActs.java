@@ -1,12 +1,16 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Schedule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** What the history says of a change that policies have made to a service. */
+/** What the history says of a change that policies have made to a service or a node. */
 final class PolicyActs {
   private PolicyActs() {}
 
@@ -35,5 +39,19 @@ final class PolicyActs {
       acts.add("its dependencies are ready");
     }
     return acts;
+  }
+
+  static Optional<String> sweep(Node before, Node after) {
+    RemovedImages known = before.bookkeeping().removedImages().orElse(RemovedImages.NONE);
+    return after
+        .bookkeeping()
+        .removedImages()
+        .filter(total -> !total.equals(known))
+        .map(total -> total.since(known))
+        .map(
+            sweep ->
+                "removed %s (%s)"
+                    .formatted(
+                        Words.count(sweep.count(), "unused image"), Words.bytes(sweep.bytes())));
   }
 }

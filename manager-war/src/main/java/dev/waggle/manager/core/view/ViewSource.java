@@ -1,6 +1,9 @@
 package dev.waggle.manager.core.view;
 
+import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.policy.RebalanceReport;
+import dev.waggle.model.id.NodeId;
+import java.util.Map;
 
 /** Port: the views of this manager's own state. It needs no leader. Safe for several threads. */
 @FunctionalInterface
@@ -12,6 +15,11 @@ public interface ViewSource {
    * @throws RejectedException if this node is no manager
    */
   Moment now();
+
+  /** How the leader shows nodes, also on a manager that follows it. May block for a moment. */
+  default Map<NodeId, ShownStatus> shown() {
+    return Map.of();
+  }
 
   /** One state with its facts. Safe for several threads. */
   interface Moment {

@@ -17,6 +17,7 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.host.FirstProcess;
 import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.Tenants;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.network.Bridges;
@@ -148,6 +149,13 @@ public final class DockerEngine
         watch,
         new EngineAudit(own, owners),
         new EngineDnsClients(own, owners));
+  }
+
+  /** Its images, for clean-up. From now on pulls are noted there, and the caller must take them. */
+  public ImageStore imageStore() {
+    EngineImages store = new EngineImages(questions, clients.client(quick));
+    images.noteIn(store);
+    return store;
   }
 
   /** Its standalone containers on the swarm's networks. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Read-only queries to an engine. The answers are read as JSON: docker-java's classes refuse a
@@ -166,6 +167,12 @@ final class EngineQuestions {
   /** A volume; empty if there is none. */
   Optional<JsonNode> volume(String name) {
     return ask("/volumes/" + name, "");
+  }
+
+  Set<String> imageIds() {
+    return list("images", "/images/json", "all=true").stream()
+        .map(EngineAnswers::id)
+        .collect(Collectors.toSet());
   }
 
   boolean hasImage(String name) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Decides whether a task's image is pulled, and says why it is missing. Shared between threads. */
@@ -28,6 +29,7 @@ final class ImagePuller implements AutoCloseable {
   private final SharedPulls pulls;
   private final EngineQuestions questions;
   private final boolean preferOffline;
+  private volatile Optional<EngineImages> store = Optional.empty();
 
   /** The error of each image's last pull, or none. */
   private final Map<WantedImage, Optional<String>> errors =
@@ -48,6 +50,10 @@ final class ImagePuller implements AutoCloseable {
     this.preferOffline = preferOffline;
   }
 
+  void noteIn(EngineImages images) {
+    store = Optional.of(images);
+  }
+
   /** Tries to get the newest image. A registry's refusal is only noted: the node may have one. */
   void pull(AssignedTask task, Consumer<Progress> progress) {
     ImageRef image = new ContainerSpecTranslator(task).image();
@@ -55,10 +61,12 @@ final class ImagePuller implements AutoCloseable {
       return;
     }
     WantedImage wanted = wanted(task);
+    store.ifPresent(own -> own.awaitRemoval(image.name()));
+    Supplier<Optional<String>> pull = () -> await(wanted, progress);
     Optional<String> error =
         image.hasDigest() && questions.hasImage(image.name())
             ? Optional.empty()
-            : await(wanted, progress);
+            : store.map(own -> own.noting(image.name(), pull)).orElseGet(pull);
     if (error.filter(CUT_OFF.asPredicate()).isPresent()) {
       throw EngineFailure.unclear("the engine broke off the pull: " + error.get());
     }

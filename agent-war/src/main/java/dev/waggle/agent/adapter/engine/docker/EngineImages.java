@@ -1,0 +1,199 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.SyncDockerCmd;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.image.ImageStore;
+import dev.waggle.model.validation.ImageReference;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Finds out what a pull has brought, and removes it again. Shared between threads. */
+final class EngineImages implements ImageStore {
+  private static final Logger LOG = System.getLogger(EngineImages.class.getName());
+
+  private final EngineQuestions questions;
+  private final DockerClient client;
+  private final Queue<Pulled> pulls = new ConcurrentLinkedQueue<>();
+
+  /** By name, for pulls under way: tasks that share a pull share this. */
+  private final Map<String, CompletableFuture<Optional<Before>>> befores =
+      new ConcurrentHashMap<>();
+
+  private final Map<String, CountDownLatch> removals = new ConcurrentHashMap<>();
+
+  /**
+   * @param named the image that had the name
+   * @param ids images that the engine is known to have had
+   */
+  private record Before(Optional<String> named, Set<String> ids) {}
+
+  EngineImages(EngineQuestions questions, DockerClient client) {
+    this.questions = questions;
+    this.client = client;
+  }
+
+  /** A task that arrives while its image is being removed pulls it afterwards. */
+  void awaitRemoval(String name) {
+    CountDownLatch removal = removals.get(ImageReference.key(name));
+    try {
+      if (removal != null) {
+        removal.await();
+      }
+    } catch (InterruptedException e) {
+      throw EngineFailure.interrupted(e);
+    }
+  }
+
+  /** Runs a pull and returns its error. In doubt nothing is noted, and the task goes on. */
+  Optional<String> noting(String name, Supplier<Optional<String>> pull) {
+    CompletableFuture<Optional<Before>> own = new CompletableFuture<>();
+    CompletableFuture<Optional<Before>> first = befores.putIfAbsent(name, own);
+    try {
+      if (first == null) {
+        own.complete(quietly(() -> Optional.of(before(name))));
+      }
+      Optional<Before> before = (first == null ? own : first).join();
+      Optional<String> error = pull.get();
+      if (error.isEmpty() && before.isPresent()) {
+        quietly(() -> questions.image(name))
+            .ifPresent(image -> pulls.add(pulled(name, before.get(), image)));
+      }
+      return error;
+    } finally {
+      own.complete(Optional.empty());
+      befores.remove(name, own);
+    }
+  }
+
+  /** Each task pulls its tag again, and a list of all images is too slow for that. */
+  private Before before(String name) {
+    Optional<String> named = questions.image(name).map(EngineAnswers::id);
+    return new Before(named, named.map(Set::of).orElseGet(questions::imageIds));
+  }
+
+  private static Pulled pulled(String name, Before before, JsonNode image) {
+    String id = EngineAnswers.id(image);
+    Stream<String> digests =
+        texts(image, "RepoDigests")
+            .filter(
+                digest ->
+                    ImageReference.repository(digest).equals(ImageReference.repository(name)));
+    List<String> added =
+        Stream.concat(
+                before.named().equals(Optional.of(id)) ? Stream.empty() : Stream.of(name), digests)
+            .map(ImageReference::key)
+            .toList();
+    return new Pulled(
+        id,
+        ImageReference.key(name),
+        added,
+        image.path("Size").asLong(),
+        !before.ids().contains(id));
+  }
+
+  private static <T> Optional<T> quietly(Supplier<Optional<T>> query) {
+    try {
+      return query.get();
+    } catch (EngineFailure e) {
+      LOG.log(Level.DEBUG, "clean-up will not know of a pull: {0}", e.text());
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public List<Pulled> takePulls() {
+    List<Pulled> taken = new ArrayList<>();
+    for (Pulled pull = pulls.poll(); pull != null; pull = pulls.poll()) {
+      taken.add(pull);
+    }
+    return taken;
+  }
+
+  @Override
+  public Result remove(Removal removal) {
+    CountDownLatch over = new CountDownLatch(1);
+    removal.keys().forEach(key -> removals.put(key, over));
+    try {
+      return removeUnlessHeld(removal);
+    } catch (ConflictException e) {
+      return Result.HELD;
+    } catch (RuntimeException e) {
+      LOG.log(
+          Level.WARNING,
+          "cannot remove the unused image {0}, will try again: {1}",
+          removal.id(),
+          EngineAnswers.failure("", e).text());
+      return Result.FAILED;
+    } finally {
+      removal.keys().forEach(key -> removals.remove(key, over));
+      over.countDown();
+    }
+  }
+
+  /** Checks first: an engine drops other names with the one that it is asked to remove. */
+  private Result removeUnlessHeld(Removal removal) {
+    Optional<JsonNode> image = questions.image(removal.id());
+    if (image.isEmpty()) {
+      return Result.ABSENT;
+    }
+    List<String> names =
+        Stream.concat(texts(image.get(), "RepoTags"), texts(image.get(), "RepoDigests"))
+            .distinct()
+            .toList();
+    // A pull leaves a digest. Without one the image was removed, and then loaded by hand.
+    boolean loaded = !names.isEmpty() && names.stream().noneMatch(ImageReference::hasDigest);
+    if (loaded || !names.stream().map(ImageReference::key).allMatch(removal.keys()::contains)) {
+      return Result.HELD;
+    }
+    List<String> containers =
+        questions.allContainers().stream()
+            .filter(listed -> listed.path("ImageID").asText("").equals(removal.id()))
+            .map(EngineAnswers::id)
+            .toList();
+    if (!removal.ended().containsAll(containers)) {
+      return Result.HELD;
+    }
+    containers.forEach(id -> delete(client.removeContainerCmd(id)));
+    for (String name : names.isEmpty() ? List.of(removal.id()) : names) {
+      // A build may have taken the tag meanwhile.
+      if (questions.image(name).map(EngineAnswers::id).equals(Optional.of(removal.id()))) {
+        delete(client.removeImageCmd(name).withNoPrune(true));
+      }
+    }
+    if (questions.hasImage(removal.id())) {
+      return Result.HELD;
+    }
+    LOG.log(Level.INFO, "removed the unused image {0} {1}", removal.id(), names);
+    return Result.REMOVED;
+  }
+
+  private static void delete(SyncDockerCmd<?> command) {
+    try {
+      command.exec();
+    } catch (NotFoundException e) {
+      return; // it is gone: what was wanted
+    }
+  }
+
+  private static Stream<String> texts(JsonNode image, String field) {
+    Stream.Builder<String> texts = Stream.builder();
+    image.path(field).forEach(text -> texts.add(text.asText("")));
+    return texts.build();
+  }
+}

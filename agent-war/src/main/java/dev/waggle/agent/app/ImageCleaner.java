@@ -1,0 +1,64 @@
+package dev.waggle.agent.app;
+
+import dev.waggle.agent.adapter.store.ImageFile;
+import dev.waggle.agent.core.image.ImageStore;
+import dev.waggle.agent.core.image.ImageSweeper;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.node.DiskSpace;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/** Does what the {@link ImageSweeper} decides. Confined to the loop's thread. */
+final class ImageCleaner {
+  private static final long MEASURE_MILLIS = 5_000;
+
+  private final ImageFile file;
+  private final ImageStore store;
+  private final Executor worker;
+  private final Executor loop;
+  private final LongSupplier clock;
+  private final ImageSweeper sweeper;
+  private long measureAtMillis = Long.MIN_VALUE;
+
+  ImageCleaner(Path data, ImageStore store, Executor worker, Executor loop, LongSupplier clock) {
+    this.file = new ImageFile(data);
+    this.store = store;
+    this.worker = worker;
+    this.loop = loop;
+    this.clock = clock;
+    this.sweeper = new ImageSweeper(file.read(), clock.getAsLong());
+  }
+
+  ImageSweeper sweeper() {
+    return sweeper;
+  }
+
+  void step(Map<TaskId, LocalTask> tasks, Optional<Path> engineRoot) {
+    long now = clock.getAsLong();
+    if (now >= measureAtMillis) {
+      measureAtMillis = now + MEASURE_MILLIS;
+      sweeper.diskIsAt(engineRoot.map(DiskSpace::percentUsed).orElse(0));
+    }
+    store.takePulls().forEach(pull -> sweeper.pulled(pull, now));
+    sweeper.next(tasks, now).ifPresent(removal -> worker.execute(() -> remove(removal)));
+    sweeper.takeUnsaved(now).ifPresent(file::write);
+  }
+
+  private void remove(ImageStore.Removal removal) {
+    ImageStore.Result result = ImageStore.Result.FAILED;
+    try {
+      result = store.remove(removal);
+    } finally {
+      ImageStore.Result told = result;
+      loop.execute(
+          () -> {
+            sweeper.finished(removal, told, clock.getAsLong());
+            measureAtMillis = Long.MIN_VALUE;
+          });
+    }
+  }
+}

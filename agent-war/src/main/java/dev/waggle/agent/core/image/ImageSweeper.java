@@ -1,0 +1,213 @@
+package dev.waggle.agent.core.image;
+
+import dev.waggle.agent.core.assign.AssignedWork;
+import dev.waggle.agent.core.assign.AssignmentReducer;
+import dev.waggle.agent.core.image.PulledImages.Image;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.dispatch.ImageQuestion;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.node.RemovedImages;
+import dev.waggle.model.task.ContainerStatus;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which images are removed. Each minute it asks the leader about the unused ones; a sweep
+ * then removes those of the answer, one at a time. Confined to the thread of its owner.
+ */
+public final class ImageSweeper {
+  /** Also how long an answer holds, counted from its question, and the least idle time. */
+  public static final long ASK_MILLIS = 60_000;
+
+  private static final long PRESSED_IDLE_MILLIS = 600_000;
+  private static final long SAVE_MILLIS = 600_000;
+  private static final int PRESSED_FROM_PERCENT = 85;
+  private static final int PRESSED_UNTIL_PERCENT = 80;
+
+  private final PulledImages images;
+  private final Deque<String> sweep = new ArrayDeque<>();
+  private Optional<ImageQuestion> question = Optional.empty();
+
+  /** As the leader last said; empty while clean-up is off. */
+  private Optional<Duration> after = Optional.empty();
+
+  private RemovedImages removed;
+  private long questions;
+  private long askAtMillis;
+  private long saveAtMillis;
+  private boolean asksEarly;
+  private boolean removing;
+  private boolean pressed;
+
+  public ImageSweeper(ImageNotes kept, long nowMillis) {
+    images = new PulledImages(kept, nowMillis);
+    removed = kept.removed();
+    askAtMillis = nowMillis;
+    saveAtMillis = nowMillis + SAVE_MILLIS;
+  }
+
+  public void pulled(ImageStore.Pulled pull, long nowMillis) {
+    images.pulled(pull, nowMillis);
+  }
+
+  /** How full the engine's disk is; to be told after each removal, too. */
+  public void diskIsAt(int percent) {
+    pressed = pressed ? percent > PRESSED_UNTIL_PERCENT : percent >= PRESSED_FROM_PERCENT;
+  }
+
+  /** For the node's status. A node that has pulled nothing has no part in a full disk. */
+  public Optional<String> warning() {
+    return pressed && !images.all().isEmpty()
+        ? Optional.of(ImageQuestion.DISK_PRESSURE + ": free some space")
+        : Optional.empty();
+  }
+
+  /** For the heartbeat. */
+  public Optional<ImageQuestion> question() {
+    return question;
+  }
+
+  /** Takes the answer to the open question, unless it comes from below the fence of the work. */
+  public void answered(ManagerMessage.UnusedImages answer, AssignedWork work) {
+    if (question.isEmpty()
+        || answer.number() != questions
+        || !work.complete()
+        || !AssignmentReducer.isAdmitted(work, answer.fence())) {
+      return;
+    }
+    asksEarly = answer.after().isPresent() && !answer.after().equals(after);
+    after = answer.after();
+    question.get().images().stream()
+        .map(ImageQuestion.Image::id)
+        .filter(answer.ids()::contains)
+        .flatMap(id -> images.get(id).stream())
+        .sorted(PulledImages.OLDEST_FIRST)
+        .forEach(image -> sweep.add(image.id));
+    question = Optional.empty();
+  }
+
+  /**
+   * The removal to begin now; its end is told to {@link #finished}. Asked after each change of the
+   * tasks, and each second.
+   */
+  public Optional<ImageStore.Removal> next(Map<TaskId, LocalTask> tasks, long nowMillis) {
+    if (!images.all().isEmpty()) {
+      images.usedBy(tasks, nowMillis);
+    }
+    if (removing) {
+      return Optional.empty();
+    }
+    while (!sweep.isEmpty()) {
+      // Checked again: a task may have come, or the disk may have room by now.
+      Optional<Image> due = images.get(sweep.remove()).filter(image -> isDue(image, nowMillis));
+      if (due.isPresent() && nowMillis < askAtMillis) {
+        removing = true;
+        return due.map(
+            image -> new ImageStore.Removal(image.id, List.copyOf(image.keys), ended(tasks)));
+      }
+    }
+    if (asksEarly || nowMillis >= askAtMillis) {
+      ask(nowMillis);
+    }
+    return Optional.empty();
+  }
+
+  public void finished(ImageStore.Removal removal, ImageStore.Result result, long nowMillis) {
+    removing = false;
+    images
+        .get(removal.id())
+        .ifPresent(
+            image -> {
+              switch (result) {
+                case REMOVED -> {
+                  images.forget(image);
+                  removed = removed.plusOne(image.bytes);
+                  asksEarly = true; // the next question reports the sweep
+                }
+                case ABSENT -> images.forget(image);
+                case HELD -> images.use(image, nowMillis);
+                case FAILED -> {} // it is in a later question again
+              }
+            });
+  }
+
+  /** The node has left its swarm. The images stay, and so do their notes. */
+  public void left() {
+    sweep.clear();
+    question = Optional.empty();
+    after = Optional.empty();
+    saveAtMillis = removed.count() > 0 ? Long.MIN_VALUE : saveAtMillis;
+    removed = RemovedImages.NONE;
+  }
+
+  /** The notes, if it is time to save them. */
+  public Optional<ImageNotes> takeUnsaved(long nowMillis) {
+    if (!images.takeChanged() && nowMillis < saveAtMillis) {
+      return Optional.empty();
+    }
+    saveAtMillis = nowMillis + SAVE_MILLIS;
+    return Optional.of(images.notes(removed, nowMillis));
+  }
+
+  private void ask(long nowMillis) {
+    if (question.isPresent()) {
+      after = Optional.empty(); // nobody answers: keep the heartbeats small
+    }
+    asksEarly = false;
+    askAtMillis = nowMillis + ASK_MILLIS;
+    questions++;
+    boolean worthIt =
+        removed.count() > 0
+            || images.all().stream().anyMatch(image -> nowMillis - image.usedMillis >= ASK_MILLIS);
+    question =
+        worthIt
+            ? Optional.of(new ImageQuestion(questions, inTurn(nowMillis), removed))
+            : Optional.empty();
+  }
+
+  /** Images that specs name stay due for ever, and must not keep the others from their turn. */
+  private List<ImageQuestion.Image> inTurn(long nowMillis) {
+    List<Image> due =
+        images.all().stream()
+            .filter(image -> isDue(image, nowMillis))
+            .sorted(
+                Comparator.comparingLong((Image image) -> image.lastQuestion)
+                    .thenComparing(PulledImages.OLDEST_FIRST))
+            .limit(ImageQuestion.MOST_IMAGES)
+            .toList();
+    List<ImageQuestion.Image> asked = new ArrayList<>();
+    int room = PulledImages.MOST_NAME_CHARS;
+    for (Image image : due) {
+      room -= image.nameChars();
+      if (room >= 0) {
+        image.lastQuestion = questions;
+        asked.add(new ImageQuestion.Image(image.id, List.copyOf(image.keys)));
+      }
+    }
+    return asked;
+  }
+
+  private boolean isDue(Image image, long nowMillis) {
+    long idle = nowMillis - image.usedMillis;
+    return after.isPresent()
+        && (idle >= Math.max(ASK_MILLIS, after.get().toMillis())
+            || (pressed && idle >= PRESSED_IDLE_MILLIS));
+  }
+
+  private static Set<String> ended(Map<TaskId, LocalTask> tasks) {
+    return tasks.values().stream()
+        .filter(task -> task.state().isTerminal())
+        .flatMap(task -> task.status().containerStatus().stream())
+        .map(ContainerStatus::containerId)
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,30 @@
+package dev.waggle.agent.core.image;
+
+import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.assign.AssignedWork;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ImageQuestion;
+import dev.waggle.dispatch.ManagerMessage;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** A leader whose specs name no image. */
+public final class Answers {
+  public static final Fence FENCE = TestTasks.fence(1, 9);
+  public static final AssignedWork WORK =
+      new AssignedWork(
+          Optional.of(FENCE), OptionalLong.of(1), true, new TreeMap<>(), Map.of(), Map.of());
+
+  private Answers() {}
+
+  public static ManagerMessage.UnusedImages all(ImageQuestion question, Duration after) {
+    return new ManagerMessage.UnusedImages(
+        FENCE,
+        question.number(),
+        Optional.of(after),
+        question.images().stream().map(ImageQuestion.Image::id).toList());
+  }
+}
