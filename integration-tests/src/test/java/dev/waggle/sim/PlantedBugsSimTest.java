@@ -80,7 +80,7 @@ class PlantedBugsSimTest {
     return world;
   }
 
-  private static void find(String givenAwayBy, LongFunction<Simulation> run) {
+  static void find(String givenAwayBy, LongFunction<?> run) {
     List<String> seen = new ArrayList<>();
     for (long seed = 0; seed < SEEDS; seed++) {
       Optional<String> broken = brokenBy(run, seed);
@@ -92,7 +92,7 @@ class PlantedBugsSimTest {
     assertThat(seen).as("what %d seeds saw", SEEDS).anyMatch(what -> what.contains(givenAwayBy));
   }
 
-  private static Optional<String> brokenBy(LongFunction<Simulation> run, long seed) {
+  private static Optional<String> brokenBy(LongFunction<?> run, long seed) {
     try {
       run.apply(seed);
       return Optional.empty();

@@ -1,5 +1,7 @@
 package dev.waggle.sim;
 
+import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Resources;
@@ -10,6 +12,7 @@ import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.sim.agent.SimEngine;
+import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Descriptions;
 import dev.waggle.sim.world.Dice;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A swarm of three managers and some workers, one service, and trouble by chance. */
 final class Workload {
@@ -37,9 +41,18 @@ final class Workload {
   private final Operator operator;
   private final List<SimHost> managers = new ArrayList<>();
   private final List<SimHost> workers = new ArrayList<>();
+  private final Duration skew;
   private long replicas;
 
   Workload(Simulation world) {
+    this(world, Duration.ofDays(1));
+  }
+
+  /**
+   * @param skew how far a wall clock may be off
+   */
+  Workload(Simulation world, Duration skew) {
+    this.skew = skew;
     this.world = world;
     this.operator = new Operator(world);
   }
@@ -133,8 +146,11 @@ final class Workload {
 
   /** One thing goes wrong with one machine, for a while; never with two managers at once. */
   void trouble() {
+    trouble(world.workDice().oneOf(world.hosts()));
+  }
+
+  void trouble(SimHost victim) {
     Dice dice = world.workDice();
-    SimHost victim = dice.oneOf(world.hosts());
     long lasts = dice.between(500, 20_000);
     switch ((int) dice.between(0, 13)) {
       case 0 -> {
@@ -183,7 +199,44 @@ final class Workload {
     wantAgain();
     lost.forEach(SimHost::powerOn);
     world.pass(dice.between(0, 20_000));
-    lost.forEach(this::joinAnew);
+    lost.forEach(former -> joinAnew(former, Role.MANAGER));
+  }
+
+  /** All managers are lost. One is restored in its place; the others and newer nodes join anew. */
+  void restore(ClusterState backup, Consumer<SimManager> opened) {
+    world.trace().line("operator", "restores the state of " + backup.appliedIndex());
+    List<SimHost> lost = new ArrayList<>(world.voters());
+    world.hosts().stream().filter(host -> !backup.nodes().contains(host.id())).forEach(lost::add);
+    lost.forEach(world.trouble()::powerOff);
+    world.pass(world.workDice().between(0, 20_000));
+    SimHost fresh = world.swarm().reinstall(lost.remove(0));
+    fresh.request(world.swarm().restoreOn(fresh, backup));
+    world.await(
+        "restored log",
+        Budgets.SESSION,
+        () -> fresh.manager().filter(manager -> manager.appliedIndex() > 0).isPresent());
+    world.goesOnWith(fresh.manager().orElseThrow());
+    opened.accept(fresh.manager().orElseThrow());
+    lost.forEach(former -> joinAnew(former, former.votes() ? Role.MANAGER : Role.WORKER));
+    backup
+        .nodes()
+        .keys()
+        .filter(id -> world.hostOf(id).isEmpty())
+        .forEach(
+            id ->
+                operator.achieve(
+                    "removal of " + id,
+                    state -> !state.nodes().contains(id),
+                    state -> NodeCommands.remove(id.value(), true)));
+    // A worker whose clock is set back before it follows would refuse the restore.
+    world.await(
+        "workers of the restored swarm",
+        2 * Budgets.OTHER_LIFE,
+        () ->
+            world
+                .leader()
+                .filter(leader -> leader.connected().size() == world.hosts().size())
+                .isPresent());
   }
 
   /** What the third had not heard of is done once more. */
@@ -193,20 +246,20 @@ final class Workload {
     createOthers();
   }
 
-  private void joinAnew(SimHost former) {
+  void joinAnew(SimHost former, Role role) {
     boolean removedFirst = world.workDice().chance(0.5);
     if (removedFirst) {
       operator.removeNode(former);
     }
-    world.swarm().rejoinWithoutData(former, Role.MANAGER);
+    world.swarm().rejoinWithoutData(former, role);
     if (!removedFirst) {
       operator.removeNode(former);
     }
     world.forget(former);
   }
 
-  private static Duration anyTime(Dice dice) {
-    return Duration.ofMinutes(dice.between(-1_440, 1_440));
+  private Duration anyTime(Dice dice) {
+    return Duration.ofMinutes(dice.between(-skew.toMinutes(), skew.toMinutes()));
   }
 
   private void cut(Runnable how, SimHost host, long lasts) {

@@ -26,6 +26,9 @@ public final class SimEngine {
   public static final String CRASHING = "crashing";
   public static final String MISSING = "missing";
 
+  /** The task of a job with such an image takes up to three minutes. */
+  public static final String LASTING = "lasting";
+
   /** What ends at all ends within this. */
   public static final long SLOW_STOP_TAKES = 90_000;
 
@@ -48,6 +51,8 @@ public final class SimEngine {
   private final Set<TaskId> cancelled = new TreeSet<>();
   private Condition condition = Condition.ANSWERS;
   private Optional<Long> stopTakes = Optional.empty();
+  private long stallsUntil;
+
   private long backMillis;
   private int troubles;
   private int made;
@@ -154,6 +159,11 @@ public final class SimEngine {
     cancelled.add(task);
   }
 
+  /** No new pull ends within that time. */
+  public void stallPulls(long millis) {
+    stallsUntil = world.now() + millis;
+  }
+
   /** Stops take so long from now on. */
   public void stopsTake(long millis) {
     stopTakes = Optional.of(millis);
@@ -162,6 +172,9 @@ public final class SimEngine {
   /** A container that runs is stopped before it is removed. */
   private long duration(TaskId task, TaskAction action) {
     Dice dice = world.engineDice();
+    if (action instanceof TaskAction.Prepare && world.now() < stallsUntil) {
+      return stallsUntil - world.now();
+    }
     if (action instanceof TaskAction.Prepare) {
       return world.faults().strikes(Fault.SLOW_PULL)
           ? dice.between(2_000, SLOW_PULL_TAKES)
@@ -227,7 +240,7 @@ public final class SimEngine {
             "c" + host.name() + made++,
             new SimContainers.Slot(
                 task.serviceId().orElseThrow(), world.invariants().placeOf(task)),
-            task.jobIteration().isPresent()));
+            task.jobIteration().isPresent() && !imageOf(local).startsWith(LASTING)));
   }
 
   static String imageOf(LocalTask task) {
@@ -258,6 +271,8 @@ public final class SimEngine {
       world
           .queue()
           .after(world.engineDice().between(100, CRASHES_WITHIN), () -> end(id, 1, "died"));
+    } else if (imageOf(task).startsWith(LASTING)) {
+      world.queue().after(world.engineDice().between(10_000, 180_000), () -> end(id, 0, "is done"));
     }
     return StepOutcome.done(running);
   }

@@ -1,6 +1,7 @@
 package dev.waggle.sim.check;
 
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.manager.core.backup.RestoreHold;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.Place;
@@ -25,6 +26,7 @@ import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.NetworkInvariants;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class Invariants {
   private final UpdateChecks updates;
   private final PayloadChecks payloads;
   private final Map<String, Set<TaskId>> attempts = new HashMap<>();
+  private final List<PolicyCheck> policies = new ArrayList<>();
   private ClusterState newest = ClusterState.empty();
   private int checks;
 
@@ -89,6 +92,10 @@ public final class Invariants {
     }
   }
 
+  void add(PolicyCheck check) {
+    policies.add(check);
+  }
+
   public int checks() {
     return checks;
   }
@@ -122,6 +129,7 @@ public final class Invariants {
       due.forEach(nodes::check);
       due.forEach(node -> ConsentChecks.check(this, node));
       due.forEach(starts::noteDown);
+      policies.forEach(check -> check.applied(new Step(before, state, applied.events())));
       if (world.hasNetworks()) {
         List<String> doubles = NetworkInvariants.doubles(state.objects());
         require(doubles.isEmpty(), () -> "held twice: " + doubles);
@@ -211,7 +219,14 @@ public final class Invariants {
     if (most == 0 || !policy.windowOrZero().isZero()) {
       return;
     }
-    String slot = service.id() + " " + service.spec().hashCode() + " " + placeOf(task);
+    String slot =
+        service.id()
+            + " "
+            + service.spec().hashCode()
+            + " "
+            + task.jobIteration()
+            + " "
+            + placeOf(task);
     Set<TaskId> made = attempts.computeIfAbsent(slot, key -> new TreeSet<>());
     made.add(task.id());
     require(made.size() <= most + 1, made.size() + " attempts, not 1 + " + most + ": " + slot);
@@ -284,7 +299,8 @@ public final class Invariants {
             .count();
     long allowed = allowed(service.spec().modeOrDefault());
     require(
-        wanted <= allowed, () -> wanted + " slots wanted of " + allowed + " of " + service.name());
+        wanted <= allowed || RestoreHold.holds(newest),
+        () -> wanted + " slots wanted of " + allowed + " of " + service.name());
   }
 
   private long allowed(ServiceMode mode) {
@@ -299,12 +315,18 @@ public final class Invariants {
   /** A container starts. */
   public void started(SimHost host, TaskId id) {
     starts.started(host, id);
+    policies.forEach(check -> check.started(host, id));
   }
 
   /** The agent was told that its report is known. */
   public void acknowledged(SimHost host, List<TaskStatusUpdate> reported) {
     for (TaskStatusUpdate update : reported) {
-      Optional<Task> task = newest.tasks().get(update.taskId());
+      // In a restored state the task may have no node yet, or another.
+      Optional<Task> task =
+          newest
+              .tasks()
+              .get(update.taskId())
+              .filter(t -> world.log().life() == 1 || t.nodeId().equals(Optional.of(host.id())));
       require(
           task.filter(t -> t.state().isBefore(update.status().state())).isEmpty(),
           () -> "acknowledged to " + host + " and not written: " + update + ", but " + task);

@@ -99,6 +99,7 @@ public final class SimManager {
     if (world.has(Bug.RESTARTS_FORGOTTEN)) {
       inOrder.add(0, forgetful);
     }
+    inOrder.add(0, new PolicyMistakes(world));
     return inOrder;
   }
 
@@ -303,7 +304,8 @@ public final class SimManager {
       host.later(
           at - world.now(),
           () -> {
-            wakeUp = Long.MAX_VALUE;
+            // An overtaken timer must not set the pending one again: they would multiply.
+            wakeUp = wakeUp == at ? Long.MAX_VALUE : wakeUp;
             if (host.manager().filter(m -> m == this).isPresent()) { // else it was closed since
               poke();
             }

@@ -52,5 +52,17 @@ public enum Bug {
   /** The lifecycle is not told that an action or a query has failed. */
   FAILURE_SWALLOWED,
   /** An agent does not read which restores its node has refused. */
-  REFUSALS_NOT_READ
+  REFUSALS_NOT_READ,
+  /** The rebalancer stops the old task as soon as the new one is made. */
+  MOVE_STOPS_FIRST,
+  /** A new leader gives each move of a drain its whole time again. */
+  DRAIN_WAITS_ANEW,
+  /** A new leader does not know which specs wait for their dependencies. */
+  HOLDS_FORGOTTEN,
+  /** A new leader whose clock is behind counts schedules from its own time. */
+  SCHEDULE_COUNTED_FROM_ELECTION,
+  /** A restore takes the instants since the backup for missed. */
+  RESTORE_CATCHES_UP,
+  /** A node that is Down loses its pins. */
+  PINS_DROPPED_WHEN_DOWN
 }

@@ -23,6 +23,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.check.Invariants;
+import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.manager.SimManager;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,17 @@ public final class Operator {
       world.pass(ASK_AGAIN);
     }
     throw new Invariants.Broken("the operator could not achieve: " + what, world);
+  }
+
+  /** Asks once, if there is a leader soon. The request may be refused or lost. */
+  public void attempt(String what, Function<ClusterState, Command<?>> command) {
+    if (world.leader().isEmpty()) {
+      world.pass(SimLog.ELECTED_WITHIN);
+    }
+    world.trace().line("operator", what);
+    world
+        .leader()
+        .ifPresent(leader -> ask(what, leader, any -> true, command.apply(leader.state())));
   }
 
   private <R> void ask(
@@ -145,12 +157,12 @@ public final class Operator {
                 updateOf(service(state, name), service(state, name).spec())));
   }
 
-  private static Command<?> changed(Service service, UnaryOperator<ServiceSpec> change) {
+  public static Command<?> changed(Service service, UnaryOperator<ServiceSpec> change) {
     return ServiceCommands.update(
         service.id().value(), updateOf(service, change.apply(service.spec())));
   }
 
-  private static ServiceUpdate updateOf(Service service, ServiceSpec spec) {
+  public static ServiceUpdate updateOf(Service service, ServiceSpec spec) {
     return new ServiceUpdate(service.version().index(), spec, Optional.empty(), AuthFrom.SPEC);
   }
 

@@ -19,6 +19,10 @@ final class SimClock {
     return counted + Math.round((world.now() - countedAt) * rate);
   }
 
+  long setAgo() {
+    return world.now() - countedAt;
+  }
+
   Instant wallClock() {
     return world.wallClock().plus(wallClockOff);
   }

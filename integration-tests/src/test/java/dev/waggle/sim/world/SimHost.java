@@ -126,6 +126,10 @@ public final class SimHost {
     return clock.wallClock();
   }
 
+  public long clockSetAgo() {
+    return clock.setAgo();
+  }
+
   /** From now on its clock goes at this rate, and its wall clock is off by so much. */
   public void setClock(double rate, Duration off) {
     clock.set(rate, off);

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.lifecycle.NodeRequest;
 import dev.waggle.manager.core.lifecycle.PendingJoin;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.JoinTokens;
@@ -98,6 +99,11 @@ public final class SimSwarm {
             epoch.count(),
             Set.of(),
             SimManager.context(world, host, backup.clusterMillis()));
+    if (world.has(Bug.RESTORE_CATCHES_UP)) {
+      Draft draft = new Draft(state);
+      backup.services().forEach(draft::put);
+      state = draft.state();
+    }
     String raftId = Operator.node(state, host).bookkeeping().raftId().orElseThrow();
     return new NodeRequest.Found(
         founder(host, state.cluster().orElseThrow().id(), epoch, raftId),

@@ -1,0 +1,371 @@
+package dev.waggle.sim;
+
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.cluster.SettingsChange;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.policy.MoveSupervisor;
+import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.sim.PolicySpecs.Policy;
+import dev.waggle.sim.agent.SimEngine;
+import dev.waggle.sim.check.Invariants;
+import dev.waggle.sim.check.PinChecks;
+import dev.waggle.sim.check.PolicyCheck;
+import dev.waggle.sim.check.PolicyChecks;
+import dev.waggle.sim.world.Budgets;
+import dev.waggle.sim.world.Dice;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.Operator;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+/** An operator who changes services with policies at random, while machines and leaders fail. */
+final class PolicyWorkload {
+  private static final int STEPS = 24;
+  private static final Duration SKEW = Duration.ofMinutes(2);
+
+  /** For a chain of four updates, or for moves one after the other. */
+  private static final long SETTLES_WITHIN = 900_000;
+
+  private final Simulation world;
+  private final Dice dice;
+  private final Workload work;
+  private final Operator operator;
+  private final PolicyChecks checks;
+  private final Set<Policy> policies;
+  private final List<ServiceSpec> specs;
+  private long tag;
+
+  PolicyWorkload(Simulation world, Set<Policy> policies) {
+    this.world = world;
+    this.dice = world.workDice();
+    this.work = new Workload(world, SKEW);
+    this.operator = work.operator();
+    this.checks = new PolicyChecks(world);
+    this.policies = policies;
+    this.specs = new PolicySpecs(dice).of(policies);
+  }
+
+  Set<PolicyChecks.Met> run() {
+    work.begin(2, 2);
+    work.managers()
+        .forEach(
+            host ->
+                host.setClock(
+                    1, Duration.ofSeconds(dice.between(-SKEW.toSeconds(), SKEW.toSeconds()))));
+    boolean moves = policies.contains(Policy.REBALANCE);
+    if (moves) {
+      operator.attempt(
+          "rebalance",
+          state ->
+              new SettingsChange(
+                      Optional.empty(),
+                      Optional.of(dice.chance(0.8)),
+                      Optional.empty(),
+                      Optional.empty())
+                  .command());
+      work.workers().forEach(host -> operator.availability(host, Availability.PAUSE));
+    }
+    shuffled(specs).forEach(operator::create);
+    work.workers().forEach(host -> operator.availability(host, Availability.ACTIVE));
+    until(moves ? 90_000 : 0, () -> !world.state().movingTasks().isEmpty());
+    world.faults().everything();
+    if (moves) {
+      // A move needs a minute under one leader, and with all tasks running.
+      world
+          .faults()
+          .with(Fault.LEADER_CHANGE, 0.0002)
+          .with(Fault.TASK_CRASHED, 0.0001)
+          .with(Fault.START_FAILED, 0.05);
+      List.of(
+              Fault.PROPOSAL_LOST,
+              Fault.PROPOSAL_OF_AN_OLD_TERM,
+              Fault.OUTCOME_UNKNOWN_DONE,
+              Fault.OUTCOME_UNKNOWN_NOT_DONE,
+              Fault.STREAM_BROKEN,
+              Fault.ASSIGNMENT_LOST)
+          .forEach(fault -> world.faults().with(fault, 0.001));
+    }
+    steps(STEPS / 2);
+    if (moves && world.seed() % 2 == 0) {
+      drainWhilePullsStall(Scenarios.busiest(world.hosts()));
+    }
+    ClusterState backup = world.state();
+    steps(STEPS / 4);
+    if (world.seed() % 3 == 0) {
+      work.restore(backup, checks::restored);
+    }
+    steps(STEPS / 4);
+    settle();
+    return checks.met();
+  }
+
+  private void steps(int count) {
+    for (int i = 0; i < count; i++) {
+      // Moves are short, so faults must be aimed at them.
+      until(
+          dice.between(0, dice.oneOf(List.of(500, 5_000, 40_000))),
+          () -> !world.state().movingTasks().isEmpty());
+      world.pass(dice.between(0, 1_000));
+      List<Task> moving = world.state().movingTasks();
+      if (moving.isEmpty() || dice.chance(0.3)) {
+        step(dice.oneOf(specs).nameOrEmpty(), dice.oneOf(world.hosts()));
+      } else {
+        Task next = dice.oneOf(moving);
+        Task task =
+            world
+                .state()
+                .tasks()
+                .get(next.openMove().orElseThrow().from())
+                .filter(any -> dice.chance(0.5))
+                .orElse(next);
+        SimHost host = task.nodeId().flatMap(world::hostOf).orElse(world.hosts().get(0));
+        if (dice.chance(0.4)) {
+          host.engine().lose(task.id());
+        } else {
+          step(serviceOf(next), host);
+        }
+      }
+    }
+  }
+
+  private void step(String service, SimHost host) {
+    switch ((int) dice.between(0, 11)) {
+      case 0, 1, 2 -> work.trouble(host);
+      case 3 -> depose();
+      case 4, 5 -> drainOrActivate(host);
+      case 6 -> {
+        if (policies.contains(Policy.PINS)) {
+          movePin(host);
+        }
+      }
+      case 7 ->
+          deploy(
+              specs.stream()
+                  .filter(
+                      spec ->
+                          spec.nameOrEmpty().equals(service)
+                              || spec.nameOrEmpty().startsWith(PolicySpecs.STACK))
+                  .toList());
+      default -> change(service);
+    }
+  }
+
+  private void drainOrActivate(SimHost host) {
+    List<SimHost> closed =
+        world.hosts().stream()
+            .filter(
+                one ->
+                    Operator.node(world.state(), one).spec().availabilityOrDefault()
+                        != Availability.ACTIVE)
+            .toList();
+    if (dice.chance(0.4 * closed.size())) {
+      operator.availability(dice.oneOf(closed), Availability.ACTIVE);
+      return;
+    }
+    operator.availability(host, Availability.DRAIN);
+  }
+
+  /** No new task comes up, and half-way the leader or the service changes. */
+  private void drainWhilePullsStall(SimHost host) {
+    long limit = MoveSupervisor.DRAIN_LIMIT.toMillis();
+    long stall = limit + 3 * PolicyCheck.REACTS_WITHIN;
+    world.hosts().forEach(one -> one.engine().stallPulls(stall));
+    operator.availability(host, Availability.DRAIN);
+    world.pass(limit / 2);
+    depose();
+    world.state().movingTasks().stream().findFirst().ifPresent(next -> change(serviceOf(next)));
+    until(stall - limit / 2, () -> world.state().movingTasks().isEmpty());
+  }
+
+  private void depose() {
+    world.log().leader().ifPresent(any -> world.log().deposeUnaware(dice.between(0, 900)));
+  }
+
+  private String serviceOf(Task task) {
+    return world.state().specOf(task).orElseThrow().serviceName();
+  }
+
+  /** In a random order, as {@code stack deploy} does. */
+  private void deploy(List<ServiceSpec> some) {
+    tag++;
+    for (ServiceSpec spec : shuffled(some)) {
+      String good = spec.isJob() && dice.chance(0.4) ? SimEngine.LASTING : "alpine";
+      String image =
+          (dice.chance(0.15) ? dice.oneOf(List.of(SimEngine.MISSING, SimEngine.CRASHING)) : good)
+              + ":"
+              + tag;
+      write(spec, image, now -> PolicySpecs.withImage(now, image));
+      world.pass(dice.between(0, 3_000));
+    }
+  }
+
+  private void change(String name) {
+    specs.stream().filter(spec -> spec.nameOrEmpty().equals(name)).forEach(this::change);
+  }
+
+  private void change(ServiceSpec spec) {
+    String name = spec.nameOrEmpty();
+    long kind = dice.between(0, 9);
+    if (kind == 0) {
+      operator.remove(name);
+      deploy(List.of(spec));
+    } else if (kind < 3) {
+      operator.attempt(
+          "rollback of " + name,
+          state ->
+              state
+                  .serviceNamed(name)
+                  .<Command<?>>map(
+                      service ->
+                          ServiceCommands.rollback(
+                              name, Operator.updateOf(service, service.spec())))
+                  .orElse(ServiceCommands.create(spec, Optional.empty())));
+    } else if (kind < 6 || spec.isGlobal()) {
+      deploy(List.of(spec));
+    } else if (spec.isReplicated()) {
+      long replicas = dice.between(0, 2 * spec.replicas());
+      write(spec, replicas + " replicas", now -> now.withReplicas(replicas));
+    } else if (kind < 8 && spec.labelsOrEmpty().containsKey(Label.CRON.key())) {
+      write(spec, "another schedule", new PolicySpecs(dice)::scheduled);
+    } else {
+      write(
+          spec,
+          "force",
+          now -> now.withTaskTemplate(now.taskTemplateOrEmpty().withForceUpdate(++tag)));
+    }
+  }
+
+  /** Each write changes a label, so that the checks see it. */
+  private void write(ServiceSpec spec, String what, UnaryOperator<ServiceSpec> change) {
+    operator.attempt(
+        spec.nameOrEmpty() + " gets " + what,
+        state ->
+            state
+                .serviceNamed(spec.nameOrEmpty())
+                .<Command<?>>map(
+                    service ->
+                        Operator.changed(
+                            service,
+                            now ->
+                                PolicySpecs.with(
+                                    change.apply(now), "at", Long.toString(world.now()))))
+                .orElseGet(() -> ServiceCommands.create(change.apply(spec), Optional.empty())));
+  }
+
+  /** Removes a worker with its pins, or moves a volume as the manual says. */
+  private void movePin(SimHost host) {
+    if (!host.votes() && dice.chance(0.5)) {
+      work.joinAnew(host, Role.WORKER);
+      return;
+    }
+    String volume = "shard-1";
+    operator.remove(PolicySpecs.SHARDS);
+    if (until(
+        Budgets.ATTEMPT,
+        () ->
+            world.state().retainedSpecs().stream()
+                .noneMatch(spec -> spec.serviceName().equals(PolicySpecs.SHARDS)))) {
+      PinChecks.holders(world.state(), volume).forEach(node -> pin(node, volume, false));
+      pin(host.id(), volume, true);
+      checks.pins().copied(volume, host.id());
+    }
+    deploy(specs.stream().filter(spec -> spec.nameOrEmpty().equals(PolicySpecs.SHARDS)).toList());
+  }
+
+  private void pin(NodeId id, String volume, boolean here) {
+    operator.achieve(
+        volume + (here ? " comes to " : " leaves ") + id,
+        state -> PinChecks.holders(state, volume).contains(id) == here,
+        state -> {
+          Node node = state.nodes().get(id).orElseThrow();
+          Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
+          if (here) {
+            labels.put(PinChecks.PIN + volume, "here");
+          } else {
+            labels.remove(PinChecks.PIN + volume);
+          }
+          return NodeCommands.update(
+              node.key(),
+              node.version().index(),
+              node.spec().withLabels(labels),
+              () -> LogMembers.NONE);
+        });
+  }
+
+  /** After a good deploy in a sound swarm all runs, nothing waits, and moves come to an end. */
+  private void settle() {
+    work.heal();
+    String image = "alpine:" + ++tag;
+    for (ServiceSpec spec : shuffled(specs)) {
+      // A new release would spread a service by itself.
+      if (spec.isJob()
+          || spec.nameOrEmpty().startsWith(PolicySpecs.STACK)
+          || world.state().serviceNamed(spec.nameOrEmpty()).filter(this::isWell).isEmpty()) {
+        write(spec, image, any -> PolicySpecs.withImage(spec, image));
+      }
+    }
+    until(SETTLES_WITHIN, () -> unrest().isEmpty());
+    world.invariants().require(unrest().isEmpty(), () -> "no rest: " + unrest());
+    world.requireEqualReplicas();
+  }
+
+  private Optional<String> unrest() {
+    return world.state().services().stream()
+        .filter(service -> !isWell(service))
+        .findFirst()
+        .map(service -> service.name() + " " + service.updateStatus())
+        .or(() -> checks.rebalance().unrest(world.state()));
+  }
+
+  private boolean isWell(Service service) {
+    ClusterState state = world.state();
+    ServiceSpec spec = service.spec();
+    List<Task> wanted = state.tasksOf(service.id()).stream().filter(Invariants::wanted).toList();
+    long count = spec.isJob() ? 0 : spec.isGlobal() ? state.nodes().size() : spec.replicas();
+    return service.hold().isEmpty()
+        && service.cron().flatMap(CronState::run).isEmpty()
+        && service.bookkeeping().updateRun().isEmpty()
+        && spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty().startsWith("alpine")
+        && wanted.size() == count
+        && wanted.stream()
+            .allMatch(
+                task ->
+                    task.state() == TaskState.RUNNING && !TaskDirt.isDirty(state, service, task));
+  }
+
+  private boolean until(long most, BooleanSupplier condition) {
+    long end = world.now() + most;
+    while (world.now() < end && !condition.getAsBoolean()) {
+      world.pass(250);
+    }
+    return condition.getAsBoolean();
+  }
+
+  private List<ServiceSpec> shuffled(List<ServiceSpec> some) {
+    List<ServiceSpec> order = new ArrayList<>();
+    some.forEach(spec -> order.add((int) dice.between(0, order.size()), spec));
+    return order;
+  }
+}

@@ -1,0 +1,215 @@
+package dev.waggle.sim.check;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.manager.SimManager;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A release gets no node and stops no task until its dependencies are ready, and waits no longer.
+ * There is one stack, and each deploy gives all its images a new tag.
+ */
+final class OrderChecks implements PolicyCheck {
+  private static final long QUIET = 10_000;
+  private static final long LATER = 60_000;
+
+  private final Invariants invariants;
+  private final Set<Met> met;
+  private final Set<Release> known = new HashSet<>();
+  private final Set<Release> cleared = new HashSet<>();
+
+  /** The dependencies that the release's deploy has yet to write. */
+  private final Map<Release, Set<String>> unwritten = new HashMap<>();
+
+  /** For how many polls a service has waited for nothing, under one leader and without a write. */
+  private final Map<ServiceId, Long> idle = new HashMap<>();
+
+  private long lastWrite;
+
+  /** The image of a service, or the run of a job. */
+  private record Release(ServiceId service, String name) {
+    static Release of(Service service) {
+      return new Release(
+          service.id(),
+          service
+              .jobStatus()
+              .map(job -> job.jobIteration().toString())
+              .orElse(image(service.spec().taskTemplateOrEmpty())));
+    }
+
+    static Release of(ClusterState state, Task task) {
+      return new Release(
+          task.serviceId().orElseThrow(),
+          task.jobIteration()
+              .map(Object::toString)
+              .orElse(image(state.specOf(task).orElseThrow().taskTemplate())));
+    }
+  }
+
+  OrderChecks(Invariants invariants, Set<Met> met) {
+    this.invariants = invariants;
+    this.met = met;
+  }
+
+  private static String image(TaskSpec task) {
+    return task.containerOrEmpty().imageOrEmpty();
+  }
+
+  private static List<String> needs(Service service) {
+    return Arrays.stream(Step.label(service, "depends-on").split(", "))
+        .filter(name -> !name.isEmpty())
+        .map(name -> stack(service) + "_" + name)
+        .toList();
+  }
+
+  private static String stack(Service service) {
+    return service.spec().labelsOrEmpty().getOrDefault(Labels.STACK, "");
+  }
+
+  @Override
+  public void applied(Step step) {
+    ClusterState state = step.after();
+    if (state.appliedTerm() != step.before().appliedTerm()) {
+      idle.clear();
+    }
+    if (step.now() - lastWrite >= QUIET) {
+      unwritten.clear();
+    }
+    step.put(Service.class).stream()
+        .filter(service -> !stack(service).isEmpty() && step.changesSpecOf(service))
+        .forEach(service -> written(step, service));
+    for (Service service : state.services()) {
+      Release release = Release.of(service);
+      if (!areReady(state, service, any -> true)) {
+        idle.remove(service.id());
+      } else if (unwritten.getOrDefault(release, Set.of()).isEmpty()) {
+        cleared.add(release);
+      }
+    }
+    for (Task task : step.assigned()) {
+      invariants.require(
+          cleared.contains(Release.of(state, task)),
+          () -> "a task of a held spec gets a node: " + task);
+    }
+    for (Task task : step.stopped()) {
+      invariants.require(
+          cleared.contains(Release.of(step.serviceOf(task).orElseThrow()))
+              || step.isDrained(task)
+              || Step.beside(state, task).stream().anyMatch(Step::serves),
+          () -> "a task is stopped for a held spec: " + task);
+    }
+  }
+
+  private void written(Step step, Service service) {
+    Release release = Release.of(service);
+    Optional<Service> before = step.before().services().get(service.id());
+    if (known.add(release) && service.cron().isEmpty()) {
+      unwritten.put(
+          release,
+          needs(service).stream()
+              .filter(
+                  name ->
+                      step.after()
+                          .serviceNamed(name)
+                          .filter(other -> !tag(other).equals(tag(service)))
+                          .isPresent())
+              .collect(Collectors.toCollection(HashSet::new)));
+    } else if (!service.spec().isJob() && !before.map(Release::of).equals(Optional.of(release))) {
+      cleared.add(release); // a rollback is not held
+    }
+    // A rollback that leaves no previous spec may be no client's write.
+    if (before.isEmpty() || service.previousSpec().isPresent()) {
+      lastWrite = step.now();
+    }
+    unwritten.values().forEach(names -> names.remove(service.name()));
+    idle.clear();
+  }
+
+  private static String tag(Service service) {
+    return image(service.spec().taskTemplateOrEmpty()).replaceFirst(".*:", "");
+  }
+
+  private static boolean areReady(ClusterState state, Service service, Predicate<Task> counts) {
+    return needs(service).stream()
+        .allMatch(
+            name ->
+                state
+                    .serviceNamed(name)
+                    .filter(other -> isReady(state, other, counts))
+                    .isPresent());
+  }
+
+  /** The jobs that others depend on have one task. */
+  private static boolean isReady(ClusterState state, Service service, Predicate<Task> counts) {
+    return state.tasksOf(service.id()).stream()
+        .filter(
+            task ->
+                service.spec().isJob()
+                    ? task.state() == TaskState.COMPLETE
+                    : task.state() == TaskState.RUNNING && counts.test(task))
+        .anyMatch(task -> Release.of(state, task).equals(Release.of(service)));
+  }
+
+  @Override
+  public void poll(SimManager leader) {
+    ClusterState state = leader.state();
+    long now = leader.context().clusterMillis();
+    for (Service service : state.services()) {
+      if (!areReady(
+          state,
+          service,
+          task ->
+              Step.serves(task) && leader.dispatcher().takesTasks(task.nodeId().orElseThrow()))) {
+        idle.remove(service.id());
+      }
+      List<Task> waiting =
+          state.tasksOf(service.id()).stream()
+              .filter(
+                  task ->
+                      Invariants.wanted(task)
+                          && task.status()
+                              .err()
+                              .orElse("")
+                              .startsWith("waits for " + stack(service) + "_"))
+              .toList();
+      if (service.hold().isPresent() || !waiting.isEmpty()) {
+        met.add(Met.SPEC_HELD);
+        long waited = idle.merge(service.id(), 1L, Long::sum) * PolicyChecks.POLL;
+        // A lost proposal begins the quiet time anew.
+        invariants.require(
+            waited <= 2 * QUIET + REACTS_WITHIN,
+            () -> service.name() + " waits though all are ready");
+      } else {
+        idle.remove(service.id());
+      }
+      if (service.hold().isEmpty() || service.previousSpecServes()) {
+        invariants.require(
+            waiting.stream()
+                .allMatch(
+                    task -> now - task.bookkeeping().createdAtMillis() <= LATER + REACTS_WITHIN),
+            () -> "a later task waits for more than a minute: " + waiting);
+      }
+    }
+  }
+
+  @Override
+  public void restored(ClusterState state, Instant now) {
+    unwritten.clear();
+    lastWrite = state.clusterMillis();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.waggle.sim.check;
+
+import dev.waggle.manager.core.backup.RestoreHold;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.sim.check.PolicyChecks.Met;
+import dev.waggle.sim.world.SimHost;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Between two changes by an operator, pinned tasks start with one volume on one node only. */
+public final class PinChecks implements PolicyCheck {
+  public static final String PIN = "dev.waggle.volume.";
+
+  private final Invariants invariants;
+  private final Set<Met> met;
+
+  /** Where a container has written to the volume. */
+  private final Map<String, NodeId> data = new HashMap<>();
+
+  private final Map<TaskId, Use> uses = new HashMap<>();
+
+  /** A pinned task has one volume. */
+  private record Use(String volume, NodeId node) {}
+
+  PinChecks(Invariants invariants, Set<Met> met) {
+    this.invariants = invariants;
+    this.met = met;
+  }
+
+  @Override
+  public void applied(Step step) {
+    ClusterState state = step.after();
+    uses.values().removeIf(use -> !state.nodes().contains(use.node()));
+    if (data.values().removeIf(node -> !state.nodes().contains(node))) {
+      met.add(Met.PIN_GIVEN_UP);
+    }
+    for (Task task : step.assigned()) {
+      if (Step.label(step.serviceOf(task).orElseThrow(), "volumes").equals("pinned")) {
+        Mount mount =
+            state
+                .specOf(task)
+                .orElseThrow()
+                .taskTemplate()
+                .containerOrEmpty()
+                .mountsOrEmpty()
+                .get(0);
+        String volume =
+            mount.source().orElseThrow().replace("{{.Task.Slot}}", Long.toString(task.slot()));
+        uses.put(task.id(), new Use(volume, task.nodeId().orElseThrow()));
+      }
+    }
+    for (Task task : step.put(Task.class)) {
+      Use use = uses.get(task.id());
+      if (use != null && Step.serves(task) && !RestoreHold.holds(state)) {
+        invariants.require(
+            holders(state, use.volume()).equals(List.of(use.node())),
+            () -> "a task runs, and its node is not the one with the label: " + use);
+      }
+      if (task.status().err().orElse("").contains(" has volume ")) {
+        met.add(Met.PIN_AWAITED);
+      }
+    }
+  }
+
+  public static List<NodeId> holders(ClusterState state, String volume) {
+    return state.nodes().stream()
+        .filter(node -> node.spec().labelsOrEmpty().containsKey(PIN + volume))
+        .map(Node::id)
+        .toList();
+  }
+
+  @Override
+  public void started(SimHost host, TaskId task) {
+    Use use = uses.get(task);
+    if (use != null) {
+      invariants.require(
+          data.computeIfAbsent(use.volume(), any -> host.id()).equals(host.id()),
+          () -> "volume " + use.volume() + " is used on a second node: " + host + ", " + task);
+    }
+  }
+
+  /** The operator has copied the volume there. */
+  public void copied(String volume, NodeId to) {
+    uses.values().removeIf(use -> use.volume().equals(volume));
+    data.put(volume, to);
+  }
+
+  /** Pins that are newer than the backup are lost with all else. */
+  @Override
+  public void restored(ClusterState state, Instant now) {
+    data.entrySet().removeIf(pin -> !holders(state, pin.getKey()).contains(pin.getValue()));
+    uses.keySet().removeIf(task -> !state.tasks().contains(task));
+  }
+}

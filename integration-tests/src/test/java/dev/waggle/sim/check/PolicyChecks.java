@@ -1,0 +1,85 @@
+package dev.waggle.sim.check;
+
+import dev.waggle.manager.core.backup.RestoreHold;
+import dev.waggle.sim.manager.SimManager;
+import dev.waggle.sim.world.Simulation;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The checks of all policies, and what they have met. */
+public final class PolicyChecks {
+  private static final long TICK = 100;
+  static final long POLL = 1_000;
+
+  private final Simulation world;
+  private final Set<Met> met = EnumSet.noneOf(Met.class);
+  private final RebalanceChecks rebalance;
+  private final PinChecks pins;
+  private final List<PolicyCheck> all;
+  private long term;
+  private long worksSince;
+
+  /** Each must occur in some run, or its invariant guards nothing. */
+  public enum Met {
+    MOVE_FINISHED,
+    MOVE_FAILED,
+    DRAIN_FINISHED,
+    DRAIN_OVERDUE,
+    SPEC_HELD,
+    RUN_BEGUN,
+    RUN_FORCED,
+    RUN_SKIPPED,
+    PIN_AWAITED,
+    PIN_GIVEN_UP
+  }
+
+  public PolicyChecks(Simulation world) {
+    this.world = world;
+    Invariants invariants = world.invariants();
+    rebalance = new RebalanceChecks(invariants, met);
+    pins = new PinChecks(invariants, met);
+    all =
+        List.of(
+            rebalance,
+            new DrainChecks(invariants, met),
+            new OrderChecks(invariants, met),
+            new CronChecks(world, met),
+            pins);
+    all.forEach(invariants::add);
+    tick();
+  }
+
+  private void tick() {
+    Optional<SimManager> leader =
+        world
+            .leader()
+            .filter(
+                one ->
+                    world.log().group().hasMajority(one.host()) && !RestoreHold.holds(one.state()));
+    if (leader.isEmpty() || leader.get().term() != term) {
+      term = world.log().term();
+      worksSince = world.now();
+    } else if (world.now() - worksSince > PolicyCheck.REACTS_WITHIN && world.now() % POLL < TICK) {
+      all.forEach(check -> check.poll(leader.get()));
+    }
+    world.queue().after(TICK, this::tick);
+  }
+
+  public void restored(SimManager manager) {
+    all.forEach(check -> check.restored(manager.state(), manager.host().wallClock()));
+  }
+
+  public RebalanceChecks rebalance() {
+    return rebalance;
+  }
+
+  public PinChecks pins() {
+    return pins;
+  }
+
+  public Set<Met> met() {
+    return met;
+  }
+}

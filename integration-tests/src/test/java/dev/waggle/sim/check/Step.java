@@ -1,0 +1,97 @@
+package dev.waggle.sim.check;
+
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What one entry has done. */
+public record Step(ClusterState before, ClusterState after, List<ClusterEvent> events) {
+  /** Cluster time. */
+  long now() {
+    return after.clusterMillis();
+  }
+
+  /** The objects of this kind that it has made or changed. */
+  <T> List<T> put(Class<T> kind) {
+    return events.stream()
+        .flatMap(event -> event.after().stream())
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .toList();
+  }
+
+  /** The tasks of which this holds now, and did not before. */
+  List<Task> became(Predicate<Task> so) {
+    return put(Task.class).stream()
+        .filter(task -> so.test(task) && before.tasks().get(task.id()).filter(so).isEmpty())
+        .toList();
+  }
+
+  List<Task> created() {
+    return became(any -> true);
+  }
+
+  List<Task> assigned() {
+    return became(task -> !task.state().isBefore(TaskState.ASSIGNED) && Invariants.wanted(task));
+  }
+
+  /** Tasks that run on a node that is not lost, and are told to stop in a slot that stays. */
+  List<Task> stopped() {
+    return became(task -> task.desiredState() == TaskState.SHUTDOWN).stream()
+        .filter(
+            task ->
+                task.state() == TaskState.RUNNING && !isLost(task) && serviceOf(task).isPresent())
+        .toList();
+  }
+
+  Optional<Service> serviceOf(Task task) {
+    return task.serviceId().flatMap(after.services()::get);
+  }
+
+  boolean changesSpecOf(Service service) {
+    return before
+        .services()
+        .get(service.id())
+        .filter(old -> old.spec().equals(service.spec()))
+        .isEmpty();
+  }
+
+  boolean isLost(Task task) {
+    return task.nodeId().isPresent()
+        && task.nodeId()
+            .flatMap(after.nodes()::get)
+            .filter(node -> node.status().state() != NodeState.DOWN)
+            .isEmpty();
+  }
+
+  boolean isDrained(Task task) {
+    return task.nodeId()
+        .flatMap(after.nodes()::get)
+        .filter(node -> node.spec().availabilityOrDefault() == Availability.DRAIN)
+        .isPresent();
+  }
+
+  /** The other wanted tasks of its slot. */
+  static List<Task> beside(ClusterState state, Task task) {
+    return state.tasksOf(task.serviceId().orElseThrow()).stream()
+        .filter(other -> other.slot() == task.slot() && !other.id().equals(task.id()))
+        .filter(Invariants::wanted)
+        .toList();
+  }
+
+  static boolean serves(Task task) {
+    return task.state() == TaskState.RUNNING && Invariants.wanted(task);
+  }
+
+  /** The value of {@code dev.waggle.NAME}; empty text without it. */
+  static String label(Service service, String name) {
+    return service.spec().labelsOrEmpty().getOrDefault("dev.waggle." + name, "");
+  }
+}
