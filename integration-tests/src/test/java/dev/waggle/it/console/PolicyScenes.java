@@ -44,7 +44,7 @@ abstract class PolicyScenes {
       browser.visit("services/prices");
       browser.click("Run now");
       browser.shows("#plan");
-      browser.shows("#confirm", "Start 1 task");
+      browser.shows("#confirm", "Start 2 tasks"); // that of cart, too
       browser.assertAccessible("policy-plan");
       browser.clickAt("#confirm:not([aria-disabled=true])");
       browser.shows(".policy", "Next run", "03:15 UTC", "completed");
