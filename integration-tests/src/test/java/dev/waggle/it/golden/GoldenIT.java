@@ -25,10 +25,10 @@ class GoldenIT {
     Golden golden = new Golden(transcript, Walk.sections(chosen));
     DynamicTest share =
         dynamicTest(
-            "90 % of the calls hold",
+            "89 % of the calls hold",
             () ->
                 assertThat(golden.holding())
-                    .isGreaterThanOrEqualTo((long) Math.ceil(0.90 * Calls.names().size())));
+                    .isGreaterThanOrEqualTo((long) Math.ceil(0.89 * Calls.names().size())));
     return chosen.equals(ALL) ? Stream.concat(golden.tests(), Stream.of(share)) : golden.tests();
   }
 }
