@@ -2,19 +2,32 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.cluster.QuorumMargin;
+import dev.waggle.manager.core.cluster.SettingsChange;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.sim.agent.SimImages;
+import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Fault;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** The walkthrough that Waggle was made for, as one run. */
 final class Article {
   private static final String SERVICE = "helloworld";
+
+  /** Enough for six moves, or a sweep. */
+  private static final long POLICIES = Duration.ofMinutes(6).toMillis();
 
   private final Simulation world;
   private final Operator operator;
@@ -111,6 +124,54 @@ final class Article {
         .isEqualTo(Map.of("swarm1", 10, "swarm2", 10, "swarm3", 10));
     world.invariants().settled(Operator.service(world.state(), SERVICE).id());
     world.requireEqualReplicas();
+  }
+
+  /** After {@link #run}: the three things that surprised the article's author. */
+  void surprises() {
+    SimHost leader = world.leader().orElseThrow().host();
+    SimHost other = world.hosts().stream().filter(host -> host != leader).findFirst().orElseThrow();
+    operator.scale(SERVICE, 20);
+    assertThat(marginWarning()).isEmpty();
+    power(other, false);
+    operator.awaitNodes(Budgets.DOWN, NodeState.DOWN, other);
+    operator.awaitRunning(SERVICE, 20, Budgets.ATTEMPTS);
+    assertThat(marginWarning().orElseThrow())
+        .contains("2 of 3 managers answer (missing: " + other.name() + ")");
+
+    power(other, true);
+    operator.awaitSessions(other);
+    world.pass(POLICIES);
+    assertThat(operator.spread(SERVICE).values()).as("as in Docker").containsExactly(10, 10);
+
+    String image = SimImages.REGISTRY + "trial:1";
+    operator.create(
+        ServiceSpec.of("trial", TaskSpec.of(ContainerSpec.of(image)), new ServiceMode.Global()));
+    world.await("pull", Budgets.ATTEMPTS, () -> hostsWith(image) == 3);
+    operator.remove("trial");
+    operator.achieve(
+        "rebalance and clean-up",
+        state -> state.cluster().orElseThrow().bookkeeping().settings().rebalance(),
+        state ->
+            new SettingsChange(
+                    Optional.empty(),
+                    Optional.of(true),
+                    Optional.of(true),
+                    Optional.of(Duration.ofMinutes(1)))
+                .command());
+    world.pass(POLICIES);
+    assertThat(operator.spread(SERVICE).values()).containsExactlyInAnyOrder(7, 7, 6);
+    assertThat(hostsWith(image)).isZero();
+  }
+
+  private Optional<String> marginWarning() {
+    SimManager leader = world.leader().orElseThrow();
+    return QuorumMargin.warning(world.state(), leader.log().group().seenBy(leader.host()));
+  }
+
+  private long hostsWith(String image) {
+    return world.hosts().stream()
+        .filter(host -> host.engine().images().present().contains(image))
+        .count();
   }
 
   private void power(SimHost host, boolean on) {

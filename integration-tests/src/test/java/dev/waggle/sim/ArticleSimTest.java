@@ -24,6 +24,18 @@ class ArticleSimTest {
   }
 
   @Test
+  @Tag(SeedShare.TAG)
+  void it_ends_with_the_quorum_margin_rebalance_and_clean_up() {
+    Seeds.tryShare(
+        8,
+        seed -> {
+          Article article = new Article(seed);
+          article.run();
+          article.surprises();
+        });
+  }
+
+  @Test
   void a_seed_fixes_everything() {
     Seeds.toRepeat(5)
         .forEach(
