@@ -36,7 +36,7 @@ public final class RestartRule {
   public static final String LOST = "Task belonged to a node that has been deleted, and was down";
 
   /** Without a limit a broken run would never end, and all later ones would be skipped. */
-  private static final long CRON_ATTEMPTS = 3;
+  public static final long CRON_ATTEMPTS = 3;
 
   /** Whether the policy allows a successor for {@code task}, which is one of {@code slot}. */
   public boolean mayRestart(ClusterState state, Task task, List<Task> slot, long nowMillis) {

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.history.SpecWords;
 import dev.waggle.manager.core.policy.PolicyReport;
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.view.survey.PayloadUse;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Survey;
@@ -76,7 +77,7 @@ public record ServiceDetail(
         waiting.map(why -> why.refusals().size()).orElse(0) - refusals.size(),
         Texts.cut(container.imageOrEmpty()),
         service.createdAt(),
-        facts(service.spec()),
+        facts(service),
         Texts.names(
             container.env().orElse(List.of()).stream().map(variable -> variable.split("=", 2)[0]),
             MOST),
@@ -120,7 +121,8 @@ public record ServiceDetail(
         .toList();
   }
 
-  private static List<Fact> facts(ServiceSpec spec) {
+  private static List<Fact> facts(Service service) {
+    ServiceSpec spec = service.spec();
     TaskSpec task = spec.taskTemplateOrEmpty();
     Optional<Limit> limits = task.resources().flatMap(ResourceRequirements::limits);
     Placement placement = task.placementOrDefault();
@@ -145,7 +147,7 @@ public record ServiceDetail(
                 task.containerOrEmpty().mountsOrEmpty().stream()
                     .flatMap(mount -> mount.target().stream())
                     .collect(Collectors.joining(", "))),
-            new Fact("Restarts", restarts(task.restartOrDefault())),
+            new Fact("Restarts", restarts(service, task.restartOrDefault())),
             new Fact("Updates", spec.isJob() ? "" : updates(spec.updateOrDefault())))
         .filter(fact -> !fact.text().isEmpty())
         .map(fact -> new Fact(fact.name(), Texts.cut(fact.text())))
@@ -157,17 +159,17 @@ public record ServiceDetail(
     return bytes == 0 ? cpu : cpu + (cpu.isEmpty() ? "" : ", ") + Words.bytes(bytes);
   }
 
-  private static String restarts(RestartPolicy policy) {
+  private static String restarts(Service service, RestartPolicy policy) {
+    long asked = policy.maxAttemptsOrZero();
+    long attempts = asked == 0 && service.cron().isPresent() ? RestartRule.CRON_ATTEMPTS : asked;
     String how =
         ", after "
             + Words.time(policy.delayOrDefault())
-            + (policy.maxAttemptsOrZero() == 0
-                ? ""
-                : ", at most " + Words.count(policy.maxAttemptsOrZero(), "time"));
+            + (attempts == 0 ? "" : ", at most " + Words.count(attempts, "time"));
     return switch (policy.conditionOrDefault()) {
       case NONE -> "never";
       case ON_FAILURE -> "on failure" + how;
-      case ANY -> "always" + how;
+      case ANY -> (service.spec().isJob() ? "on failure" : "always") + how;
     };
   }
 

@@ -14,6 +14,7 @@ import dev.waggle.manager.core.past.Traces;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.story.Stories;
 import dev.waggle.manager.core.view.NodesView;
+import dev.waggle.manager.core.view.ServiceDetail;
 import dev.waggle.manager.core.view.ServiceReport;
 import dev.waggle.manager.core.view.ServiceView;
 import dev.waggle.manager.core.view.ServicesView;
@@ -230,5 +231,21 @@ class PolicyViewsTest {
         .startsWith(
             "Rebalancing moved web.3 from n1 to n3",
             "Rebalancing began to move web.3 to n3, to spread the tasks evenly [web.3 moved from n1 to n3]");
+  }
+
+  @Test
+  void the_status_of_a_schedule_makes_no_plan_a_rollback() {
+    world.deploy(spec(service("report").job(1, 1), "cron=@daily"));
+    ServiceSpec hourly = spec(service("report").job(1, 1), "cron=@hourly");
+
+    assertThat(world.forecast().plan(world.write(hourly)).title()).isEqualTo("Update report");
+  }
+
+  @Test
+  void a_scheduled_job_shows_the_restarts_that_it_gets() {
+    world.deploy(spec(service("report").job(1, 1), "cron=@daily"));
+
+    assertThat(view(world.state(), "report").detail().facts())
+        .contains(new ServiceDetail.Fact("Restarts", "on failure, after 5 s, at most 3 times"));
   }
 }
