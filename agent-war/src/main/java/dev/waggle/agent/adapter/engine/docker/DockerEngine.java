@@ -15,6 +15,8 @@ import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.adapter.engine.host.FirstProcess;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.image.ImageStore;

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.localnet.TaskAliases.Connected;
 import dev.waggle.agent.core.localnet.TaskAliases.Reconnect;

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
 import dev.waggle.agent.core.network.DnsClients.Place;

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;

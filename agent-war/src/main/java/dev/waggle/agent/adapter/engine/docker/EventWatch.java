@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Event;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.TaskId;
 import java.io.Closeable;

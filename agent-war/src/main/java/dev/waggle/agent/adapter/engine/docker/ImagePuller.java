@@ -3,6 +3,8 @@ package dev.waggle.agent.adapter.engine.docker;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
+import dev.waggle.agent.adapter.engine.docker.translate.ImageRef;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import java.lang.System.Logger;

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.StandInNames;

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.MountTranslator;
 import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;

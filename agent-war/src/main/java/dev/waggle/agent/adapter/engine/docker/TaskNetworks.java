@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.core.localnet.ServiceAliases;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.network.NetworkForm;

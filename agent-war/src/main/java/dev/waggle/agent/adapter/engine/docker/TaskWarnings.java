@@ -3,6 +3,8 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.Brief;
 import dev.waggle.model.spec.Driver;

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.command.CreateContainerCmdImpl;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;

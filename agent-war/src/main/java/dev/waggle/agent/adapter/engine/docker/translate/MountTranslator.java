@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.docker.translate;
 
 import com.github.dockerjava.api.model.DockerObjectAccessor;
 import dev.waggle.agent.adapter.engine.EngineFailure;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Mounts of a spec, checked and put into docker-java's words. */
-final class MountTranslator {
+public final class MountTranslator {
   private MountTranslator() {}
 
   /** Throws a fatal failure, in the reference's words, for a mount that can never be. */
@@ -63,7 +63,7 @@ final class MountTranslator {
   }
 
   /** A file of this host that the container can only read. */
-  static com.github.dockerjava.api.model.Mount file(Path source, String target) {
+  public static com.github.dockerjava.api.model.Mount file(Path source, String target) {
     return new com.github.dockerjava.api.model.Mount()
         .withType(com.github.dockerjava.api.model.MountType.BIND)
         .withSource(source.toString())

@@ -1,11 +1,11 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.docker.translate;
 
 /**
  * An image as a spec names it.
  *
  * @param name with tag and digest; {@code latest} where neither was given
  */
-record ImageRef(String name) {
+public record ImageRef(String name) {
   private static final String DIGEST_MARK = "@";
 
   /** As the engine shows it: with {@code :latest} where neither tag nor digest was given. */
@@ -16,11 +16,11 @@ record ImageRef(String name) {
   }
 
   /** Whether it is the identity of an image that only the engine itself can have. */
-  boolean isBareId() {
+  public boolean isBareId() {
     return name.matches("(sha256:)?[0-9a-f]{64}");
   }
 
-  boolean hasDigest() {
+  public boolean hasDigest() {
     return name.contains(DIGEST_MARK);
   }
 

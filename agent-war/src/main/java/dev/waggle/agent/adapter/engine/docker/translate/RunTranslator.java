@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.docker.translate;
 
 import com.github.dockerjava.api.model.HostConfig;
 import dev.waggle.agent.adapter.engine.EngineFailure;

@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.docker.translate;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.ExposedPort;
@@ -36,22 +36,22 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** From a task to what the engine is asked to make. */
-final class ContainerSpecTranslator {
-  static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "none", "bridge");
+public final class ContainerSpecTranslator {
+  public static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "none", "bridge");
   private static final int HIGHEST_PORT = 65_535;
 
   private final AssignedTask assigned;
   private final TaskSpec spec;
   private final ContainerSpec container;
 
-  ContainerSpecTranslator(AssignedTask assigned) {
+  public ContainerSpecTranslator(AssignedTask assigned) {
     this.assigned = assigned;
     this.spec = assigned.task().spec().orElse(TaskSpec.EMPTY);
     this.container = spec.containerOrEmpty();
   }
 
   /** Throws a fatal failure for a task that can never become a container. */
-  void accept() {
+  public void accept() {
     if (container.imageOrEmpty().isEmpty()) {
       throw EngineFailure.fatal("dockerexec: image required");
     }
@@ -67,7 +67,7 @@ final class ContainerSpecTranslator {
   }
 
   /** Throws a fatal failure unless every host has the task's networks by itself. */
-  void acceptPredefinedNetworks() {
+  public void acceptPredefinedNetworks() {
     for (String network : networks()) {
       if (!PREDEFINED_NETWORKS.contains(network)) {
         throw EngineFailure.fatal("network " + network + " cannot be reached from this node");
@@ -75,12 +75,12 @@ final class ContainerSpecTranslator {
     }
   }
 
-  ImageRef image() {
+  public ImageRef image() {
     return ImageRef.of(container.imageOrEmpty());
   }
 
   /** Where the container sees the files of its secrets and configs. */
-  List<String> filePlaces() {
+  public List<String> filePlaces() {
     return FilePlaces.of(container);
   }
 
@@ -90,7 +90,7 @@ final class ContainerSpecTranslator {
    * @param files on this host, one for each of {@link #filePlaces()}
    * @param selinux whether the engine must label them for the container
    */
-  void fill(CreateContainerCmd request, List<Path> files, boolean selinux) {
+  public void fill(CreateContainerCmd request, List<Path> files, boolean selinux) {
     request.withName(ContainerName.of(assigned)).withLabels(ContainerName.labels(assigned));
     fillCommand(request);
     fillEnvironment(request);
@@ -211,14 +211,14 @@ final class ContainerSpecTranslator {
             });
   }
 
-  List<PortConfig> hostPorts() {
+  public List<PortConfig> hostPorts() {
     return assigned.ports().stream()
         .filter(port -> port.publishModeOrDefault() == PublishMode.HOST)
         .toList();
   }
 
   /** By name: the manager knows networks of the swarm by their ids. */
-  List<String> networks() {
+  public List<String> networks() {
     List<NetworkAttachment> attachments = assigned.task().attachmentsOrEmpty();
     if (!attachments.isEmpty()) {
       return attachments.stream().map(a -> a.network().name()).toList();
@@ -271,7 +271,7 @@ final class ContainerSpecTranslator {
    *
    * @param api the engine's newest version; asked only if it matters
    */
-  void acceptEngine(Supplier<Optional<ApiVersion>> api) {
+  public void acceptEngine(Supplier<Optional<ApiVersion>> api) {
     boolean subpath =
         container.mountsOrEmpty().stream()
             .flatMap(mount -> mount.volumeOptions().flatMap(options -> options.subpath()).stream())

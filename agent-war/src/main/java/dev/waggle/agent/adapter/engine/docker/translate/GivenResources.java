@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.docker.translate;
 
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.GenericResource.DiscreteResourceSpec;

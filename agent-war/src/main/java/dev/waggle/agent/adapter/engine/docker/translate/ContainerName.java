@@ -1,4 +1,4 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.docker.translate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.TaskRef;
@@ -15,15 +15,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Name and labels by which people and we find the container of a task. */
-final class ContainerName {
-  static final String TASK_LABEL = "com.docker.swarm.task.id";
-  static final String NODE_LABEL = "com.docker.swarm.node.id";
+public final class ContainerName {
+  public static final String TASK_LABEL = "com.docker.swarm.task.id";
+  public static final String NODE_LABEL = "com.docker.swarm.node.id";
   private static final String PREFIX = "com.docker.swarm.";
 
   private ContainerName() {}
 
   /** {@code service.slot.task}; where there is no slot, the node takes its place. */
-  static String of(AssignedTask assigned) {
+  public static String of(AssignedTask assigned) {
     Task task = assigned.task();
     return task.name()
         .filter(name -> !name.isEmpty())
@@ -57,7 +57,7 @@ final class ContainerName {
    *
    * @param listed as the engine lists it
    */
-  static Optional<TaskRef> taskOf(JsonNode listed) {
+  public static Optional<TaskRef> taskOf(JsonNode listed) {
     String node = listed.path("Labels").path(NODE_LABEL).asText("");
     String task = listed.path("Labels").path(TASK_LABEL).asText("");
     return Ids.isWellFormed(node) && Ids.isWellFormed(task)
@@ -66,12 +66,12 @@ final class ContainerName {
   }
 
   /** What {@code docker commit} has copied from a task's container; empty in all other images. */
-  static String taskLabelOfImage(JsonNode image) {
+  public static String taskLabelOfImage(JsonNode image) {
     return image.path("Config").path("Labels").path(TASK_LABEL).asText("");
   }
 
   /** Whether a container, as the engine lists it, is a task's. */
-  static boolean isTasks(JsonNode listed) {
+  public static boolean isTasks(JsonNode listed) {
     return TaskName.matches(
         listed.path("Names").valueStream().map(JsonNode::asText).toList(),
         listed.path("Labels").path(TaskName.LABEL).asText(""));
