@@ -23,6 +23,7 @@ import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -102,6 +103,9 @@ public final class PolicyAdmission {
       List<String> next = LocalVolumes.of(service.name(), spec.taskTemplateOrEmpty(), task.slot());
       boolean isNews = !service.policies().pinned() || !mounted.containsAll(next);
       if (node != null && isNews && !Collections.disjoint(mounted, next)) {
+        if (!service.policies().pinned() && !VolumePinner.hasStarted(task)) {
+          lastRanOn(state, task).ifPresent(earlier -> pins.take(mounted, earlier));
+        }
         Optional<String> refusal = pins.refusal(next, node);
         if (refusal.isPresent()) {
           return Optional.of(
@@ -114,6 +118,17 @@ public final class PolicyAdmission {
       }
     }
     return Optional.empty();
+  }
+
+  /** Where the service has last run with a volume of this task. */
+  private static Optional<Node> lastRanOn(ClusterState state, Task task) {
+    List<String> mounted = VolumePins.volumes(state, task);
+    return state.tasksOf(task.serviceId().orElseThrow()).stream()
+        .filter(VolumePinner::hasStarted)
+        .filter(other -> !Collections.disjoint(mounted, VolumePins.volumes(state, other)))
+        .max(Comparator.comparingLong(other -> other.bookkeeping().createdAtMillis()))
+        .flatMap(Task::nodeId)
+        .flatMap(state.nodes()::get);
   }
 
   /** Why the node cannot have these labels. */

@@ -52,7 +52,7 @@ public final class VolumePinner implements Decider {
     return !VolumePins.isPinned(draft.base(), task) && hasStarted(task);
   }
 
-  private static boolean hasStarted(Task task) {
+  static boolean hasStarted(Task task) {
     return task.state().isAfter(TaskState.READY)
         && (task.state() != TaskState.REJECTED || RestartRule.wasEvicted(task));
   }

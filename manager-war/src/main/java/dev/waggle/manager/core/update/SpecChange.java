@@ -98,6 +98,7 @@ public final class SpecChange {
                         .withJobStatus(service.jobStatus())
                         .withBookkeeping(
                             changed.bookkeeping().withPolicy(service.bookkeeping().policy()))))
+        .map(changed -> stillPinned(service, changed))
         .orElseGet(() -> with(service, spec, service.bookkeeping(), context));
   }
 
@@ -164,7 +165,7 @@ public final class SpecChange {
                 .withPreviousRegistryAuth(Optional.empty()));
   }
 
-  /** Going back from the update that has pinned it must not part a task from its data. */
+  /** Only a client that sends a spec without the label may part a task from its data. */
   private static Service stillPinned(Service before, Service back) {
     return before.policies().pinned()
         ? back.withPolicyState(kept -> kept.withPolicies(kept.policies().withPinned(true)))

@@ -196,4 +196,28 @@ class VolumePinnerTest {
     run(spec(job, "cron=manual", "volumes=pinned"));
     assertThat(labels("n1")).isEqualTo(PIN);
   }
+
+  @Test
+  void a_restart_after_a_rollback_does_not_unpin() {
+    run(spec(mounting(service("db").replicas(1), "data")));
+    run(pinned(service("db").replicas(1).image("broken"), "data"));
+    world.rollBack("db");
+    world.pass(10);
+    world.force("db");
+    world.set("n1", Availability.DRAIN);
+    world.pass(10);
+
+    assertThat(world.waits("db")).containsExactly("n1 has volume data and is drained");
+  }
+
+  @Test
+  void the_label_is_refused_while_a_task_is_about_to_start_away_from_the_data() {
+    run(spec(mounting(service("db").replicas(1), "data")));
+    world.hang(task -> true);
+    world.set("n1", Availability.DRAIN);
+    world.pass(10);
+
+    assertThatThrownBy(() -> world.deploy(DB))
+        .hasMessageContaining("n1 has volume data, and a task runs on n2");
+  }
 }
