@@ -95,12 +95,13 @@ class PoliciesIT {
 
       user.update(3, "--availability drain");
       soon(() -> user.engine(3, "docker container prune -f && docker rmi " + registry.image(3)));
-      List<String> tasks = user.ids("s_app");
+      List<String> tasks = user.ids("-f desired-state=running s_app");
       registry.changeLogin();
-      user.deploy("old-images", registry.variables(3));
-      assertThat(user.ids("s_app")).isEqualTo(tasks);
+      // On Docker's swarm, too, the command waits for ever for a drained node's global task.
+      user.tryDeploy("old-images", registry.variables(3), true).required();
       user.update(3, "--availability active");
       soon(() -> assertThat(user.hostsOf("s_app")).containsExactly(1, 2, 3));
+      assertThat(tasks).hasSize(2).isSubsetOf(user.ids("-f desired-state=running s_app"));
     }
   }
 
