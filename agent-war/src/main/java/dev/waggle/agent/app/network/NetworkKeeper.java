@@ -21,7 +21,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -234,8 +233,7 @@ public final class NetworkKeeper implements AutoCloseable {
   private void apply(Site told, Desired desired, boolean repair) {
     NetworkTable needed = TableCorrections.needed(told.table());
     Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
-    Set<String> gone = new HashSet<>(desired.ended());
-    gone.addAll(desired.stopping());
+    Set<String> gone = TableCorrections.gone(needed, desired.ended(), desired.stopping());
     Site site =
         told.with(
             TableCorrections.living(

@@ -5,9 +5,13 @@ import dev.waggle.dispatch.network.MemberRow.Duty;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.ServiceId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What a node knows better than the table that it was told. */
 public final class TableCorrections {
@@ -26,6 +30,27 @@ public final class TableCorrections {
   public static NetworkTable without(NetworkTable table, Set<NetworkId> networks) {
     return table.withNetworks(
         table.networks().stream().filter(row -> !networks.contains(row.id())).toList());
+  }
+
+  /**
+   * The ids of this node's tasks that get no more connections. A service's last task waits for the
+   * leader's word: the order to stop can overtake the table in which its successor serves.
+   */
+  public static Set<String> gone(NetworkTable table, Set<String> ended, Set<String> stopping) {
+    if (stopping.isEmpty()) {
+      return ended;
+    }
+    Set<Optional<ServiceId>> served =
+        table.members().stream()
+            .filter(member -> member.duty() == Duty.SERVING)
+            .filter(member -> !ended.contains(member.id()) && !stopping.contains(member.id()))
+            .map(MemberRow::service)
+            .collect(Collectors.toSet());
+    Set<String> gone = new HashSet<>(ended);
+    table.members().stream()
+        .filter(member -> stopping.contains(member.id()) && served.contains(member.service()))
+        .forEach(member -> gone.add(member.id()));
+    return gone;
   }
 
   /**

@@ -152,6 +152,24 @@ class NetworkKeeperTest {
   }
 
   @Test
+  void the_last_task_serves_until_the_table_with_its_successor_has_come() throws Exception {
+    NetworkTable before = Shop.with("web2", Duty.COMING);
+    inEffect();
+    tell(8, before);
+    FutureTask<Boolean> drain =
+        new FutureTask<>(() -> coordinator.drain(WEB, BUDGET.multipliedBy(2)));
+    new Thread(drain).start();
+
+    await()
+        .atMost(BUDGET)
+        .until(() -> coordinator.report().orElseThrow().stopping().contains(WEB.value()));
+    assertThat(inKernel).contains(before);
+
+    tell(9, Shop.with("web1", Duty.DRAINED));
+    assertThat(drain).succeedsWithin(BUDGET).isEqualTo(true);
+  }
+
+  @Test
   void the_table_holds_through_a_restart_without_a_leader() throws IOException {
     inEffect();
     stop();
