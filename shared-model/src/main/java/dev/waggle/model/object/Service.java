@@ -11,6 +11,7 @@ import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.PolicyState;
 import dev.waggle.model.object.service.ServiceStatus;
 import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -138,5 +139,9 @@ public record Service(
   public boolean hasSpecOfVersion(long seen) {
     return seen <= version.index()
         && bookkeeping.policy().filter(kept -> kept.writtenOver() < seen).isPresent();
+  }
+
+  public boolean isRollingBack() {
+    return updateStatus().filter(s -> s.state() == UpdateState.ROLLBACK_STARTED).isPresent();
   }
 }

@@ -137,13 +137,8 @@ class NetworkKeeperTest {
   @Test
   void a_task_leaves_its_own_nodes_balancers_at_once_and_waits_for_all_others() throws Exception {
     inEffect();
-    FutureTask<Boolean> drain =
-        new FutureTask<>(() -> coordinator.drain(WEB, BUDGET.multipliedBy(2)));
-    new Thread(drain).start();
+    FutureTask<Boolean> drain = beginDrain();
 
-    await()
-        .atMost(BUDGET)
-        .until(() -> coordinator.report().orElseThrow().stopping().contains(WEB.value()));
     assertThat(inKernel).contains(Shop.with("web1", Duty.LEAVING));
     assertThat(drain).isNotDone();
 
@@ -156,13 +151,8 @@ class NetworkKeeperTest {
     NetworkTable before = Shop.with("web2", Duty.COMING);
     inEffect();
     tell(8, before);
-    FutureTask<Boolean> drain =
-        new FutureTask<>(() -> coordinator.drain(WEB, BUDGET.multipliedBy(2)));
-    new Thread(drain).start();
+    FutureTask<Boolean> drain = beginDrain();
 
-    await()
-        .atMost(BUDGET)
-        .until(() -> coordinator.report().orElseThrow().stopping().contains(WEB.value()));
     assertThat(inKernel).contains(before);
 
     tell(9, Shop.with("web1", Duty.DRAINED));
@@ -356,5 +346,17 @@ class NetworkKeeperTest {
 
     @Override
     public void close() {}
+  }
+
+  /** Returns when the node reports that the task is stopping. */
+  private FutureTask<Boolean> beginDrain() {
+    FutureTask<Boolean> drain =
+        new FutureTask<>(() -> coordinator.drain(WEB, BUDGET.multipliedBy(2)));
+    new Thread(drain).start();
+
+    await()
+        .atMost(BUDGET)
+        .until(() -> coordinator.report().orElseThrow().stopping().contains(WEB.value()));
+    return drain;
   }
 }

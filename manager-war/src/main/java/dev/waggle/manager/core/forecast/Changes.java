@@ -11,7 +11,6 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
-import dev.waggle.model.object.service.UpdateState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,11 +119,7 @@ public final class Changes {
   }
 
   private static String verb(StoredObject after, List<SpecDifference.Field> fields) {
-    if (after instanceof Service service
-        && service
-            .updateStatus()
-            .filter(status -> status.state() == UpdateState.ROLLBACK_STARTED)
-            .isPresent()) {
+    if (after instanceof Service service && service.isRollingBack()) {
       return "Roll back";
     }
     String only = fields.size() == 1 ? fields.get(0).name() : "";

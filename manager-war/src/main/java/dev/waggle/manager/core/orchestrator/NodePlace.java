@@ -5,7 +5,6 @@ import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;
@@ -69,11 +68,7 @@ record NodePlace(List<Task> all, List<Task> attempts) {
 
   /** A rollback refills a place whatever the policy says, but once: what it has made may end. */
   static boolean isOwedRollback(Service service, Task newest) {
-    boolean isRollingBack =
-        service
-            .updateStatus()
-            .filter(status -> status.state() == UpdateState.ROLLBACK_STARTED)
-            .isPresent();
+    boolean isRollingBack = service.isRollingBack();
     long begun =
         service
             .bookkeeping()

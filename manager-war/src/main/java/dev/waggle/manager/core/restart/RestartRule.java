@@ -36,7 +36,7 @@ public final class RestartRule {
   public static final String LOST = "Task belonged to a node that has been deleted, and was down";
 
   /** Without a limit a broken run would never end, and all later ones would be skipped. */
-  public static final long CRON_ATTEMPTS = 3;
+  private static final long CRON_ATTEMPTS = 3;
 
   /** Whether the policy allows a successor for {@code task}, which is one of {@code slot}. */
   public boolean mayRestart(ClusterState state, Task task, List<Task> slot, long nowMillis) {
@@ -52,8 +52,12 @@ public final class RestartRule {
 
   /** How often the task's slot is tried again; 0 for no limit. */
   public static long maxAttempts(ClusterState state, Task task) {
-    long asked = specOf(state, task).restartOrDefault().maxAttemptsOrZero();
-    return asked == 0 && isScheduled(state, task) ? CRON_ATTEMPTS : asked;
+    return maxAttempts(specOf(state, task).restartOrDefault(), isScheduled(state, task));
+  }
+
+  public static long maxAttempts(RestartPolicy policy, boolean scheduled) {
+    long asked = policy.maxAttemptsOrZero();
+    return asked == 0 && scheduled ? CRON_ATTEMPTS : asked;
   }
 
   /** Whether the task is of a job with a schedule. */

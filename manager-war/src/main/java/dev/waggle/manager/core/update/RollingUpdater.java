@@ -102,10 +102,7 @@ public final class RollingUpdater implements Decider {
         .forEach(slot -> places.add(slot.place()));
     taken.forEach(task -> places.add(Place.of(service, task)));
     if (places.isEmpty()) {
-      Service over =
-          UpdateStatuses.isRollingBack(service)
-              ? UpdateStatuses.completed(service, context)
-              : service;
+      Service over = service.isRollingBack() ? UpdateStatuses.completed(service, context) : service;
       end(draft, context, over);
       return;
     }
@@ -132,7 +129,7 @@ public final class RollingUpdater implements Decider {
   private void fail(Draft draft, DecisionContext context, Service service, Task failed) {
     String cause = UpdateFailure.dueTo(draft.state(), failed);
     boolean goesBack = UpdateRules.of(service).failureAction() == FailureAction.ROLLBACK;
-    if (goesBack && UpdateStatuses.isRollingBack(service)) {
+    if (goesBack && service.isRollingBack()) {
       end(draft, context, UpdateStatuses.paused(service, "rollback paused" + cause));
       return;
     }

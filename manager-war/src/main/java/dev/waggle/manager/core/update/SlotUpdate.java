@@ -178,7 +178,7 @@ record SlotUpdate(
     Task.Bookkeeping kept =
         created.bookkeeping().withAwaits(owed, created.bookkeeping().awaitUntilMillis());
     boolean mayComplete =
-        UpdateStatuses.isRollingBack(service)
+        service.isRollingBack()
             || wanted().stream().noneMatch(task -> task.state() == TaskState.RUNNING);
     draft.put(Trials.movedTo(run, created.withBookkeeping(kept), mayComplete));
   }

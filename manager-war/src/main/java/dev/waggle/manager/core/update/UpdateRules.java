@@ -24,7 +24,7 @@ public record UpdateRules(
     UpdateOrder order) {
   public static UpdateRules of(Service service) {
     UpdateConfig config =
-        UpdateStatuses.isRollingBack(service)
+        service.isRollingBack()
             ? service.spec().rollbackOrDefault()
             : service.spec().updateOrDefault();
     long asked = config.parallelismOrZero();

@@ -21,13 +21,6 @@ import java.util.Optional;
 final class UpdateStatuses {
   private UpdateStatuses() {}
 
-  static boolean isRollingBack(Service service) {
-    return service
-        .updateStatus()
-        .filter(s -> s.state() == UpdateState.ROLLBACK_STARTED)
-        .isPresent();
-  }
-
   /** With the status of an update that begins to replace tasks; a rollback has its own already. */
   static Service begun(Service service, DecisionContext context) {
     return service.updateStatus().isPresent()
@@ -42,7 +35,7 @@ final class UpdateStatuses {
 
   static Service completed(Service service, DecisionContext context) {
     Service moved =
-        isRollingBack(service)
+        service.isRollingBack()
             ? moved(service, UpdateState.ROLLBACK_COMPLETED, "rollback completed" + cause(service))
             : moved(service, UpdateState.COMPLETED, "update completed");
     return moved
@@ -62,7 +55,7 @@ final class UpdateStatuses {
 
   static Service paused(Service service, String why) {
     return moved(
-        service, isRollingBack(service) ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED, why);
+        service, service.isRollingBack() ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED, why);
   }
 
   /** With another state and message; a service without a status stays without. */

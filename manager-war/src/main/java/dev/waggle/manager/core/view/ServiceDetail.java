@@ -160,8 +160,7 @@ public record ServiceDetail(
   }
 
   private static String restarts(Service service, RestartPolicy policy) {
-    long asked = policy.maxAttemptsOrZero();
-    long attempts = asked == 0 && service.cron().isPresent() ? RestartRule.CRON_ATTEMPTS : asked;
+    long attempts = RestartRule.maxAttempts(policy, service.cron().isPresent());
     String how =
         ", after "
             + Words.time(policy.delayOrDefault())
