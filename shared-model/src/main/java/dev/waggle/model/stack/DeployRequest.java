@@ -1,0 +1,70 @@
+package dev.waggle.model.stack;
+
+import dev.waggle.model.spec.Payload;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Body of {@code plan} and {@code deploy}. The first six components are a {@link StackSource}.
+ *
+ * @param keep files and variables to take from the newest revision, unless they are sent
+ * @param dialect by default that of the stack
+ * @param check of the plan that the caller has seen
+ */
+@RecordBuilder
+public record DeployRequest(
+    List<String> compose,
+    List<String> envFiles,
+    List<String> profiles,
+    Optional<String> directory,
+    Map<String, Payload> files,
+    Map<String, String> variables,
+    List<Input> keep,
+    Optional<Dialect> dialect,
+    boolean prune,
+    boolean strict,
+    Optional<ResolveImage> resolveImage,
+    Optional<String> check,
+    String message)
+    implements DeployRequestBuilder.With {
+  /** When the registry is asked for a digest; by default always. */
+  public enum ResolveImage {
+    ALWAYS,
+    CHANGED,
+    NEVER;
+
+    public String apiName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** With all options at their defaults. */
+  public static DeployRequest of(StackSource source) {
+    return new DeployRequest(
+        source.compose(),
+        source.envFiles(),
+        source.profiles(),
+        source.directory(),
+        source.files(),
+        source.variables(),
+        List.of(),
+        Optional.empty(),
+        false,
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        "");
+  }
+
+  public StackSource source() {
+    return new StackSource(compose, envFiles, profiles, directory, files, variables);
+  }
+
+  @Override
+  public String toString() {
+    return "DeployRequest" + compose;
+  }
+}

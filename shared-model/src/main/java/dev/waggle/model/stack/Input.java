@@ -1,0 +1,16 @@
+package dev.waggle.model.stack;
+
+import java.util.Locale;
+
+/** A file or a variable that a stack's files name. */
+public record Input(Kind kind, String name) {
+  /** Where its value comes from. */
+  public enum Kind {
+    FILE,
+    VARIABLE;
+
+    public String apiName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+}

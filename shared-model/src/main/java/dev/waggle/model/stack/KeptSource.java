@@ -1,0 +1,16 @@
+package dev.waggle.model.stack;
+
+import java.util.List;
+
+/**
+ * What a revision keeps of its source, so that it can be edited and deployed again.
+ *
+ * @param source the files and variables that were used, without the bytes of secrets and configs
+ * @param composeFiles the files that were read as YAML: the only ones that are ever returned
+ */
+public record KeptSource(StackSource source, List<String> composeFiles, List<Supply> supplies) {
+  public KeptSource {
+    composeFiles = List.copyOf(composeFiles);
+    supplies = List.copyOf(supplies);
+  }
+}

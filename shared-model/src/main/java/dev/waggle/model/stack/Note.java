@@ -1,0 +1,42 @@
+package dev.waggle.model.stack;
+
+import java.util.Locale;
+
+/**
+ * What a user should know of a stack's files. It never quotes a value.
+ *
+ * @param file empty if it is about no file
+ * @param line from 1; 0 if it is about no line
+ * @param key the path, such as {@code services.web.build}; may be empty
+ */
+public record Note(Level level, String file, int line, String key, String text) {
+  /** An error refuses the deploy. */
+  public enum Level {
+    ERROR,
+    WARNING,
+    INFO;
+
+    public String apiName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public static Note warning(String text) {
+    return new Note(Level.WARNING, "", 0, "", text);
+  }
+
+  public boolean isError() {
+    return level == Level.ERROR;
+  }
+
+  /** With {@code --strict} a warning is an error. */
+  public Note strict() {
+    return level == Level.WARNING ? new Note(Level.ERROR, file, line, key, text) : this;
+  }
+
+  /** {@code compose.yaml:7: services.web.build: TEXT}. */
+  public String located() {
+    String place = file.isEmpty() ? "" : file + (line > 0 ? ":" + line : "") + ": ";
+    return place + (key.isEmpty() ? "" : key + ": ") + text;
+  }
+}

@@ -1,0 +1,14 @@
+package dev.waggle.model.stack;
+
+import java.util.Locale;
+
+/** How far a stack or a service is on the way to its specs. */
+public enum Rollout {
+  CONVERGED,
+  PROGRESSING,
+  FAILED;
+
+  public String apiName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,38 @@
+package dev.waggle.model.stack;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.spec.Payload;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * All that a stack is loaded from. Paths are relative to the project's directory, or absolute.
+ *
+ * @param compose the {@code -c} files; if empty, Compose's default names
+ * @param envFiles the {@code --env-file} files; if empty, {@code .env}
+ * @param directory the absolute path of the project on the client; absent for pasted text
+ */
+@RecordBuilder
+public record StackSource(
+    List<String> compose,
+    List<String> envFiles,
+    List<String> profiles,
+    Optional<String> directory,
+    Map<String, Payload> files,
+    Map<String, String> variables)
+    implements StackSourceBuilder.With {
+  public StackSource {
+    compose = List.copyOf(compose);
+    envFiles = List.copyOf(envFiles);
+    profiles = List.copyOf(profiles);
+    files = Copies.of(files);
+    variables = Copies.of(variables);
+  }
+
+  @Override
+  public String toString() {
+    return "StackSource" + compose;
+  }
+}

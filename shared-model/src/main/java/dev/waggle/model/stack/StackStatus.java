@@ -1,0 +1,35 @@
+package dev.waggle.model.stack;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A stack as a viewer may see it.
+ *
+ * @param revision the newest one; 0 if only {@code docker stack deploy} has written the stack
+ * @param services those of the newest revision, or all if there is none
+ * @param drift what others have changed since that revision, without values
+ */
+public record StackStatus(
+    String stack,
+    long revision,
+    Dialect dialect,
+    Rollout state,
+    List<Part> services,
+    List<StackPlan.Change> drift) {
+  /**
+   * One service.
+   *
+   * @param ready tasks of the current spec that run, or have completed for a job
+   * @param text what it waits for or why it has failed; it holds no time, so it changes rarely
+   * @param failedTask id of the task whose error and log say most
+   */
+  public record Part(
+      String id,
+      String name,
+      Rollout state,
+      long ready,
+      long wanted,
+      String text,
+      Optional<String> failedTask) {}
+}
