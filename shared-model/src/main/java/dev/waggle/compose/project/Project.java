@@ -1,0 +1,51 @@
+package dev.waggle.compose.project;
+
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Dialect;
+import java.util.Optional;
+
+/**
+ * All files of a stack as one tree, with variables replaced.
+ *
+ * <ul>
+ *   <li>The root is a mapping. So are {@code services} and each service, and {@code networks},
+ *       {@code volumes}, {@code secrets} and {@code configs} if they are there. No other type is
+ *       checked. A number or boolean may be text, because a variable gave it.
+ *   <li>Gone are {@code name}, {@code version}, {@code include} and {@code x-} keys of the root;
+ *       {@code extends}, {@code profiles}, {@code env_file} and {@code label_file} of a service;
+ *       and services of inactive profiles.
+ *   <li>A service's {@code environment} is a mapping of scalars. A key without a value has got that
+ *       of its variable, or is null. Rewritten values, such as {@code 1.10}, have their warning.
+ *   <li><b>All other keys can have each short and long form of the specification.</b> Merging may
+ *       turn a list of {@code KEY=VALUE} or of names into a mapping, and a text into a list.
+ *   <li>The {@code file} of a secret or config is a path for {@link Reader}. The source of a bind,
+ *       in both forms, is absolute or starts with a dot and is relative to the project; {@code ~}
+ *       is replaced. {@link ProjectPaths#resolve} makes it a path for the reader, or absolute.
+ * </ul>
+ *
+ * @param directory the absolute path of the project; absent for pasted text
+ */
+public record Project(
+    String name,
+    Dialect dialect,
+    Optional<String> directory,
+    Node root,
+    Notes notes,
+    Reader reader) {
+  /** The bytes of secrets, configs and mounted files. A revision does not keep them as source. */
+  public interface Reader {
+    /** The file whose path is the node's text. If empty, the error and what is missing are noted. */
+    Optional<Payload> file(Node path, int mostBytes);
+
+    /** The variable whose name is the node's text. If empty, the same is noted. */
+    Optional<String> variable(Node name);
+
+    /**
+     * For a bind; it notes nothing. It does not say why there is no file, because a manager cannot
+     * tell a directory from what was not sent.
+     */
+    Optional<Payload> fileIfThere(String path, int mostBytes);
+  }
+}

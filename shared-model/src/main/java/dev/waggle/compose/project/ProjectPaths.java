@@ -1,0 +1,42 @@
+package dev.waggle.compose.project;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.regex.Pattern;
+
+/** Paths as text, so that the command and the manager agree whatever their systems are. */
+public final class ProjectPaths {
+  private static final Pattern WINDOWS = Pattern.compile("[A-Za-z]:[\\\\/]|\\\\\\\\");
+
+  private ProjectPaths() {}
+
+  /** Also {@code C:\data} and {@code \\.\pipe\x}. */
+  public static boolean isAbsolute(String path) {
+    return path.startsWith("/") || WINDOWS.matcher(path).lookingAt();
+  }
+
+  /** Whether a normalized path is in the project's directory. */
+  public static boolean isInside(String path) {
+    return !isAbsolute(path) && !(path + "/").startsWith("../");
+  }
+
+  /** The normalized path. The project's own directory is {@code "."}. */
+  public static String resolve(String directory, String path) {
+    String whole = isAbsolute(path) || directory.isEmpty() ? path : directory + "/" + path;
+    boolean rooted = whole.startsWith("/");
+    Deque<String> parts = new ArrayDeque<>();
+    for (String part : whole.split("/", -1)) {
+      if (part.equals("..") && (rooted || !(parts.isEmpty() || parts.getLast().equals("..")))) {
+        parts.pollLast();
+      } else if (!part.isEmpty() && !part.equals(".")) {
+        parts.add(part);
+      }
+    }
+    String joined = (rooted ? "/" : "") + String.join("/", parts);
+    return joined.isEmpty() ? "." : joined;
+  }
+
+  static String parent(String file) {
+    return resolve(file, "..");
+  }
+}

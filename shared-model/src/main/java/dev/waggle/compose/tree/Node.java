@@ -1,0 +1,218 @@
+package dev.waggle.compose.tree;
+
+import dev.waggle.model.stack.Note;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A YAML value and where it was written. Readers {@link #take} the keys that they know, and {@link
+ * #leftOver} has the rest. No reader throws: a node of another kind has no text, keys or items.
+ *
+ * <p>A node has one parent; an alias is a copy. A tree is confined to one thread.
+ */
+public final class Node {
+  /** The type as Go's YAML library sees it. A value that had a variable is {@code TEXT}. */
+  public enum Kind {
+    MAP,
+    LIST,
+    NULL,
+    TEXT,
+    BOOLEAN,
+    INTEGER,
+    FLOAT,
+    TIME
+  }
+
+  private final Kind kind;
+  private final String file;
+  private final Map<String, Node> entries;
+  private final List<Node> items;
+  private int line;
+  private String raw;
+  private String text;
+  private String tag = "";
+  private String name = "";
+  private @Nullable Node parent;
+  private boolean taken;
+
+  Node(Kind kind, String raw, String text, String file, int line) {
+    this.kind = kind;
+    this.raw = raw;
+    this.text = text;
+    this.file = file;
+    this.line = line;
+    entries = kind == Kind.MAP ? new LinkedHashMap<>(4) : Map.of();
+    items = kind == Kind.LIST ? new ArrayList<>() : List.of();
+  }
+
+  /** An empty mapping; also a place for notes on what is not YAML. */
+  public static Node at(String file, int line) {
+    return new Node(Kind.MAP, "", "", file, line);
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  public boolean isMap() {
+    return kind == Kind.MAP;
+  }
+
+  public boolean isList() {
+    return kind == Kind.LIST;
+  }
+
+  public boolean isNull() {
+    return kind == Kind.NULL;
+  }
+
+  /** Neither mapping, list nor null. */
+  public boolean isScalar() {
+    return !isMap() && !isList() && !isNull();
+  }
+
+  /** As Go prints the value: {@code 0440} is {@code 288}, {@code True} is {@code true}. */
+  public String text() {
+    return text;
+  }
+
+  /** As it was written, without quotes and with variables replaced. */
+  public String raw() {
+    return raw;
+  }
+
+  /** Such as {@code !reset}; mostly empty. */
+  public String tag() {
+    return tag;
+  }
+
+  public String file() {
+    return file;
+  }
+
+  /** In a mapping, the line of its key. */
+  public int line() {
+    return line;
+  }
+
+  /** Its key in a mapping, or its index in a list. */
+  public String name() {
+    return name;
+  }
+
+  /** The path, such as {@code services.web.ports[0].target}. */
+  public String key() {
+    if (parent == null) {
+      return "";
+    }
+    String above = parent.key();
+    if (parent.isList()) {
+      return above + "[" + name + "]";
+    }
+    return (above.isEmpty() ? "" : above + ".") + Notes.name(name);
+  }
+
+  public Note note(Note.Level level, String message) {
+    return new Note(level, file, line, key(), message);
+  }
+
+  /** The items of a list. */
+  public List<Node> items() {
+    return List.copyOf(items);
+  }
+
+  /** The values of a mapping, nulls too, in the order of the file. It takes none. */
+  public List<Node> entries() {
+    return List.copyOf(entries.values());
+  }
+
+  /** The entries or the items. */
+  public List<Node> children() {
+    return isMap() ? entries() : items();
+  }
+
+  /** Whether the key is there, even with a null. */
+  public boolean has(String key) {
+    return entries.containsKey(key);
+  }
+
+  /** The value unless it is absent or null. It is not taken. */
+  public Optional<Node> get(String key) {
+    return Optional.ofNullable(entries.get(key)).filter(value -> !value.isNull());
+  }
+
+  /** As {@link #get}, and the key is not left over. It stays in the tree. */
+  public Optional<Node> take(String key) {
+    Optional.ofNullable(entries.get(key)).ifPresent(value -> value.taken = true);
+    return get(key);
+  }
+
+  /** As {@link #entries}, and none is left over. */
+  public List<Node> takeAll() {
+    entries.values().forEach(value -> value.taken = true);
+    return entries();
+  }
+
+  /** The keys that nobody took, at any depth below taken ones; {@code x-} keys too. */
+  public List<Node> leftOver() {
+    List<Node> left = new ArrayList<>();
+    for (Node child : children()) {
+      left.addAll(isList() || child.taken ? child.leftOver() : List.of(child));
+    }
+    return left;
+  }
+
+  /** A new empty mapping, list or null with this node's place. */
+  public Node empty(Kind newKind) {
+    return placed(new Node(newKind, "", "", file, line));
+  }
+
+  /** A new text with this node's place. */
+  public Node withText(String newText) {
+    return placed(new Node(Kind.TEXT, newText, newText, file, line));
+  }
+
+  /** Changes a text in place. */
+  public void rewrite(String newText) {
+    raw = newText;
+    text = newText;
+  }
+
+  /** Moves the value into this mapping. */
+  public void put(String key, Node value) {
+    value.parent = this;
+    value.name = key;
+    entries.put(key, value);
+  }
+
+  /** Moves the item to the end of this list. */
+  public void add(Node item) {
+    item.parent = this;
+    item.name = Integer.toString(items.size());
+    items.add(item);
+  }
+
+  /** As {@link #get}, and the key is gone. */
+  public Optional<Node> remove(String key) {
+    Optional<Node> value = get(key);
+    if (isMap()) {
+      entries.remove(key);
+    }
+    return value;
+  }
+
+  void mark(String newTag, int newLine) {
+    tag = newTag;
+    line = newLine;
+  }
+
+  private Node placed(Node other) {
+    other.parent = parent;
+    other.name = name;
+    return other;
+  }
+}

@@ -1,0 +1,69 @@
+package dev.waggle.compose.tree;
+
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.Note.Level;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The notes of one load, each once. A text must not quote a value: it could be a password. */
+public final class Notes {
+  /** Of each level, so that warnings never hide an error. */
+  public static final int MOST = 200;
+
+  private static final int LONGEST = 600;
+  private static final Pattern NAME = Pattern.compile("[^=:@\\s]{0,100}");
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+
+  private final Map<Level, Set<Note>> byLevel = new EnumMap<>(Level.class);
+
+  /** A key as a note may show it. After a typo such as {@code PASSWORD=x: y} it holds a value. */
+  public static String name(String key) {
+    var start = NAME.matcher(key);
+    return start.lookingAt() && start.end() < key.length() ? start.group() + "..." : key;
+  }
+
+  public void error(Node at, String text) {
+    add(Level.ERROR, at, text);
+  }
+
+  public void warning(Node at, String text) {
+    add(Level.WARNING, at, text);
+  }
+
+  public void info(Node at, String text) {
+    add(Level.INFO, at, text);
+  }
+
+  public void add(Level level, Node at, String text) {
+    Set<Note> notes = byLevel.computeIfAbsent(level, unused -> new LinkedHashSet<>());
+    if (notes.size() < MOST) {
+      notes.add(new Note(level, shown(at.file()), at.line(), shown(at.key()), shown(text)));
+    } else if (notes.size() == MOST) {
+      notes.add(new Note(level, "", 0, "", "only " + MOST + " notes of this level are shown"));
+    }
+  }
+
+  public boolean hasErrors() {
+    return byLevel.containsKey(Level.ERROR);
+  }
+
+  /** Errors first; then by file and line. */
+  public List<Note> all() {
+    List<Note> all = new ArrayList<>();
+    byLevel.values().forEach(all::addAll);
+    all.sort(Comparator.comparing(Note::level).thenComparing(Note::file).thenComparing(Note::line));
+    return List.copyOf(all);
+  }
+
+  /** Notes reach terminals, which obey control characters. */
+  private static String shown(String text) {
+    String cut = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
+    return CONTROL.matcher(cut).replaceAll("?");
+  }
+}
