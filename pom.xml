@@ -40,6 +40,7 @@
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <netty.version>4.1.141.Final</netty.version>
     <jackson.version>2.21.9</jackson.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <pcollections.version>4.0.2</pcollections.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
@@ -199,6 +200,11 @@
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups-raft</artifactId>
         <version>${jgroups-raft.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -28,6 +28,11 @@ class ArchitectureTest {
     Layering.jacksonIsInTheCodecOnly().check(SHARED);
   }
 
+  @Test
+  void the_compose_loader_reads_only_its_sources() {
+    Layering.composeReadsOnlyItsSources().check(SHARED);
+  }
+
   /** It is packed alone, as {@code http.jar}. */
   @Test
   void the_http_client_uses_the_jdk_only() {

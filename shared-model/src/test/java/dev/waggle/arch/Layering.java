@@ -2,6 +2,7 @@ package dev.waggle.arch;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
@@ -59,6 +60,26 @@ public final class Layering {
         .dependOnClassesThat()
         .resideInAPackage("com.fasterxml.jackson..")
         .allowEmptyShould(true);
+  }
+
+  /** A manager loads what a client has sent. It must never read its own files or variables. */
+  public static ArchRule composeReadsOnlyItsSources() {
+    String compose = "dev.waggle..compose..";
+    return noClasses()
+        .that()
+        .resideInAPackage(compose)
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                    "java.nio.file..",
+                    "java.nio.channels..",
+                    "java.net..",
+                    "javax..",
+                    "dev.waggle.node..")
+                .or(nameMatching("java\\.io\\..*File.*|org\\.snakeyaml\\..*\\.Load"))
+                .or(new ImpureType()))
+        .orShould()
+        .accessTargetWhere(new ImpureAccess());
   }
 
   /** The core is the domain and plain values; no library, no I/O, no concurrency. */

@@ -7,6 +7,16 @@ import org.junit.jupiter.api.Test;
 /** Each rule finds what it is there to find. */
 class LayeringTest {
   @Test
+  void a_loader_that_reads_files_variables_or_the_network_is_found() {
+    bites(
+        Layering.composeReadsOnlyItsSources(),
+        "outside",
+        "ReadsAFile",
+        "ReadsAVariable",
+        "ResolvesAHost");
+  }
+
+  @Test
   void a_model_type_that_knows_its_codec_is_found() {
     bites(Layering.modelUsesTheJdkOnly(), "model", "TalksJson");
     bites(Layering.jacksonIsInTheCodecOnly(), "model", "TalksJson");

@@ -27,6 +27,9 @@ public final class Node {
     TIME
   }
 
+  public static final String RESET = "!reset";
+  public static final String OVERRIDE = "!override";
+
   private final Kind kind;
   private final String file;
   private final Map<String, Node> entries;
@@ -205,8 +208,13 @@ public final class Node {
     return value;
   }
 
-  void mark(String newTag, int newLine) {
+  /** Changes the tag in place. */
+  public Node tagged(String newTag) {
     tag = newTag;
+    return this;
+  }
+
+  void moveTo(int newLine) {
     line = newLine;
   }
 

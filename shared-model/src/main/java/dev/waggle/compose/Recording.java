@@ -1,0 +1,99 @@
+package dev.waggle.compose;
+
+import dev.waggle.compose.project.Inputs;
+import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Input;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads each input once, within a request's limits, and records what was there and what not. */
+final class Recording implements Inputs {
+  private static final int MOST_FILES = 200;
+  private static final int MOST_BYTES = 8 << 20;
+  private static final int LONGEST_PATH = 4096;
+
+  final Map<String, Payload> files = new TreeMap<>();
+  final Map<String, String> variables = new TreeMap<>();
+  final Set<Input> missing = new LinkedHashSet<>();
+
+  private final Sources sources;
+  private final Notes notes;
+  private long size;
+
+  Recording(Sources sources, Notes notes) {
+    this.sources = sources;
+    this.notes = notes;
+  }
+
+  @Override
+  public Optional<Payload> file(Node at, String path, int mostBytes, Need need) {
+    if (path.length() > LONGEST_PATH || path.chars().anyMatch(Character::isISOControl)) {
+      throw new LoadException(at, "a path is too long or has a control character; correct it");
+    }
+    Sources.Entry entry = read(at, path, mostBytes);
+    if (entry instanceof Sources.Content content) {
+      return Optional.of(content.bytes());
+    }
+    Sources.Absent why = (Sources.Absent) entry;
+    boolean absent = why == Sources.Absent.MISSING || why == Sources.Absent.NO_FILE;
+    if (need == Need.REQUIRED || (need == Need.OPTIONAL && !absent)) {
+      String problem =
+          switch (why) {
+            case MISSING -> " is missing; add it, or name another";
+            case NO_FILE -> " is a directory or a device; name a regular file";
+            case TOO_LARGE -> " has more than " + mostBytes + " bytes; make it smaller";
+            case UNREADABLE -> " cannot be read; check its permissions";
+          };
+      notes.error(at, "the file " + path + problem);
+      if (absent) {
+        miss(Input.Kind.FILE, path);
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> variable(String name) {
+    Optional<String> value = sources.variable(name);
+    value.ifPresent(text -> variables.put(name, text));
+    return value;
+  }
+
+  @Override
+  public void missingVariable(Node at, String name, String advice) {
+    notes.error(
+        at, "the variable " + name + " needs a value: " + (advice.isBlank() ? "set it" : advice));
+    miss(Input.Kind.VARIABLE, name);
+  }
+
+  private Sources.Entry read(Node at, String path, int mostBytes) {
+    // People switch an env file off with /dev/null.
+    Payload known = path.equals("/dev/null") ? Payload.of(new byte[0]) : files.get(path);
+    if (known != null) {
+      return known.size() > mostBytes ? Sources.Absent.TOO_LARGE : new Sources.Content(known);
+    }
+    Sources.Entry entry = sources.read(path, mostBytes);
+    if (entry instanceof Sources.Content content) {
+      files.put(path, content.bytes());
+      size += content.bytes().size();
+      if (files.size() > MOST_FILES || size > MOST_BYTES) {
+        throw new LoadException(
+            at,
+            "a stack can have 200 files with 8 MB in all; split it, or put files into an image");
+      }
+    }
+    return entry;
+  }
+
+  private void miss(Input.Kind kind, String name) {
+    if (missing.size() < Notes.MOST) {
+      missing.add(new Input(kind, name));
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package dev.waggle.compose.project;
+
+import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Node;
+import java.util.Collection;
+import java.util.List;
+
+/** The short and long forms of values, as far as loading must know them. */
+final class Forms {
+  private Forms() {}
+
+  static Node mapping(Node node) {
+    if (!node.isMap()) {
+      throw new LoadException(node, "must be a mapping, with lines such as 'key: value'");
+    }
+    return node;
+  }
+
+  static String text(Node node) {
+    if (node.text().isEmpty()) {
+      throw new LoadException(node, "must be a text that is not empty");
+    }
+    return node.text();
+  }
+
+  /** Empty if the key is absent. */
+  static String text(Node map, String key) {
+    return map.get(key).map(Node::text).orElse("");
+  }
+
+  /** A list's items, or the one value. */
+  static List<Node> items(Node node) {
+    return node.isList() || node.isNull() || isReset(node) ? node.items() : List.of(node);
+  }
+
+  static List<Node> items(Node map, String key) {
+    return map.get(key).map(Forms::items).orElse(List.of());
+  }
+
+  static List<Node> entries(Node map, String key) {
+    return map.get(key).map(Node::entries).orElse(List.of());
+  }
+
+  static Node list(Node place, Collection<Node> items) {
+    Node list = place.empty(Node.Kind.LIST).tagged(place.tag());
+    items.forEach(list::add);
+    return list;
+  }
+
+  /** The short form itself, or the first of the long form's keys. It may have no other keys. */
+  static Node subject(Node node, String... keys) {
+    List<String> known = List.of(keys);
+    for (Node entry : node.entries()) {
+      if (!known.contains(entry.name()) && !entry.name().startsWith("x-")) {
+        throw new LoadException(entry, "is an unknown key; use " + String.join(", ", known));
+      }
+    }
+    return node.isMap()
+        ? node.get(keys[0]).orElseThrow(() -> new LoadException(node, "needs the key " + keys[0]))
+        : node;
+  }
+
+  /** A list of {@code KEY=VALUE} or {@code KEY} as a mapping. */
+  static Node pairs(Node node) {
+    if (!node.isList() && !node.isNull()) {
+      return mapping(node);
+    }
+    Node map = node.empty(Node.Kind.MAP).tagged(node.tag());
+    for (Node item : node.items()) {
+      if (!item.isScalar()) {
+        throw new LoadException(item, "must be a text; write KEY=VALUE, quoted if it has ': '");
+      }
+      String[] pair = item.text().split("=", 2);
+      if (!item.text().isEmpty() && !isReset(item)) {
+        map.put(pair[0], pair.length == 2 ? item.withText(pair[1]) : item.empty(Node.Kind.NULL));
+      }
+    }
+    return map;
+  }
+
+  static boolean isReset(Node node) {
+    return node.tag().equals(Node.RESET);
+  }
+
+  /** Removes what is tagged {@code !reset}, and all tags: they have done their work. */
+  static Node settled(Node node) {
+    for (Node entry : node.entries()) {
+      if (isReset(entry)) {
+        node.remove(entry.name());
+      } else {
+        node.put(entry.name(), settled(entry));
+      }
+    }
+    List<Node> items =
+        node.items().stream().filter(item -> !isReset(item)).map(Forms::settled).toList();
+    return (node.isList() ? list(node, items) : node).tagged("");
+  }
+}

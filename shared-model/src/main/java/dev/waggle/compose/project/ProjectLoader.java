@@ -1,0 +1,219 @@
+package dev.waggle.compose.project;
+
+import static dev.waggle.compose.project.Reading.NOWHERE;
+
+import dev.waggle.compose.project.Inputs.Need;
+import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.stack.Supply;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One load: finds a project's files, name and profiles, and gives the {@link Project}. */
+public final class ProjectLoader implements Project.Reader {
+  private static final int MOST_SERVICES = 200;
+  private static final List<String> DEFAULT_FILES =
+      List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+  private static final List<String> OVERRIDE_FILES =
+      List.of(
+          "compose.override.yml",
+          "compose.override.yaml",
+          "docker-compose.override.yml",
+          "docker-compose.override.yaml");
+
+  private final StackSource request;
+  private final Reading reading;
+  private final Assembly assembly;
+  private final Variables variables;
+  private List<String> files = List.of();
+  private String name = "";
+
+  public ProjectLoader(StackSource request, Dialect dialect, Inputs inputs, Notes notes) {
+    this.request = request;
+    reading = new Reading(dialect, inputs, notes);
+    assembly = new Assembly(reading);
+    variables = new Variables(reading, inputs::variable);
+  }
+
+  /**
+   * Empty if a Compose file could not be read.
+   *
+   * @throws LoadException also from the project's reader
+   */
+  public Optional<Project> load(Optional<String> givenName) {
+    request.envFiles().forEach(file -> variables.read(NOWHERE, normal(file), Need.REQUIRED));
+    readDotEnv(".");
+    files = findFiles().stream().map(ProjectLoader::normal).toList();
+    String directory = ProjectPaths.parent(files.get(0));
+    if (!directory.equals(".")) {
+      readDotEnv(directory);
+    }
+    List<Node> documents = new ArrayList<>();
+    files.forEach(file -> documents.addAll(reading.yaml(NOWHERE, file)));
+    name = givenName.orElseGet(() -> defaultName(documents, directory));
+    variables.nameStack(name);
+    Node root =
+        assembly.merge(documents, new Scope(reading, directory, variables), reading.dialect);
+    if (reading.usage.incomplete) {
+      return Optional.empty();
+    }
+    if (!name.matches("[A-Za-z0-9][\\w.-]{0,62}")) {
+      throw new LoadException(
+          NOWHERE, "give the stack a name of at most 63 letters, digits, - and _");
+    }
+    root.put("services", root.get("services").orElseGet(() -> Node.at(files.get(0), 0)));
+    finish(root.get("services").orElseThrow());
+    return Optional.of(
+        new Project(name, reading.dialect, request.directory(), root, reading.notes, this));
+  }
+
+  /** The stack's name; empty if the load ended before it was known. */
+  public String name() {
+    return name;
+  }
+
+  /** What a revision keeps of all that was read. */
+  public KeptSource kept(
+      Map<String, Payload> read, Map<String, String> set, List<Supply> supplies) {
+    return reading.usage.kept(
+        request.withCompose(files).withFiles(read).withVariables(set), supplies);
+  }
+
+  @Override
+  public Optional<Payload> file(Node path, int mostBytes) {
+    Optional<Payload> bytes = reading.inputs.file(path, path.text(), mostBytes, Need.REQUIRED);
+    bytes.ifPresent(found -> reading.budget.spend(path, 0, found.size()));
+    return bytes;
+  }
+
+  @Override
+  public Optional<String> variable(Node name) {
+    Optional<String> value = assembly.variablesOf(name).peek(name.text());
+    if (value.isPresent()) {
+      reading.budget.spend(name, 0, value.get().length());
+      reading
+          .usage
+          .supplied
+          .computeIfAbsent(name.text(), unused -> new HashSet<>())
+          .add(value.get());
+    } else if (name.text().matches("[A-Za-z_][\\w.-]*")
+        && !reading.usage.interpolated.contains(name)) {
+      reading.inputs.missingVariable(name, name.text(), "");
+    } else {
+      // "environment: ${PASSWORD}" is a common mistake, and makes the password the name.
+      reading.notes.error(name, "names no variable that is set; write its name, without $");
+    }
+    return value;
+  }
+
+  @Override
+  public Optional<Payload> fileIfThere(String path, int mostBytes) {
+    return reading.inputs.file(NOWHERE, path, mostBytes, Need.PROBE);
+  }
+
+  private static String normal(String path) {
+    return ProjectPaths.resolve(".", path);
+  }
+
+  private void readDotEnv(String directory) {
+    if (request.envFiles().isEmpty()
+        && !reading.isDocker()
+        && !variables.get("COMPOSE_DISABLE_ENV_FILE").orElse("").matches("(?i)1|true")) {
+      variables.read(NOWHERE, ProjectPaths.resolve(directory, ".env"), Need.OPTIONAL);
+    }
+  }
+
+  private List<String> findFiles() {
+    List<String> named =
+        request.compose().isEmpty()
+            ? listed(
+                "COMPOSE_FILE",
+                variables
+                    .get("COMPOSE_PATH_SEPARATOR")
+                    .filter(text -> text.length() == 1)
+                    .orElse(":"))
+            : request.compose();
+    if (!named.isEmpty()) {
+      return named;
+    }
+    String main = firstOf(DEFAULT_FILES).orElse(DEFAULT_FILES.get(0));
+    return Stream.concat(Stream.of(main), firstOf(OVERRIDE_FILES).stream()).toList();
+  }
+
+  private Optional<String> firstOf(List<String> names) {
+    return names.stream()
+        .filter(
+            name ->
+                reading.inputs.file(NOWHERE, name, Reading.LARGEST_FILE, Need.OPTIONAL).isPresent())
+        .findFirst();
+  }
+
+  private List<String> listed(String variable, String separator) {
+    List<String> words = new ArrayList<>();
+    Pattern.compile(separator, Pattern.LITERAL)
+        .splitAsStream(variables.get(variable).orElse(""))
+        .filter(word -> !word.isBlank())
+        .forEach(
+            word -> {
+              reading.budget.spend(NOWHERE, 1, 0);
+              words.add(word.strip());
+            });
+    return words;
+  }
+
+  private String defaultName(List<Node> documents, String directory) {
+    String path = ProjectPaths.resolve(request.directory().orElse("."), directory);
+    List<String> names = new ArrayList<>(List.of(path.substring(path.lastIndexOf('/') + 1)));
+    for (Node document : documents) {
+      document
+          .get("name")
+          .ifPresent(name -> names.add(reading.template(name, variables::get).text()));
+    }
+    variables.get(Variables.PROJECT_NAME).ifPresent(names::add);
+    return names.stream()
+        .map(name -> name.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", ""))
+        .reduce("", (weaker, name) -> name.isEmpty() ? weaker : name);
+  }
+
+  private void finish(Node services) {
+    Set<String> active =
+        new HashSet<>(
+            request.profiles().isEmpty() ? listed("COMPOSE_PROFILES", ",") : request.profiles());
+    for (Node service : services.entries()) {
+      List<Node> profiles = Forms.items(service, "profiles");
+      service.remove("profiles");
+      if (!profiles.isEmpty()
+          && !active.contains("*")
+          && profiles.stream()
+              .map(Node::text)
+              .noneMatch(name -> name.isEmpty() || active.contains(name))) {
+        reading.notes.info(service, "is left out, because none of its profiles is active");
+        services.remove(service.name());
+      }
+    }
+    if (services.entries().size() > MOST_SERVICES) {
+      throw new LoadException(services, "has more than " + MOST_SERVICES + "; split the stack");
+    }
+    if (services.entries().isEmpty()) {
+      reading.notes.error(services, "the stack has no service; add one, or activate a profile");
+    }
+    for (Node service : services.entries()) {
+      if (!reading.isDocker()) {
+        new Merger(reading, Dialect.COMPOSE).distinct(service);
+      }
+      new ServiceFiles(reading, assembly.variablesOf(service)).fold(service);
+    }
+  }
+}

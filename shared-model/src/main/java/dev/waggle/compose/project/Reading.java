@@ -1,0 +1,129 @@
+package dev.waggle.compose.project;
+
+import dev.waggle.compose.project.Inputs.Need;
+import dev.waggle.compose.tree.Budget;
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.compose.tree.YamlReader;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Dialect;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** What the steps of one load share. They read text and report on templates through it. */
+final class Reading {
+  static final int LARGEST_FILE = 1 << 20;
+  static final Node NOWHERE = Node.at("", 0);
+
+  /** Files that include each other twice are read exponentially often, however small they are. */
+  private static final int VALUES_A_FILE = 100;
+
+  final Budget budget = new Budget();
+  final Usage usage = new Usage();
+  final Dialect dialect;
+  final Inputs inputs;
+  final Notes notes;
+
+  private final Map<String, EnvFile> envFiles = new HashMap<>();
+  private final Set<String> reported = new HashSet<>();
+
+  Reading(Dialect dialect, Inputs inputs, Notes notes) {
+    this.dialect = dialect;
+    this.inputs = inputs;
+    this.notes = notes;
+  }
+
+  boolean isDocker() {
+    return dialect == Dialect.DOCKER;
+  }
+
+  void differs(Node at, String docker, String compose) {
+    notes.warning(at, docker + ", as by docker stack deploy; dialect compose " + compose);
+  }
+
+  /** The documents of a Compose file; empty after an error. */
+  List<Node> yaml(Node at, String path) {
+    Optional<Payload> bytes = inputs.file(at, path, LARGEST_FILE, Need.REQUIRED);
+    if (bytes.isEmpty()) {
+      usage.incomplete = true;
+      return List.of();
+    }
+    usage.composeFiles.add(path);
+    budget.spend(at, VALUES_A_FILE, bytes.get().size());
+    List<Node> documents =
+        YamlReader.read(path, text(path, bytes.get(), Need.REQUIRED), budget, notes);
+    if (isDocker() && documents.size() > 1) {
+      differs(documents.get(1), "only the first document is read", "merges them all");
+      return documents.subList(0, 1);
+    }
+    return documents;
+  }
+
+  Optional<EnvFile> envFile(Node at, String path, Need need, boolean raw) {
+    return inputs
+        .file(at, path, LARGEST_FILE, need)
+        .map(
+            bytes ->
+                envFiles.computeIfAbsent(
+                    raw + path, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
+  }
+
+  /** The entries, paid for. */
+  List<EnvFile.Entry> entries(EnvFile file, Need need) {
+    if (need != Need.PROBE) {
+      file.mistake()
+          .ifPresent(
+              at ->
+                  notes.error(
+                      at, "write NAME=VALUE, with no space in the name and all quotes closed"));
+    }
+    for (EnvFile.Entry entry : file.entries) {
+      budget.spend(entry.value(), 1, entry.end() - entry.start());
+    }
+    return file.entries;
+  }
+
+  /** The path that a value names, as one of the project. */
+  String path(Node at, String directory, String path) {
+    budget.spend(at, 0, (long) directory.length() + path.length());
+    return ProjectPaths.resolve(directory, path);
+  }
+
+  Template template(Node at, Function<String, Optional<String>> variables) {
+    return new Template(at, Dialect.COMPOSE, variables, budget);
+  }
+
+  /** Notes what is wrong with a template, and returns its text. */
+  String report(Node at, Template template) {
+    if (template.isMalformed()) {
+      notes.error(at, "write a variable as ${NAME} or ${NAME:-default}, and a plain $ as $$");
+    }
+    template.required.forEach((name, message) -> inputs.missingVariable(at, name, message));
+    for (String name : template.unset) {
+      // Aliases repeat a line under many keys.
+      if (reported.size() <= Notes.MOST && reported.add(name + ":" + at.line() + at.file())) {
+        notes.warning(
+            at,
+            name.isEmpty()
+                ? "the variable after $ is not set, so it is empty; set it, or write $$ for a $"
+                : "the variable " + name + " is not set, so it is empty; set it or give a default");
+      }
+    }
+    return template.text();
+  }
+
+  private String text(String path, Payload bytes, Need need) {
+    Decoded decoded = Decoded.of(bytes);
+    if (decoded.guessedAt() > 0 && need != Need.PROBE) {
+      notes.warning(
+          Node.at(path, decoded.guessedAt()),
+          "is not UTF-8 and is read as Windows-1252; save the file as UTF-8");
+    }
+    return decoded.text();
+  }
+}

@@ -1,0 +1,126 @@
+package dev.waggle.compose.project;
+
+import dev.waggle.compose.project.Inputs.Need;
+import dev.waggle.compose.tree.Node;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Folds a service's {@code env_file} and {@code label_file} into its environment and labels. */
+record ServiceFiles(Reading reading, Variables variables) {
+  void fold(Node service) {
+    if (service.has("environment") || service.has("env_file")) {
+      Node own = pairs(service, "environment");
+      own.entries().forEach(entry -> own.put(entry.name(), resolved(entry)));
+      Node all =
+          read(service, "env_file", own, name -> variables.get(name).or(() -> valueOf(own, name)));
+      all.entries().forEach(entry -> all.put(entry.name(), resolved(entry)));
+      own.entries().forEach(entry -> all.put(entry.name(), entry));
+      service.put("environment", all);
+    }
+    if (service.has("label_file")) {
+      Node own = pairs(service, "labels");
+      Node all = read(service, "label_file", own, unused -> Optional.empty());
+      own.entries().forEach(entry -> all.put(entry.name(), entry));
+      service.put("labels", all);
+    }
+  }
+
+  private static Node pairs(Node service, String key) {
+    Node value = service.get(key).orElseGet(() -> service.empty(Node.Kind.MAP));
+    return Forms.isReset(value)
+        ? value.empty(Node.Kind.MAP).tagged(Node.OVERRIDE)
+        : Forms.pairs(value);
+  }
+
+  private static Optional<String> valueOf(Node map, String name) {
+    return map.get(name).map(Node::text);
+  }
+
+  private Node resolved(Node entry) {
+    if (entry.isMap() || entry.isList()) {
+      reading.notes.error(entry, "must be a text or a number; quote it");
+      return entry.withText("");
+    }
+    if (entry.isScalar() && !entry.text().equals(entry.raw())) {
+      reading.notes.warning(
+          entry,
+          "is read as a number, date or boolean and reaches the container changed; quote it");
+    }
+    if (!entry.isNull() && !(reading.isDocker() && entry.text().isEmpty())) {
+      return entry;
+    }
+    Optional<String> value = variables.get(entry.name());
+    reading.budget.spend(entry, 0, value.orElse("").length());
+    if (!entry.isNull() && !value.orElse("").isEmpty()) {
+      reading.differs(entry, "the empty value is replaced with the shell's", "leaves it empty");
+    } else if (reading.isDocker()
+        && entry.isNull()
+        && !variables.asCompose(entry.name()).equals(value)) {
+      variables.ignoredDotEnv(entry);
+    }
+    return value.map(entry::withText).orElse(entry);
+  }
+
+  private Node read(Node service, String key, Node own, Function<String, Optional<String>> outer) {
+    Node all = own.empty(Node.Kind.MAP).tagged(own.tag());
+    Function<String, Optional<String>> known =
+        name -> outer.apply(name).or(() -> valueOf(all, name));
+    for (Node item : service.remove(key).map(Forms::items).orElse(List.of())) {
+      for (EnvFile.Entry entry : entries(item, key.equals("env_file"))) {
+        Node at = entry.value();
+        Optional<String> value =
+            at.isNull()
+                ? outer.apply(entry.name())
+                : Optional.of(reading.report(at, reading.template(at, known)));
+        reading.budget.spend(at, 0, at.isNull() ? value.orElse("").length() : 0);
+        value.ifPresent(text -> all.put(entry.name(), at.withText(text)));
+      }
+    }
+    return all;
+  }
+
+  private List<EnvFile.Entry> entries(Node item, boolean dockerKnowsIt) {
+    String path = Forms.text(Forms.subject(item, "path", "required", "format"));
+    Need need =
+        Forms.text(item, "required").matches("(?i)false|no?|off") ? Need.OPTIONAL : Need.REQUIRED;
+    String format = Forms.text(item, "format");
+    if (!format.matches("|raw")) {
+      reading.notes.error(item, "has an unknown format; write raw, or leave the key out");
+    }
+    Optional<EnvFile> parsed = reading.envFile(item, path, need, !format.isEmpty());
+    if (parsed.isEmpty()) {
+      return List.of();
+    }
+    reading.usage.serviceFiles.add(path);
+    if (reading.isDocker() && dockerKnowsIt) {
+      EnvFile raw = reading.envFile(item, path, need, true).orElseThrow();
+      // What Docker refuses, such as "export A=b", is read as Compose reads it.
+      if (raw.mistake().isEmpty()) {
+        compare(raw, parsed.get());
+        return reading.entries(raw, need);
+      }
+    }
+    return reading.entries(parsed.get(), need);
+  }
+
+  private void compare(EnvFile raw, EnvFile compose) {
+    Map<Integer, String> byStart = new HashMap<>();
+    for (EnvFile.Entry entry : reading.entries(compose, Need.PROBE)) {
+      byStart.put(
+          entry.start(), reading.template(entry.value(), unused -> Optional.of("\n")).text());
+    }
+    for (EnvFile.Entry entry : raw.entries) {
+      boolean compared =
+          compose.mistake().map(at -> entry.value().line() <= at.line()).orElse(true);
+      if (compared && !entry.value().text().replace("$$", "$").equals(byStart.get(entry.start()))) {
+        reading.differs(
+            entry.value(),
+            "quotes, spaces, comments and $ are kept in the value",
+            "interprets them");
+      }
+    }
+  }
+}

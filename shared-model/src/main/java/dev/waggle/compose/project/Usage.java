@@ -1,0 +1,98 @@
+package dev.waggle.compose.project;
+
+import dev.waggle.compose.tree.Node;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.stack.Supply;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What each file and variable was used for. That decides what a revision keeps. */
+final class Usage {
+  final Set<String> composeFiles = new LinkedHashSet<>();
+
+  /** Files that give variables, such as {@code .env}. */
+  final Map<String, EnvFile> variableFiles = new HashMap<>();
+
+  /** Files whose lines all reach a spec. */
+  final Set<String> serviceFiles = new HashSet<>();
+
+  /** Variables that may reach a spec. */
+  final Set<String> open = new HashSet<>();
+
+  /** Variables that a secret names. */
+  final Set<String> secret = new HashSet<>();
+
+  /** The values that each variable supplied. Included projects can disagree. */
+  final Map<String, Set<String>> supplied = new HashMap<>();
+
+  /** The variables that a variable's line refers to. */
+  final Map<String, Set<String>> madeOf = new HashMap<>();
+
+  /** Values of a key {@code environment} that had a variable. */
+  final Set<Node> interpolated = new HashSet<>();
+
+  /** Whether a Compose file could not be read. */
+  boolean incomplete;
+
+  KeptSource kept(StackSource touched, List<Supply> supplies) {
+    Set<String> hidden = withParts(secret);
+    hidden.removeAll(withParts(open));
+    Map<String, String> variables = new TreeMap<>(touched.variables());
+    variables.keySet().removeAll(hidden);
+    Set<Input> restored = supplies.stream().map(Supply::input).collect(Collectors.toSet());
+    Map<String, Payload> files = new TreeMap<>();
+    touched
+        .files()
+        .forEach(
+            (path, bytes) -> {
+              boolean needed = !restored.contains(new Input(Input.Kind.FILE, path));
+              EnvFile lines = variableFiles.get(path);
+              if (composeFiles.contains(path) || (needed && serviceFiles.contains(path))) {
+                files.put(path, bytes);
+              } else if (needed && lines != null) {
+                files.put(path, lines.without(hidden).map(Usage::encode).orElse(bytes));
+              }
+            });
+    return new KeptSource(
+        touched.withFiles(files).withVariables(variables),
+        List.copyOf(composeFiles),
+        supplies.stream().filter(supply -> restores(supply.input(), hidden)).toList());
+  }
+
+  /**
+   * A variable that is put back overrides all env files. So it must be gone, and have one value.
+   */
+  private boolean restores(Input input, Set<String> hidden) {
+    return input.kind() == Input.Kind.FILE
+        || (hidden.contains(input.name())
+            && supplied.getOrDefault(input.name(), Set.of()).size() == 1);
+  }
+
+  private Set<String> withParts(Set<String> names) {
+    Set<String> all = new HashSet<>();
+    Deque<String> waiting = new ArrayDeque<>(names);
+    while (!waiting.isEmpty()) {
+      String name = waiting.remove();
+      if (all.add(name)) {
+        waiting.addAll(madeOf.getOrDefault(name, Set.of()));
+      }
+    }
+    return all;
+  }
+
+  private static Payload encode(String text) {
+    return Payload.owning(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

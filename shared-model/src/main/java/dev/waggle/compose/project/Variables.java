@@ -1,0 +1,121 @@
+package dev.waggle.compose.project;
+
+import dev.waggle.compose.project.Inputs.Need;
+import dev.waggle.compose.tree.Node;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The variables of one project: the shell's or the including project's, then its env files'. */
+final class Variables {
+  static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
+
+  private final Reading reading;
+  private final Function<String, Optional<String>> outer;
+  private final Map<String, String> own = new HashMap<>();
+  private Optional<String> stack = Optional.empty();
+  private @Nullable Variables withDotEnv;
+
+  Variables(Reading reading, Function<String, Optional<String>> outer) {
+    this.reading = reading;
+    this.outer = outer;
+  }
+
+  /** Those of an included project. */
+  Variables inner() {
+    return new Variables(reading, this::peek);
+  }
+
+  void nameStack(String name) {
+    stack = Optional.of(name);
+  }
+
+  /** A value that may reach a spec. */
+  Optional<String> get(String name) {
+    reading.usage.open.add(name);
+    return peek(name);
+  }
+
+  /** A value that reaches no spec. */
+  Optional<String> peek(String name) {
+    if (name.equals(PROJECT_NAME) && stack.isPresent() && !reading.isDocker()) {
+      return stack;
+    }
+    return outer.apply(name).or(() -> Optional.ofNullable(own.get(name)));
+  }
+
+  /** What dialect compose would see. Only an unset variable makes it read {@code .env}. */
+  Optional<String> asCompose(String name) {
+    Optional<String> value = stack.filter(unused -> name.equals(PROJECT_NAME)).or(() -> peek(name));
+    if (value.isPresent() || !reading.usage.variableFiles.isEmpty()) {
+      return value;
+    }
+    if (withDotEnv == null) {
+      withDotEnv = inner();
+      withDotEnv.read(Reading.NOWHERE, ".env", Need.PROBE);
+    }
+    return withDotEnv.peek(name);
+  }
+
+  /** Adds an env file. A probe leaves no notes and is not kept. */
+  void read(Node at, String path, Need need) {
+    Optional<EnvFile> file = reading.envFile(at, path, need, false);
+    if (file.isEmpty()) {
+      return;
+    }
+    if (need != Need.PROBE) {
+      reading.usage.variableFiles.put(path, file.get());
+    }
+    for (EnvFile.Entry entry : reading.entries(file.get(), need)) {
+      if (!entry.value().isNull()) {
+        Template value = reading.template(entry.value(), part -> partOf(entry.name(), part));
+        own.put(
+            entry.name(), need == Need.PROBE ? value.text() : reading.report(entry.value(), value));
+      }
+    }
+  }
+
+  /**
+   * Replaces the variables in all values. Keys stay.
+   *
+   * @param open whether the values may reach a spec
+   */
+  void interpolate(Node node, boolean open) {
+    node.children().forEach(child -> interpolate(child, open));
+    if (!node.text().contains("$")) {
+      return;
+    }
+    Function<String, Optional<String>> values = open ? this::get : this::peek;
+    Template template = new Template(node, reading.dialect, values, reading.budget);
+    if (reading.isDocker()) {
+      template = template.isMalformed() ? reading.template(node, values) : template;
+      compare(node, template);
+    }
+    if (node.name().equals("environment")) {
+      reading.usage.interpolated.add(node);
+    }
+    node.rewrite(reading.report(node, template));
+  }
+
+  private void compare(Node node, Template docker) {
+    Template compose = reading.template(node, this::peek);
+    if (!compose.text().equals(docker.text()) || compose.required.size() > docker.required.size()) {
+      reading.differs(node, "variables are replaced by older rules", "gives another result");
+    } else if (!reading.template(node, this::asCompose).text().equals(docker.text())) {
+      ignoredDotEnv(node);
+    }
+  }
+
+  void ignoredDotEnv(Node at) {
+    reading.differs(
+        at, "only the shell's variables are used", "has a value from .env or the stack's name");
+  }
+
+  private Optional<String> partOf(String name, String part) {
+    reading.usage.madeOf.computeIfAbsent(name, unused -> new HashSet<>()).add(part);
+    return peek(part);
+  }
+}

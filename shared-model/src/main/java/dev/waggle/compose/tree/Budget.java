@@ -1,0 +1,43 @@
+package dev.waggle.compose.tree;
+
+/** Bounds the time and memory of one load. Each step that can multiply its input pays here. */
+public final class Budget {
+  /** Of values, of defaults of variables, of {@code extends} and of {@code include}. */
+  private static final int DEEPEST = 50;
+
+  private long values = 200_000;
+  private long characters = 16_000_000;
+
+  public static void checkDepth(Node at, int depth) {
+    if (depth > DEEPEST) {
+      throw new LoadException(at, "is nested more than " + DEEPEST + " levels deep; use fewer");
+    }
+  }
+
+  public void spend(Node at, int moreValues, long moreCharacters) {
+    values -= moreValues;
+    characters -= moreCharacters;
+    if (values < 0 || characters < 0) {
+      throw new LoadException(
+          at,
+          "aliases, variables, extends and include expand to more than "
+              + (values < 0 ? "200,000 values" : "16 million characters")
+              + "; use fewer, or split the stack");
+    }
+  }
+
+  /** A deep copy, to be put at that depth. */
+  public Node copy(Node node, int depth) {
+    Node copy = new Node(node.kind(), node.raw(), node.text(), node.file(), node.line());
+    checkDepth(copy, depth);
+    spend(copy, 1, (long) node.name().length() + node.raw().length());
+    for (Node child : node.children()) {
+      if (node.isMap()) {
+        copy.put(child.name(), copy(child, depth + 1));
+      } else {
+        copy.add(copy(child, depth + 1));
+      }
+    }
+    return copy.tagged(node.tag());
+  }
+}

@@ -1,0 +1,17 @@
+package dev.waggle.compose.tree;
+
+/** An error after which more notes would only mislead. The loader makes it a note. */
+public final class LoadException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final transient Node at;
+
+  public LoadException(Node at, String text) {
+    super(text, null, false, false);
+    this.at = at;
+  }
+
+  public void addTo(Notes notes) {
+    notes.error(at, String.valueOf(getMessage()));
+  }
+}
