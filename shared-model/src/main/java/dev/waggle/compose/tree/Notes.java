@@ -49,6 +49,11 @@ public final class Notes {
     }
   }
 
+  /** Whether a further note would be dropped. */
+  public boolean isFull(Level level) {
+    return byLevel.getOrDefault(level, Set.of()).size() > MOST;
+  }
+
   public boolean hasErrors() {
     return byLevel.containsKey(Level.ERROR);
   }

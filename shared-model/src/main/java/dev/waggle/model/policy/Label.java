@@ -1,12 +1,12 @@
 package dev.waggle.model.policy;
 
+import dev.waggle.model.meta.Spelling;
 import dev.waggle.model.validation.GoText;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The labels that users may set: where each belongs, and a right value. */
 public enum Label {
@@ -105,19 +105,6 @@ public enum Label {
             : typed;
     return Math.abs(name.length() - key.length()) > MOST_EDITS
         ? Integer.MAX_VALUE
-        : levenshtein(name, key);
-  }
-
-  private static int levenshtein(String one, String other) {
-    int[] row = IntStream.rangeClosed(0, other.length()).toArray();
-    for (int i = 0; i < one.length(); i++) {
-      int diagonal = row[0]++;
-      for (int j = 1; j < row.length; j++) {
-        int replaced = diagonal + (one.charAt(i) == other.charAt(j - 1) ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-      }
-    }
-    return row[other.length()];
+        : Spelling.edits(name, key);
   }
 }

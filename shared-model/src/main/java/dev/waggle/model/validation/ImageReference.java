@@ -68,6 +68,15 @@ public final class ImageReference {
     return Optional.of(domain + "/" + path);
   }
 
+  /** As the docker command sends it: without Docker Hub's prefix, and with a tag or digest. */
+  public static String familiar(String text) {
+    String version =
+        tag(text).map(tag -> ":" + tag).orElse("") + text.substring(withoutDigest(text).length());
+    return repository(text)
+        .map(name -> name.replaceFirst("^docker\\.io/(library/(?!.*/))?", "") + version)
+        .orElse(text);
+  }
+
   /** The tag; {@code latest} if there is neither a tag nor a digest. */
   public static Optional<String> tag(String text) {
     String named = withoutDigest(text);

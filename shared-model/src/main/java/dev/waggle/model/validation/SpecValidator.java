@@ -35,8 +35,8 @@ public final class SpecValidator {
   /** The most replicas of one service. */
   public static final long MOST_REPLICAS = ServiceRules.MOST_TASKS;
 
-  private static final int SECRET_LIMIT = 512_000;
-  private static final int CONFIG_LIMIT = 1_024_000;
+  public static final int SECRET_LIMIT = 512_000;
+  public static final int CONFIG_LIMIT = 1_024_000;
   private static final Duration LEAST_EXPIRY = Duration.ofHours(1);
 
   private SpecValidator() {}

@@ -1,0 +1,57 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.json.EngineJson;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A JSON object of the API in the making. Decoding it gives the records that Docker's would. */
+final class Body {
+  private final Map<String, Object> fields = new HashMap<>();
+
+  static Body of(String path, @Nullable Object value) {
+    return new Body().put(path, value);
+  }
+
+  /** Null, an empty text and an empty list change nothing. Two bodies at one path are merged. */
+  Body put(String path, @Nullable Object value) {
+    if (value == null || "".equals(value) || List.of().equals(value)) {
+      return this;
+    }
+    String[] steps = path.split("\\.", 2);
+    Object added = steps.length == 1 ? value : of(steps[1], value);
+    if (fields.get(steps[0]) instanceof Body old && added instanceof Body more) {
+      old.with(more);
+    } else {
+      fields.put(steps[0], added);
+    }
+    return this;
+  }
+
+  Body with(Body more) {
+    more.fields.forEach(this::put);
+    return this;
+  }
+
+  boolean isEmpty() {
+    return fields.isEmpty();
+  }
+
+  String text(String field) {
+    return fields.get(field) instanceof String text ? text : "";
+  }
+
+  <T> T as(Class<T> type) {
+    return EngineJson.api().fromJson(EngineJson.api().toJsonBytes(plain(this)), type);
+  }
+
+  private static Object plain(Object value) {
+    if (value instanceof Body body) {
+      Map<String, Object> plain = new HashMap<>();
+      body.fields.forEach((name, field) -> plain.put(name, plain(field)));
+      return plain;
+    }
+    return value instanceof List<?> list ? list.stream().map(Body::plain).toList() : value;
+  }
+}

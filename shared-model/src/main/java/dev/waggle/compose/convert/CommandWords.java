@@ -1,0 +1,84 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.model.stack.Dialect;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A command that is written as one text. Both tools know quotes and backslashes. Only Docker has
+ * comments. Only Compose keeps a substitution in one word, and stops at an operator of the shell.
+ */
+final class CommandWords {
+  private final List<String> words = new ArrayList<>();
+  private final StringBuilder word = new StringBuilder();
+  private final String line;
+  private int at;
+  private boolean begun;
+  private boolean broken;
+  private boolean cut;
+
+  CommandWords(String line, Dialect dialect) {
+    this.line = line;
+    while (at < line.length() && !cut) {
+      take(line.charAt(at++), dialect == Dialect.COMPOSE);
+    }
+    endWord();
+  }
+
+  List<String> all() {
+    return words;
+  }
+
+  boolean isBroken() {
+    return broken;
+  }
+
+  boolean isCut() {
+    return cut;
+  }
+
+  private void take(char c, boolean compose) {
+    if (" \t\r\n".indexOf(c) >= 0) {
+      endWord();
+    } else if (!compose && c == '#' && !begun) {
+      int end = line.indexOf('\n', at);
+      at = end < 0 ? line.length() : end;
+    } else if (compose && ";&|<>".indexOf(c) >= 0) {
+      cut = true;
+      begun &= !(c == '>' && word.toString().matches("\\d+"));
+    } else if (c == '"' || c == '\'') {
+      until(c);
+    } else if (compose && (c == '`' || line.startsWith("$(", at - 1))) {
+      char end = c == '`' ? c : ')';
+      word.append(c);
+      until(end);
+      word.append(end);
+    } else {
+      broken |= compose && (c == '(' || c == ')');
+      append(c, true);
+    }
+  }
+
+  private void until(char end) {
+    while (at < line.length() && line.charAt(at) != end) {
+      append(line.charAt(at++), end != '\'');
+    }
+    broken |= at++ >= line.length();
+    begun = true;
+  }
+
+  private void append(char c, boolean escapes) {
+    boolean escaped = escapes && c == '\\';
+    broken |= escaped && at == line.length();
+    word.append(escaped && at < line.length() ? line.charAt(at++) : c);
+    begun = true;
+  }
+
+  private void endWord() {
+    if (begun) {
+      words.add(word.toString());
+    }
+    word.setLength(0);
+    begun = false;
+  }
+}

@@ -1,0 +1,123 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.validation.ImageReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A service's container, without its mounts and files. Lists have Docker's order. */
+record Containers(Conversion stack) {
+  Body of(Value service) {
+    List<String> added = capabilities(service.get("cap_add"));
+    Set<String> dropped = new TreeSet<>(capabilities(service.get("cap_drop")));
+    added.forEach(dropped::remove);
+    List<String> entrypoint = words(service.get("entrypoint"));
+    if (entrypoint.isEmpty()) {
+      stack.idle(service.get("entrypoint"), "in a swarm if it is empty: move the command here");
+    }
+    Body credentials = service.get("credential_spec").body();
+    return service
+        .body()
+        .put("Image", image(service))
+        .put("Labels", stack.labels(service))
+        .put("Command", entrypoint)
+        .put("Args", words(service.get("command")))
+        .put("Env", each(service.get("environment"), Containers::variable).sorted().toList())
+        .put("Hosts", hosts(service.get("extra_hosts")))
+        .put("Healthcheck", health(service.get("healthcheck")))
+        .put("Ulimits", each(service.get("ulimits"), Containers::ulimit).toList())
+        .put("CapabilityAdd", added)
+        .put("CapabilityDrop", List.copyOf(dropped))
+        .put("Privileges.NoNewPrivileges", false)
+        .put("Privileges.CredentialSpec", credentials.isEmpty() ? null : credentials);
+  }
+
+  private String image(Value service) {
+    Value build = service.get("build");
+    if (service.entries().containsKey("image")) {
+      stack.idle(build, "in a swarm, which pulls the image: run docker compose build --push");
+    } else if (build.isPresent()) {
+      stack.error(build, "a swarm does not build: add image, then run docker compose build --push");
+    } else if (!service.node().has("provider")) {
+      stack.error(service, "needs an image");
+    }
+    return ImageReference.familiar(service.text("image"));
+  }
+
+  private List<String> words(Value command) {
+    if (command.scalar() == null) {
+      return command.texts();
+    }
+    CommandWords words = new CommandWords(command.text(), stack.project.dialect());
+    if (words.isBroken()) {
+      stack.error(command, "has an open quote or a stray bracket: close it, or write a list");
+    } else if (words.isCut()) {
+      stack.warning(command, "ends at the first ; & | < or >, as in Compose: use sh -c '...'");
+    } else if (stack.isDocker()
+        && !words.all().equals(new CommandWords(command.text(), Dialect.COMPOSE).all())) {
+      stack.warning(
+          command, "Compose splits it into other words: write a list, or use sh -c '...'");
+    }
+    return stack.affords(command, () -> 32L * words.all().size()) ? words.all() : List.of();
+  }
+
+  private static String variable(String name, Value value) {
+    return value.isPresent() ? name + "=" + value.text() : name;
+  }
+
+  private static Body ulimit(String name, Value limit) {
+    Object both = limit.scalar();
+    return limit.body().put("Name", name).put("Soft", both).put("Hard", both);
+  }
+
+  private static List<String> capabilities(Value list) {
+    Set<String> names = new TreeSet<>();
+    for (String text : list.texts()) {
+      String name = text.strip().toUpperCase(Locale.ROOT);
+      names.add(name.startsWith("CAP_") ? name : "CAP_" + name);
+    }
+    names.remove("CAP_RESET");
+    return names.contains("CAP_ALL") ? List.of("ALL") : List.copyOf(names);
+  }
+
+  private List<String> hosts(Value hosts) {
+    List<String> lines = new ArrayList<>();
+    hosts.entries().forEach((name, ips) -> ips.texts().forEach(ip -> lines.add(name + ":" + ip)));
+    Collections.sort(lines);
+    for (Value item : hosts.items()) {
+      String line = item.text().replaceFirst("=", ":");
+      if (line.contains(":")) {
+        lines.add(line);
+      } else {
+        stack.idle(item, "without an address: write NAME=ADDRESS");
+      }
+    }
+    return lines.stream()
+        .map(line -> line.split(":", 2))
+        .map(parts -> parts[1].replaceFirst("^\\[(.+)]$", "$1") + " " + parts[0])
+        .toList();
+  }
+
+  private @Nullable Body health(Value check) {
+    if (check.get("disable").is(true)) {
+      return Body.of("Test", List.of("NONE"));
+    }
+    Value test = check.get("test");
+    List<String> words = test.scalar() == null ? test.texts() : List.of("CMD-SHELL", test.text());
+    if (!words.isEmpty() && !List.of("CMD", "CMD-SHELL", "NONE").contains(words.get(0))) {
+      stack.idle(test, "unless the list starts with CMD, CMD-SHELL or NONE");
+    }
+    return check.isPresent() ? check.body().put("Test", words) : null;
+  }
+
+  private static <T> Stream<T> each(Value mapping, BiFunction<String, Value, T> convert) {
+    return mapping.entries().entrySet().stream().map(e -> convert.apply(e.getKey(), e.getValue()));
+  }
+}

@@ -1,0 +1,81 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.compose.project.Project;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.stack.Supply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Makes the specs that {@code docker stack deploy} would send, and adds what it drops. */
+public final class Converter {
+  /**
+   * With an error among the project's notes, the specs are incomplete.
+   *
+   * @param places where each service is defined, by its name in the swarm
+   */
+  public record Converted(StackSpecs specs, List<Supply> supplies, Map<String, Note> places) {}
+
+  private final Conversion stack;
+  private final Networks networks;
+  private final Payloads payloads;
+  private final Dependencies dependencies;
+
+  private Converter(Project project) {
+    stack = new Conversion(project);
+    networks = new Networks(stack);
+    payloads = new Payloads(stack);
+    dependencies = new Dependencies(stack);
+  }
+
+  /** Faults become notes of the project. Its tree stays as it is. */
+  public static Converted convert(Project project) {
+    return new Converter(project).all();
+  }
+
+  private Converted all() {
+    List<ServiceSpec> services = new ArrayList<>();
+    Map<String, Note> places = new TreeMap<>();
+    for (var entry : stack.root.get("services").entries().entrySet()) {
+      ServiceSpec spec = service(entry.getKey(), entry.getValue()).as(ServiceSpec.class);
+      new Refusals(stack).service(entry.getValue(), spec);
+      services.add(spec);
+      places.put(spec.nameOrEmpty(), entry.getValue().node().note(Note.Level.INFO, ""));
+    }
+    Stream.of("networks", "volumes", "secrets", "configs")
+        .flatMap(kinds -> stack.root.get(kinds).entries().values().stream())
+        .filter(Conversion::isExternal)
+        .flatMap(definition -> definition.entries().values().stream())
+        .filter(value -> !List.of("name", "external").contains(value.node().name()))
+        .forEach(value -> stack.idle(value, "on what is external"));
+    return new Converted(
+        new StackSpecs(services, networks.used(), payloads.secrets(), payloads.configs()),
+        payloads.supplies(),
+        places);
+  }
+
+  private Body service(String key, Value service) {
+    Map<String, String> labels = stack.labels(service.get("deploy"));
+    labels.put("com.docker.stack.image", service.text("image"));
+    dependencies.label(key, labels);
+    new RunLabel(stack).label(service, labels);
+    List<Body> files = new ArrayList<>();
+    Body container =
+        new Containers(stack)
+            .of(service)
+            .put("Mounts", new Mounts(stack, payloads, files).of(service))
+            .put("Secrets", payloads.references("Secret", service, List.of()))
+            .put("Configs", payloads.references("Config", service, files));
+    return new Deployment(stack, service)
+        .body(dependencies.mustComplete(key))
+        .put("Name", stack.scoped(key))
+        .put("Labels", labels)
+        .put("TaskTemplate.ContainerSpec", container)
+        .put("TaskTemplate.Networks", networks.attachments(key, service))
+        .put("EndpointSpec.Ports", new Ports(stack).of(service));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.model.policy.Label;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** {@code depends_on} becomes the label of the start order. */
+final class Dependencies {
+  private final Conversion stack;
+  private final Map<String, Value> services;
+  private final Map<String, Set<String>> awaited = new TreeMap<>();
+  private final Set<String> jobs = new HashSet<>();
+
+  Dependencies(Conversion stack) {
+    this.stack = stack;
+    services = stack.root.get("services").entries();
+    services.forEach((key, service) -> awaited.put(key, read(service.get("depends_on"))));
+    refuseCircle();
+  }
+
+  boolean mustComplete(String key) {
+    return jobs.contains(key);
+  }
+
+  /** Adds to the names that the file's own label has. */
+  void label(String key, Map<String, String> labels) {
+    String label = Label.DEPENDS_ON.key();
+    Set<String> names = new TreeSet<>(awaited.getOrDefault(key, Set.of()));
+    List.of(labels.getOrDefault(label, "").split("[,\\s]+")).forEach(names::remove);
+    if (!names.isEmpty()) {
+      labels.merge(label, String.join(",", names), (own, added) -> own + "," + added);
+    }
+  }
+
+  private Set<String> read(Value all) {
+    Set<String> names = new TreeSet<>();
+    // Docker drops the short form, and refuses the long one.
+    if (stack.isDocker()
+        && all.entries().values().stream().allMatch(one -> one.entries().isEmpty())) {
+      all.entries().keySet().forEach(name -> stack.warning(all, ValueReader.DROPPED));
+      return names;
+    }
+    for (var entry : all.entries().entrySet()) {
+      Value use = entry.getValue();
+      if (services.containsKey(entry.getKey())) {
+        names.add(entry.getKey());
+      } else if (use.get("required").is(false)) {
+        stack.info(use, "is not waited for, because the stack has no such service");
+      } else {
+        stack.error(use, "is no service of the stack: correct the name, or turn its profile on");
+      }
+      if (use.get("condition").is("service_completed_successfully")) {
+        jobs.add(entry.getKey());
+      }
+      if (use.get("restart").is(true)) {
+        stack.idle(use.get("restart"), "in a swarm: let the service reconnect by itself");
+      }
+      if (use.get("required").is(false) && names.contains(entry.getKey())) {
+        stack.idle(use.get("required"), "while the stack has that service: it is waited for");
+      }
+    }
+    return names;
+  }
+
+  private void refuseCircle() {
+    Set<String> seen = new HashSet<>();
+    for (String key : services.keySet()) {
+      visit(key, new ArrayList<>(), seen);
+    }
+  }
+
+  /** The limit on services bounds the depth. */
+  private void visit(String key, List<String> path, Set<String> seen) {
+    Value service = services.get(key);
+    if (service != null && path.contains(key)) {
+      String circle = String.join(", ", path.subList(path.indexOf(key), path.size()));
+      stack.error(service.get("depends_on"), "is a circle of " + circle + ": remove a dependency");
+    } else if (seen.add(key)) {
+      path.add(key);
+      awaited.getOrDefault(key, Set.of()).forEach(next -> visit(next, path, seen));
+      path.remove(key);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.model.api.NetworkCreateRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The attachments of services. Only a network that has one is created. */
+final class Networks {
+  private static final Set<String> OF_HOSTS = Set.of("host", "bridge", "none");
+
+  private final Conversion stack;
+  private final Map<String, Value> used = new TreeMap<>();
+
+  Networks(Conversion stack) {
+    this.stack = stack;
+  }
+
+  List<Body> attachments(String key, Value service) {
+    Map<String, Value> named = service.get("networks").entries();
+    Value mode = service.get("network_mode");
+    Value alias = service.get("container_name");
+    if (mode.isPresent()) {
+      if (!OF_HOSTS.contains(mode.text())) {
+        stack.error(mode, "must be host, bridge or none: join other services through networks");
+      } else if (!named.isEmpty()) {
+        stack.error(mode, "cannot be combined with networks: remove one of them");
+      }
+      stack.idle(alias, "with network_mode");
+      return List.of(Body.of("Target", mode.text()));
+    }
+    if (alias.isPresent()) {
+      stack.info(alias, "becomes a network alias; the swarm names the containers");
+    }
+    List<Body> attachments = new ArrayList<>();
+    (named.isEmpty() ? Map.of("default", Value.absent(service.node())) : named)
+        .forEach((network, use) -> attachments.add(attachment(network, use, key, alias)));
+    attachments.sort(Comparator.comparing(one -> one.text("Target")));
+    return attachments;
+  }
+
+  private Body attachment(String key, Value use, String service, Value alias) {
+    Value network =
+        key.equals("default")
+            ? stack.root.get("networks.default")
+            : stack.definition("networks", key, use);
+    String name = stack.name(key, network);
+    if (!Conversion.isExternal(network)) {
+      used.put(name, network);
+    }
+    List<String> aliases = new ArrayList<>(use.get("aliases").texts());
+    if (!OF_HOSTS.contains(name) && !name.equals("default")) {
+      aliases.add(service);
+      if (alias.isPresent() && !aliases.contains(alias.text())) {
+        aliases.add(alias.text());
+      }
+    }
+    return use.body().put("Target", name).put("Aliases", aliases);
+  }
+
+  List<NetworkCreateRequest> used() {
+    return used.entrySet().stream().map(one -> request(one.getKey(), one.getValue())).toList();
+  }
+
+  private NetworkCreateRequest request(String name, Value network) {
+    Body body = Body.of("Name", name).put("Labels", stack.labels(network)).put("Driver", "overlay");
+    body.with(network.body());
+    Value driver = network.get("driver");
+    if (driver.is("bridge") && stack.isDocker()) {
+      stack.warning(driver, "a bridge does not connect nodes: use overlay, or --dialect compose");
+    } else if (driver.is("bridge")) {
+      stack.info(driver, "becomes overlay, which connects all nodes");
+      body.put("Driver", "overlay");
+    }
+    List<Value> pools = new ArrayList<>(network.get("ipam.config").items());
+    Value ipv6 = network.get("enable_ipv6");
+    if (body.text("Driver").equals("overlay")) {
+      Predicate<Value> isIpv6 = one -> one.is(true) || one.text("subnet").contains(":");
+      Stream.concat(Stream.of(ipv6), pools.stream())
+          .filter(isIpv6)
+          .forEach(one -> stack.idle(one, "on an overlay, which has only IPv4"));
+      pools.removeIf(isIpv6);
+    } else {
+      body.put("EnableIPv6", ipv6.json());
+    }
+    if (network.get("enable_ipv4").is(false)) {
+      stack.idle(network.get("enable_ipv4"), "in a swarm, which needs IPv4");
+    }
+    new Refusals(stack).network(name, network, pools);
+    return body.put("IPAM.Driver", network.text("ipam.driver"))
+        .put("IPAM.Config", pools.stream().map(Value::body).toList())
+        .as(NetworkCreateRequest.class);
+  }
+}

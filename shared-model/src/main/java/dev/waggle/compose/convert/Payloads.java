@@ -1,0 +1,169 @@
+package dev.waggle.compose.convert;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.compose.project.Project;
+import dev.waggle.compose.tree.Node;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.Supply;
+import dev.waggle.model.validation.SpecValidator;
+import dev.waggle.model.validation.Violation;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Secrets and configs: those that the files define, and a config for each mounted file. */
+final class Payloads {
+  static final int MOST_CONFIG_BYTES = SpecValidator.CONFIG_LIMIT - 1;
+
+  /** With a dash and 12 digits it has the 64 characters that a name may have. */
+  private static final int LONGEST_STEM = 51;
+
+  private final Conversion stack;
+  private final Map<String, SecretSpec> secrets = new TreeMap<>();
+  private final Map<String, ConfigSpec> configs = new TreeMap<>();
+  private final Set<Supply> supplies = new LinkedHashSet<>();
+  private final Map<String, Long> modes = new HashMap<>();
+
+  Payloads(Conversion stack) {
+    this.stack = stack;
+    stack.root.get("secrets").entries().forEach((key, one) -> define(key, one, true));
+    stack.root.get("configs").entries().forEach((key, one) -> define(key, one, false));
+  }
+
+  List<SecretSpec> secrets() {
+    return List.copyOf(secrets.values());
+  }
+
+  List<ConfigSpec> configs() {
+    return List.copyOf(configs.values());
+  }
+
+  List<Supply> supplies() {
+    return List.copyOf(supplies);
+  }
+
+  /**
+   * @param kind {@code Secret} or {@code Config}
+   */
+  List<Body> references(String kind, Value service, List<Body> mounted) {
+    String kinds = kind.toLowerCase(Locale.ROOT) + "s";
+    List<Body> references = new ArrayList<>(mounted);
+    for (Value use : service.get(kinds).items()) {
+      String key = use.text("source");
+      references.add(
+          Body.of(kind + "Name", stack.name(key, stack.definition(kinds, key, use)))
+              .put("File", file(key, 0444).with(use.body())));
+    }
+    references.sort(Comparator.comparing(one -> one.text(kind + "Name")));
+    return references;
+  }
+
+  /** The reference that replaces a bind, if there is a file that a config can hold. */
+  Optional<Body> mounted(String path, Value mount) {
+    String name = configName(path);
+    if (!modes.containsKey(path)) {
+      Payload bytes = stack.project.reader().fileIfThere(path, MOST_CONFIG_BYTES).orElse(null);
+      if (bytes == null || bytes.size() == 0 || !stack.affords(mount, bytes::size)) {
+        return Optional.empty();
+      }
+      add(mount, Body.of("Name", name).put("Data", bytes), false);
+      supplies.add(new Supply(new Input(Input.Kind.FILE, path), false, name));
+      modes.put(path, isProgram(path, bytes) ? 0555L : 0444L);
+    }
+    if (mount.get("read_only").is(true)) {
+      stack.info(mount, "becomes a config, so that it reaches every node");
+    } else {
+      stack.warning(
+          mount, "becomes a config, which is read-only: add ro, or use a volume to write");
+    }
+    return Optional.of(
+        Body.of("ConfigName", name).put("File", file(mount.text("target"), modes.get(path))));
+  }
+
+  /** A request has no file modes, and neither has Windows or a browser. */
+  private static boolean isProgram(String path, Payload bytes) {
+    String start = new String(bytes.bytes(), 0, Math.min(4, bytes.size()), ISO_8859_1);
+    return start.startsWith("#!") || start.equals("\177ELF") || path.endsWith(".sh");
+  }
+
+  /** A change of this rule restarts tasks. The hash tells apart what the stem does not. */
+  private String configName(String path) {
+    String file =
+        Normalizer.normalize(path.substring(path.lastIndexOf('/') + 1), Normalizer.Form.NFD);
+    String stem = stack.scoped(file).replaceAll("\\p{M}", "").replaceAll("[^\\w.-]+", "-");
+    UUID hash = UUID.nameUUIDFromBytes((stack.project.name() + "/" + path).getBytes(UTF_8));
+    return stem.substring(0, Math.min(stem.length(), LONGEST_STEM)) + hash.toString().substring(23);
+  }
+
+  private static Body file(String target, long mode) {
+    return Body.of("Name", target).put("UID", "0").put("GID", "0").put("Mode", mode);
+  }
+
+  private void define(String key, Value definition, boolean secret) {
+    if (Conversion.isExternal(definition) || !definition.isPresent()) {
+      return;
+    }
+    String name = stack.name(key, definition);
+    Body body = definition.body().put("Name", name);
+    List<String> origins = List.of("file", "environment", secret ? "driver" : "content");
+    List<Value> given = origins.stream().map(definition::get).filter(Value::isPresent).toList();
+    if (given.size() != 1) {
+      stack.error(definition, "needs exactly one of external, " + Words.names(origins));
+    } else if (definition.get("driver").isPresent()) {
+      add(definition, body.put("Driver.Options", definition.get("driver_opts").json()), secret);
+    } else if (stack.affords(definition, () -> 0)) {
+      stack.idle(definition.get("driver_opts"), "without driver");
+      bytes(given.get(0).node(), secret, name)
+          .filter(bytes -> stack.affords(definition, bytes::size))
+          .ifPresent(bytes -> add(definition, body.put("Data", bytes), secret));
+    }
+  }
+
+  private Optional<Payload> bytes(Node origin, boolean secret, String name) {
+    Project.Reader reader = stack.project.reader();
+    Optional<String> text = Optional.of(origin.raw());
+    if (origin.name().equals("file")) {
+      supplies.add(new Supply(new Input(Input.Kind.FILE, origin.text()), secret, name));
+      return reader.file(origin, secret ? SpecValidator.SECRET_LIMIT - 1 : MOST_CONFIG_BYTES);
+    } else if (origin.name().equals("environment")) {
+      supplies.add(new Supply(new Input(Input.Kind.VARIABLE, origin.text()), secret, name));
+      text = reader.variable(origin);
+    }
+    return text.map(content -> Payload.owning(content.getBytes(UTF_8)));
+  }
+
+  private void add(Value definition, Body body, boolean secret) {
+    body.put("Labels", stack.labels(definition));
+    if (secret) {
+      add(definition, body.as(SecretSpec.class), secrets, SpecValidator::secret);
+    } else {
+      add(definition, body.as(ConfigSpec.class), configs, SpecValidator::config);
+    }
+  }
+
+  private <T extends PayloadSpec> void add(
+      Value definition, T spec, Map<String, T> all, Function<T, Optional<Violation>> validator) {
+    T other = all.put(spec.nameOrEmpty(), spec);
+    if (other != null && !other.equals(spec)) {
+      stack.error(definition, "has the name of another one: rename it");
+    }
+    new Refusals(stack).payload(definition, spec, validator.apply(spec));
+  }
+}

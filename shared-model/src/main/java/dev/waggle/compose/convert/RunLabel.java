@@ -1,0 +1,101 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The keys of one service that only {@code docker run} has become {@link Label#RUN}. */
+final class RunLabel {
+  private static final String OPTIONS =
+      """
+      shm_size --shm-size; security_opt --security-opt; devices --device; runtime --runtime
+      device_cgroup_rules --device-cgroup-rule; pid --pid; ipc --ipc; userns_mode --userns
+      cgroup --cgroupns; cgroupns_mode --cgroupns
+      """;
+  private static final Pattern DEFAULT =
+      Pattern.compile("--(ipc|cgroupns) private|--security-opt no-new-privileges[=:]false");
+
+  private final Conversion stack;
+  private final Set<String> options = new LinkedHashSet<>();
+
+  RunLabel(Conversion stack) {
+    this.stack = stack;
+  }
+
+  /** The file's own label comes last, so it wins. */
+  void label(Value service, Map<String, String> labels) {
+    if (service.get("privileged").is(true)) {
+      add(service.get("privileged"), "--privileged", "");
+    }
+    for (String row : OPTIONS.split("; |\n")) {
+      Value value = service.get(row.split(" ")[0]);
+      for (Value item : value.scalar() == null ? value.items() : List.of(value)) {
+        add(item, row.split(" ")[1], item.scalar() == null ? device(item) : item.text());
+      }
+    }
+    service.get("gpus").items().forEach(this::gpu);
+    service.get("deploy.resources.reservations.devices").items().forEach(this::gpu);
+    if (!options.isEmpty()) {
+      labels.merge(
+          Label.RUN.key(),
+          String.join(" ", options),
+          (own, added) -> added + " " + own.strip().replaceFirst("^([\"'])(.*)\\1$", "$2"));
+    }
+  }
+
+  private static String device(Value device) {
+    return Stream.of("source", "target", "permissions")
+        .map(device::text)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(":"));
+  }
+
+  private void gpu(Value request) {
+    List<Value> ids = request.get("device_ids").items();
+    Value driver = request.get("driver");
+    Value count = request.get("count");
+    if (request.scalar() != null) {
+      add(request, "--gpus", request.text());
+    } else if (driver.is("cdi") && !ids.isEmpty()) {
+      ids.forEach(id -> add(id, "--device", id.text()));
+    } else if (driver.isPresent() && !driver.is("nvidia")) {
+      stack.error(driver, "must be nvidia, or cdi with device_ids: list other devices in devices");
+    } else if (!ids.isEmpty()) {
+      ids.forEach(id -> add(id, "--device", "nvidia.com/gpu=" + id.text()));
+    } else if (!count.is("0")) {
+      add(request, "--gpus", "all");
+      if (!count.is("all") && !count.is("-1")) {
+        stack.idle(count, "in a swarm, so a task gets all GPUs of its node: use device_ids");
+      }
+    }
+    request.get("capabilities").items().stream()
+        .filter(capability -> !List.of("gpu", "compute", "utility").contains(capability.text()))
+        .forEach(other -> stack.idle(other, "in a swarm: set NVIDIA_DRIVER_CAPABILITIES"));
+  }
+
+  /** Each is parsed alone, so that a fault has its line. */
+  private void add(Value at, String name, String value) {
+    String word = value.matches("[^\\s'\"]*") ? value : "'" + value.replace("'", "'\"'\"'") + "'";
+    String option = (name + " " + word).strip();
+    if (DEFAULT.matcher(option).matches()) {
+      stack.info(at, "is left to the engine, whose default it is");
+      return;
+    }
+    ServiceSpec alone = Body.of("Labels", Map.of(Label.RUN.key(), option)).as(ServiceSpec.class);
+    Labels.faults(alone).forEach(fault -> stack.error(at, "is not supported: " + fault.reason()));
+    Optional<RunOptions> parsed = Labels.policies(alone).run();
+    parsed.ifPresent(right -> options.add(option));
+    if (parsed.filter(RunOptions::needConsent).isPresent()) {
+      stack.info(at, "runs only on nodes with the label " + RunOptions.CONSENT);
+    }
+  }
+}

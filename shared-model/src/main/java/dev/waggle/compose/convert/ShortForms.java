@@ -1,0 +1,85 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites a port, a mount or a reference that is one text as its long form. */
+final class ShortForms {
+  private static final Pattern PORT =
+      Pattern.compile(
+          "(?:(?:(\\[[\\p{XDigit}:.]+]|[\\p{XDigit}:.]*):)?([\\d-]*):)?([\\d-]+)(?:/(\\w*))?");
+
+  /** A single letter before a colon is a drive of Windows, for Docker's tools too. */
+  private static final String PATH = "((?:\\p{L}:)?+[^:]++)";
+
+  private static final Pattern MOUNT = Pattern.compile(PATH + "(?::" + PATH + "(?::([^:]+))?)?");
+
+  private ShortForms() {}
+
+  static String wanted(String section) {
+    return switch (section) {
+      case "port" -> "[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL], such as 8080:80";
+      case "mount" -> "[SOURCE:]TARGET[:OPTIONS] without an empty part, such as data:/data:ro";
+      default -> "a mapping: write each key on its own line, with a space after the colon";
+    };
+  }
+
+  /** The node itself if it is no short form. */
+  static Node expand(Node text, String section, Notes notes) {
+    return switch (section) {
+      case "port" -> port(text);
+      case "mount" -> mount(text, notes);
+      case "reference" -> set(text.empty(Node.Kind.MAP), "source", text.raw());
+      default -> text;
+    };
+  }
+
+  private static Node port(Node text) {
+    Matcher parts = PORT.matcher(text.text());
+    if (text.text().length() > Scalar.LONGEST_NAME || !parts.matches()) {
+      return text;
+    }
+    Node port = set(text.empty(Node.Kind.MAP), "mode", "ingress");
+    set(port, "host_ip", parts.group(1));
+    set(port, "published", parts.group(2));
+    set(port, "target", parts.group(3));
+    return set(port, "protocol", Objects.requireNonNullElse(parts.group(4), "tcp"));
+  }
+
+  private static Node mount(Node text, Notes notes) {
+    Matcher parts = MOUNT.matcher(text.raw());
+    if (!parts.matches()) {
+      return text;
+    }
+    String source = parts.group(2) == null ? "" : parts.group(1);
+    boolean isPath = source.matches("(?s)([./~]|\\\\\\\\|.:).*");
+    Node mount = set(text.empty(Node.Kind.MAP), "type", isPath ? "bind" : "volume");
+    set(mount, "source", source);
+    set(mount, "target", parts.group(source.isEmpty() ? 1 : 2));
+    for (String option : Objects.requireNonNullElse(parts.group(3), "").split(",")) {
+      switch (option) {
+        // The consistency means nothing on Linux.
+        case "", "cached", "delegated", "consistent" -> {}
+        case "ro", "rw" -> set(mount, "read_only", String.valueOf(option.equals("ro")));
+        case "nocopy" -> mount.put("volume", set(text.empty(Node.Kind.MAP), option, "true"));
+        case "private", "rprivate", "shared", "rshared", "slave", "rslave" ->
+            mount.put("bind", set(text.empty(Node.Kind.MAP), "propagation", option));
+        case "z", "Z" ->
+            notes.warning(text, "z and Z have no effect in a swarm" + Keys.advice("selinux"));
+        default -> notes.warning(text, "an unknown option has no effect: use ro, rw or nocopy");
+      }
+    }
+    return mount;
+  }
+
+  private static Node set(Node mapping, String key, @Nullable String text) {
+    if (text != null) {
+      mapping.put(key, mapping.withText(text));
+    }
+    return mapping;
+  }
+}

@@ -1,0 +1,165 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.meta.Spelling;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Checks a tree against {@link Keys}, and notes each key that will have no effect. */
+record ValueReader(Notes notes, Dialect dialect) {
+  static final String DROPPED =
+      "has no effect, as with docker stack deploy: use --dialect compose to honour it";
+
+  private static final Map<String, List<String>> REQUIRED =
+      Map.of(
+          "port", List.of("target"),
+          "mount", List.of("type", "target"),
+          "reference", List.of("source"),
+          "device", List.of("source"),
+          "ulimit", List.of("soft", "hard"),
+          "generic", List.of("discrete_resource_spec"),
+          "discrete", List.of("kind", "value"));
+
+  Value read(Node node, String type) {
+    String item = type.substring(0, type.length() - 1);
+    if (type.equals("command")) {
+      return read(node, node.isScalar() ? "text" : "text*");
+    } else if (type.endsWith("#")) {
+      return names(node, item);
+    } else if (type.endsWith("*") && !node.isList()) {
+      return wrong(node, "a list: start each item with a dash and a space");
+    } else if (type.endsWith("*") || type.endsWith("+")) {
+      Stream<Node> items = node.isList() ? node.items().stream() : Stream.of(node);
+      List<Value> right = items.map(one -> read(one, item)).filter(Value::isPresent).toList();
+      return new Value(node, "list", null, right, Map.of());
+    } else if (type.contains("/")) {
+      return read(node, type.split("/")[node.isMap() ? 1 : 0]);
+    }
+    return switch (type) {
+      case "any" -> Value.of(node, true);
+      case "pairs" -> pairs(node);
+      case "hosts" -> read(node, node.isMap() ? "text+#" : "text*");
+      default -> Keys.of(type).isEmpty() ? scalar(node, type) : section(node, type);
+    };
+  }
+
+  private Value scalar(Node node, String type) {
+    if (type.contains("|")) {
+      String word = node.text().toLowerCase(Locale.ROOT);
+      return word.matches(type)
+          ? Value.of(node, word)
+          : wrong(node, "one of " + type.replace("|", ", "));
+    }
+    Scalar scalar = Scalar.valueOf(type.toUpperCase(Locale.ROOT));
+    return Optional.of(node)
+        .filter(Node::isScalar)
+        .flatMap(scalar::parse)
+        .map(parsed -> Value.of(node, parsed))
+        .orElseGet(() -> wrong(node, scalar.wanted));
+  }
+
+  private Value section(Node written, String type) {
+    Node node = written.isScalar() ? ShortForms.expand(written, type, notes) : written;
+    if (!node.isMap() && !node.isNull()) {
+      return wrong(node, ShortForms.wanted(type));
+    }
+    Map<String, Value> entries = new HashMap<>();
+    for (Node entry : node.entries()) {
+      Keys.Key key = Keys.of(type).get(entry.name());
+      if (key == null) {
+        unknown(entry, type);
+      } else if (!isUnset(entry, key.type()) && hasEffect(entry, key)) {
+        entries.put(entry.name(), read(entry, key.type()));
+      }
+    }
+    Value section = Value.mapping(written, type, entries);
+    List<String> required = REQUIRED.getOrDefault(type, List.of());
+    if (!entries.keySet().containsAll(required)) {
+      notes.error(node, "needs " + Words.names(required));
+    }
+    boolean whole = required.stream().allMatch(key -> section.get(key).isPresent());
+    return whole ? section : Value.absent(node);
+  }
+
+  /** An unset variable leaves an empty text. That must not lift a limit or turn a flag off. */
+  private static boolean isUnset(Node entry, String type) {
+    boolean isEmpty = entry.isScalar() && entry.raw().isEmpty();
+    return entry.isNull() || (isEmpty && type.matches("text|name|image|cpus|ports|.*\\|.*"));
+  }
+
+  private boolean hasEffect(Node entry, Keys.Key key) {
+    if (key.type().equals("refused") && !entry.text().equals("false")) {
+      notes.error(entry, "is not supported" + Keys.advice(entry.name()));
+    } else if (key.type().equals("idle") || key.type().equals("refused")) {
+      notes.warning(entry, "has no effect in a swarm" + Keys.advice(entry.name()));
+    } else if (key.droppedByDocker() && dialect == Dialect.DOCKER) {
+      notes.warning(entry, DROPPED);
+    } else {
+      return true;
+    }
+    return false;
+  }
+
+  private void unknown(Node entry, String type) {
+    if (entry.name().startsWith("x-") || notes.isFull(Note.Level.ERROR)) {
+      return;
+    }
+    String nearest = Spelling.nearest(entry.name(), Keys.of(type).keySet());
+    String advice =
+        Stream.of("service", "deploy")
+            .filter(home -> Keys.of(home).containsKey(entry.name()))
+            .map(home -> "; or check the indentation, since it is a key of " + home)
+            .findFirst()
+            .orElse("");
+    notes.error(entry, "unknown key: the nearest is " + nearest + advice);
+  }
+
+  private Value names(Node node, String type) {
+    boolean listed = node.isList() && (type.equals("attachment") || type.equals("dependency"));
+    if (!listed && !node.isMap()) {
+      return wrong(node, "a mapping of names");
+    }
+    Map<String, Value> entries = new TreeMap<>();
+    for (Node child : node.children()) {
+      Value name = read(listed ? child : child.withText(child.name()), "name");
+      if (name.isPresent()) {
+        entries.put(name.text(), listed ? Value.mapping(child, type, Map.of()) : read(child, type));
+      }
+    }
+    return Value.mapping(node, "names", entries);
+  }
+
+  private Value pairs(Node node) {
+    if (node.isScalar()) {
+      return wrong(node, "a mapping, or a list of KEY=VALUE");
+    }
+    Map<String, Value> entries = new TreeMap<>();
+    for (Node child : node.children()) {
+      if (node.isMap() && child.isNull()) {
+        entries.put(child.name(), Value.absent(child));
+      } else if (!child.isScalar()) {
+        wrong(child, Scalar.TEXT.wanted);
+      } else if (node.isMap()) {
+        entries.put(child.name(), Value.of(child, child.text()));
+      } else {
+        String[] pair = child.raw().split("=", 2);
+        entries.put(pair[0], pair.length == 1 ? Value.absent(child) : Value.of(child, pair[1]));
+      }
+    }
+    return Value.mapping(node, "pairs", entries);
+  }
+
+  private Value wrong(Node node, String wanted) {
+    notes.error(node, "must be " + wanted);
+    return Value.absent(node);
+  }
+}

@@ -1,0 +1,34 @@
+package dev.waggle.model.meta;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/** What a mistyped name may mean. */
+public final class Spelling {
+  private static final int LONGEST = 40;
+
+  private Spelling() {}
+
+  /** The first of the nearest, whatever the case. There must be a known name. */
+  public static String nearest(String typed, Collection<String> known) {
+    String start = Printable.cut(typed, LONGEST).toLowerCase(Locale.ROOT);
+    return Collections.min(known, Comparator.comparingInt(name -> edits(start, name)));
+  }
+
+  /** The Levenshtein distance. */
+  public static int edits(String one, String other) {
+    int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+    for (int i = 0; i < one.length(); i++) {
+      int diagonal = row[0]++;
+      for (int j = 1; j < row.length; j++) {
+        int replaced = diagonal + (one.charAt(i) == other.charAt(j - 1) ? 0 : 1);
+        diagonal = row[j];
+        row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+      }
+    }
+    return row[other.length()];
+  }
+}
