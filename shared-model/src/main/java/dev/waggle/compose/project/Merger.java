@@ -2,7 +2,9 @@ package dev.waggle.compose.project;
 
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.YamlText;
 import dev.waggle.model.stack.Dialect;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +38,7 @@ final class Merger {
 
   /** Docker merges Go structs, in which a zero means "not set", except at these paths. */
   private static final Pattern ZERO_COUNTS =
-      ofService(".*/(replicas|parallelism|retries|max_attempts)|(ulimits|logging/options)/.*");
+      ofService(".*/(replicas|parallelism|retries|max_attempts|cpus)|(ulimits|logging/options)/.*");
 
   private static final Pattern ZERO = Pattern.compile("|false|0[smh]?");
 
@@ -124,6 +127,25 @@ final class Merger {
   private Optional<Node> asDocker(Node base, Node over, String path) {
     if (path.equals(SERVICE)) {
       distinct(base);
+    } else if (path.equals(SERVICE + "/environment")) {
+      for (Node entry : over.entries()) {
+        if (entry.text().isEmpty() && !Forms.isReset(entry) && base.get(entry.name()).isPresent()) {
+          over.put(entry.name(), ignoring(entry, base.get(entry.name()).orElseThrow()));
+        }
+      }
+    } else if (path.equals(SERVICE + "/networks/*") && over.isMap()) {
+      base.remove("aliases")
+          .ifPresent(old -> reading.differs(old, "a later file drops these", "keeps them"));
+    } else if (path.equals(SERVICE + "/logging")
+        && !base.has("options")
+        && !changesLogDriver(base, over, path)) {
+      over.remove("options")
+          .ifPresent(
+              lost ->
+                  reading.differs(
+                      lost,
+                      "these are dropped, because the earlier file has none",
+                      "applies them"));
     } else if (path.matches("/(networks|volumes|secrets|configs)/\\*")) {
       if (base.entries().stream().anyMatch(old -> !old.isScalar() || !over.has(old.name()))) {
         reading.differs(over, "the earlier definition is replaced", "merges both");
@@ -135,12 +157,16 @@ final class Merger {
     } else if (isZero(over)
         && (base.isScalar() || REPLACED.matcher(path).matches())
         && !ZERO_COUNTS.matcher(path).matches()) {
-      if (!isZero(base)) {
-        reading.differs(over, "an empty, false or zero override is ignored", "applies it");
-      }
-      return Optional.of(base);
+      return Optional.of(ignoring(over, base));
     }
     return Optional.empty();
+  }
+
+  private Node ignoring(Node zero, Node base) {
+    if (!base.text().equals(zero.text()) || !base.children().isEmpty()) {
+      reading.differs(zero, "an empty, false or zero override is ignored", "applies it");
+    }
+    return base;
   }
 
   private static boolean isZero(Node node) {
@@ -198,9 +224,13 @@ final class Merger {
     List<Node> all =
         Stream.concat(first.stream(), second.stream())
             .map(item -> reading.budget.copy(item, 0))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
     Optional<Function<Node, String>> identity = Items.identity(place.name(), rules);
     if (identity.isEmpty()) {
+      Set<String> earlier = first.stream().map(YamlText::of).collect(Collectors.toSet());
+      if (rules == Dialect.COMPOSE) {
+        all.subList(first.size(), all.size()).removeIf(item -> earlier.contains(YamlText.of(item)));
+      }
       return Forms.list(place, all);
     }
     Function<Node, String> asCompose = Items.identity(place.name(), Dialect.COMPOSE).orElseThrow();

@@ -1,0 +1,76 @@
+package dev.waggle.compose;
+
+import dev.waggle.compose.convert.Converter;
+import dev.waggle.compose.convert.Converter.Converted;
+import dev.waggle.compose.project.Project;
+import dev.waggle.compose.project.ProjectLoader;
+import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.compose.tree.YamlText;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.stack.StackSpecs;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Loads a stack. Each fault of its files is a note, never an exception. Files and variables come
+ * only from the sources; the request says which files and profiles are wanted.
+ */
+public final class ComposeLoader {
+  /**
+   * @param yaml the project as one file, without secrets' bytes; empty if it is refused
+   */
+  public record Rendered(Loaded loaded, String yaml) {}
+
+  private final Notes notes = new Notes();
+  private final Recording recording;
+  private final ProjectLoader loader;
+  private Optional<Project> project = Optional.empty();
+
+  private ComposeLoader(Dialect dialect, StackSource request, Sources sources) {
+    recording = new Recording(sources, notes);
+    loader = new ProjectLoader(request, dialect, recording, notes);
+  }
+
+  /**
+   * @param name by default {@code COMPOSE_PROJECT_NAME}, the files' {@code name}, or the
+   *     directory's
+   */
+  public static Loaded load(
+      Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
+    return new ComposeLoader(dialect, request, sources).run(name);
+  }
+
+  public static Rendered config(
+      Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
+    ComposeLoader load = new ComposeLoader(dialect, request, sources);
+    Loaded loaded = load.run(name);
+    return new Rendered(
+        loaded,
+        loaded.isRefused()
+            ? ""
+            : YamlText.of(Map.of("name", loaded.name()))
+                + YamlText.of(load.project.orElseThrow().root()));
+  }
+
+  private Loaded run(Optional<String> name) {
+    var result =
+        new Converted(
+            new StackSpecs(List.of(), List.of(), List.of(), List.of()), List.of(), Map.of());
+    try {
+      project = loader.load(name);
+      result = project.map(Converter::convert).orElse(result);
+    } catch (LoadException e) {
+      e.addTo(notes);
+    }
+    return new Loaded(
+        name.orElse(loader.name()),
+        result.specs(),
+        notes.all(),
+        List.copyOf(recording.missing),
+        loader.kept(recording.files, recording.variables, result.supplies()),
+        result.places());
+  }
+}

@@ -1,0 +1,45 @@
+package dev.waggle.compose.tree;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Go's parser takes some things that ours refuses: {@code [wget, -O, -]}, {@code [serve, :80]},
+ * {@code &php8.3} and {@code "it\'s"}. Their special character is parsed as a Unicode noncharacter,
+ * and restored in each value. So it does no harm to mask one that needed no mask.
+ */
+final class Masks {
+  private static final Pattern SPOT =
+      Pattern.compile("\\\\[\\\\']|-(?=[,\\]}])|(?<=[\\[, ]):(?=[\\w$])|[&*][\\w.-]++");
+  private static final char DASH = 0xfdd0;
+  private static final char COLON = 0xfdd1;
+  private static final char DOT = 0xfdd2;
+  private static final char BACKSLASH = 0xfdd3;
+
+  private Masks() {}
+
+  static boolean isMask(char c) {
+    return c >= DASH && c <= BACKSLASH;
+  }
+
+  static String mask(String text) {
+    return SPOT.matcher(text).replaceAll(spot -> Matcher.quoteReplacement(masked(spot.group())));
+  }
+
+  static String unmask(String value, boolean doubleQuoted) {
+    return value
+        .replace(DASH, '-')
+        .replace(COLON, ':')
+        .replace(DOT, '.')
+        .replace(String.valueOf(BACKSLASH), doubleQuoted ? "" : "\\");
+  }
+
+  private static String masked(String spot) {
+    return switch (spot) {
+      case "-" -> String.valueOf(DASH);
+      case ":" -> String.valueOf(COLON);
+      case "\\'" -> BACKSLASH + "'";
+      default -> spot.replace('.', DOT);
+    };
+  }
+}
