@@ -18,6 +18,7 @@ import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.node.EngineDescription;
+import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.WholeFile;
 import java.io.IOException;
@@ -111,7 +112,9 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
         HostFacts.memoryBytes(),
         List.of(),
         new EngineDescription(
-            Optional.of(EngineDescription.PROCESS), Optional.empty(), Optional.of(List.of())),
+            Optional.of(EngineDescription.PROCESS),
+            Optional.empty(),
+            Optional.of(List.of(new PluginDescription("Network", ProcessRules.HOST)))),
         true,
         Optional.empty());
   }

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Which tasks can run as a process, and what they run. What cannot be held is refused by name. */
 final class ProcessRules {
+  static final String HOST = "host";
+
   private ProcessRules() {}
 
   /** Command, then arguments: the image has no part in it. */
@@ -81,6 +83,14 @@ final class ProcessRules {
     }
   }
 
+  /** That is where a process without networks runs anyway. */
+  private static boolean isOnlyOnHost(AssignedTask task) {
+    return task.task().attachmentsOrEmpty().stream()
+        .map(one -> one.network().name())
+        .toList()
+        .equals(List.of(HOST));
+  }
+
   private static long namedOverlays(AssignedTask task) {
     return ProcessNetworks.overlays(task).stream()
         .filter(overlay -> !overlay.network().spec().isIngress())
@@ -97,7 +107,10 @@ final class ProcessRules {
     note(names, "run options", task.run().isPresent());
     note(names, "mounts", !c.mountsOrEmpty().isEmpty());
     note(names, "limits", spec(task).resources().filter(ProcessRules::limits).isPresent());
-    note(names, "non-overlay networks", spec(task).networksOrEmpty().size() > namedOverlays(task));
+    note(
+        names,
+        "non-overlay networks",
+        spec(task).networksOrEmpty().size() > namedOverlays(task) && !isOnlyOnHost(task));
     note(names, "health checks", c.healthcheck().filter(ProcessRules::checks).isPresent());
     note(names, "secrets", !c.secretsOrEmpty().isEmpty());
     note(names, "configs", !c.configsOrEmpty().isEmpty());

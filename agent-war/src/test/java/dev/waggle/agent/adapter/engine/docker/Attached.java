@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Tasks with networks, as the managers assign them. */
-final class Attached {
+public final class Attached {
   private Attached() {}
 
   /** With the alias {@code www} and the address that ends in {@code host}. */
@@ -30,7 +30,7 @@ final class Attached {
   /**
    * @param more further fields of the network's spec, each after a comma
    */
-  static NetworkAttachment toLocal(String name, String driver, String more) {
+  public static NetworkAttachment toLocal(String name, String driver, String more) {
     String spec =
         "{'Name':'%s','DriverConfiguration':{'Name':'%s'}%s}".formatted(name, driver, more);
     return attachment(new NetworkId(name.repeat(25).substring(0, 25)), spec, List.of());

@@ -9,13 +9,17 @@ import dev.waggle.agent.adapter.engine.EngineContractTest;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.Attached;
 import dev.waggle.agent.adapter.engine.host.ProcStat;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
@@ -81,6 +85,28 @@ class ProcessEngineTest extends EngineContractTest {
         Optional.of(published),
         Optional.of(mode),
         Extra.NONE);
+  }
+
+  @Test
+  void of_the_local_networks_it_offers_only_the_hosts() {
+    assertThat(engine().describe().description().plugins())
+        .contains(List.of(new PluginDescription("Network", "host")));
+    engine().accept(on("host"));
+    assertThatThrownBy(() -> engine().accept(on("bridge")))
+        .hasMessageEndingWith("no non-overlay networks");
+  }
+
+  private AssignedTask on(String network) {
+    AssignedTask task = task(shell("true"));
+    NetworkAttachmentConfig target =
+        EngineJson.api()
+            .fromJson("{}", NetworkAttachmentConfig.class)
+            .withTarget(Optional.of(network));
+    return task.withTask(
+        task.task()
+            .withSpec(
+                task.task().spec().map(spec -> spec.withNetworks(Optional.of(List.of(target)))))
+            .withNetworksAttachments(Optional.of(List.of(Attached.toLocal(network, network, "")))));
   }
 
   @Test
