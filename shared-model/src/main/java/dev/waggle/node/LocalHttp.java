@@ -73,20 +73,26 @@ public final class LocalHttp {
   public LocalHttpExchange send(
       String method, String path, String json, Duration limit, String... headers)
       throws IOException {
+    return LocalHttpExchange.send(
+        socket,
+        request(
+            method, path, json, Stream.concat(Stream.of("Connection: close"), Stream.of(headers))),
+        limit);
+  }
+
+  /** The bytes of a request. */
+  public static byte[] request(String method, String path, String json, Stream<String> headers) {
     byte[] body = json.getBytes(UTF_8);
     String head =
         method
             + " "
             + path
-            + " HTTP/1.1\r\nHost: waggle\r\nConnection: close\r\n"
-            + Stream.of(headers).map(line -> line + "\r\n").collect(Collectors.joining())
+            + " HTTP/1.1\r\nHost: waggle\r\n"
+            + headers.map(line -> line + "\r\n").collect(Collectors.joining())
             + (body.length > 0 ? "Content-Type: application/json\r\n" : "")
             + (method.equals("POST") ? "Content-Length: " + body.length + "\r\n" : "")
             + "\r\n";
     ByteBuffer request = ByteBuffer.allocate(head.length() + body.length);
-    request.put(head.getBytes(US_ASCII)).put(body);
-    LocalHttpExchange exchange = new LocalHttpExchange(limit);
-    exchange.send(socket, request.array());
-    return exchange;
+    return request.put(head.getBytes(US_ASCII)).put(body).array();
   }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** One connection of {@link LocalHttp}. It streams the response, and joins its chunks. */
 public final class LocalHttpExchange implements AutoCloseable {
@@ -27,8 +28,7 @@ public final class LocalHttpExchange implements AutoCloseable {
   private static final int LONGEST_LINE = 64 << 10;
   private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
-  private final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-  private final InputStream in = new BufferedInputStream(Channels.newInputStream(channel));
+  private final InputStream in;
   private final CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
   private int status;
   private boolean moreChunks;
@@ -36,19 +36,30 @@ public final class LocalHttpExchange implements AutoCloseable {
   /** Bytes of the body, or of the current chunk. */
   private long left = UNTIL_CLOSED;
 
-  /** The timeout closes the channel. That also ends a connect to a server whose backlog is full. */
+  /**
+   * Reads a response from any connection.
+   *
+   * @param atEnd is told once: true at the timeout, when it must end the connection; else false at
+   *     the close
+   */
   @SuppressWarnings("FutureReturnValueIgnored")
-  LocalHttpExchange(Duration limit) throws IOException {
-    timedOut.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(this::hangUp);
+  public LocalHttpExchange(InputStream connection, Duration limit, Consumer<Boolean> atEnd) {
+    in = new BufferedInputStream(connection);
+    timedOut.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS).thenAccept(atEnd);
   }
 
-  void send(Path socket, byte[] request) throws IOException {
+  /** The timeout closes the channel. That also ends a connect to a server whose backlog is full. */
+  static LocalHttpExchange send(Path socket, byte[] request, Duration limit) throws IOException {
+    SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+    LocalHttpExchange exchange =
+        new LocalHttpExchange(Channels.newInputStream(channel), limit, late -> hangUp(channel));
     try {
       channel.connect(UnixDomainSocketAddress.of(socket));
       Channels.newOutputStream(channel).write(request);
+      return exchange;
     } catch (IOException e) {
-      close();
-      throw explained(e);
+      exchange.close();
+      throw exchange.explained(e);
     }
   }
 
@@ -103,8 +114,9 @@ public final class LocalHttpExchange implements AutoCloseable {
   private void readHead() throws IOException {
     String start = new String(bytes("HTTP/1.1 200".length()), ISO_8859_1);
     if (!start.matches("HTTP/1\\.\\d [1-9]\\d\\d")) {
-      throw new IOException(
-          start.isEmpty() ? "the connection was closed" : "the answer is not HTTP");
+      throw explained(
+          new IOException(
+              start.isEmpty() ? "the connection was closed" : "the answer is not HTTP"));
     }
     line();
     for (String header = line(); !header.isEmpty(); header = line()) {
@@ -162,7 +174,7 @@ public final class LocalHttpExchange implements AutoCloseable {
     return timedOut.getNow(false) ? new SocketTimeoutException("no answer in time") : failure;
   }
 
-  private void hangUp() {
+  private static void hangUp(SocketChannel channel) {
     try {
       channel.close();
     } catch (IOException e) {

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  */
 record Help(List<Paragraph> paragraphs) {
   private static final int TEXT = 28;
-  private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z-]*");
+  private static final Pattern OPTION =
+      Pattern.compile("(?<![\\w-])--[a-z][a-z-]*|(?<=\\[)-[a-z]\\b");
 
   /** Either prose or a table. */
   record Paragraph(String prose, List<Row> rows) {}
@@ -84,6 +85,9 @@ record Help(List<Paragraph> paragraphs) {
     if (command.term().contains("[options]")) {
       rows().map(Row::term).filter(term -> term.startsWith("--")).forEach(texts::add);
     }
+    commands().stream()
+        .filter(other -> command.text().endsWith("options of " + String.join(" ", other.words())))
+        .forEach(other -> options.addAll(optionsOf(other)));
     for (Paragraph paragraph : paragraphs) {
       List<String> words = List.of(paragraph.prose().split("[ ,.]+"));
       if (words.get(0).equals("Run") && words.contains(command.words().get(0))) {

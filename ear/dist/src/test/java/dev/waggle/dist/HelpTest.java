@@ -68,6 +68,10 @@ class HelpTest {
     "settings cl, cleanup= cleanup-after=",
     "settings grace = 9s rebalance =, on off",
     "explain --, --data-dir --rebalance",
+    "stack '', config plan deploy rollback history export",
+    "stack deploy -c some, somefile something",
+    "stack plan --e, --env-file --exit-code",
+    "stack deploy --resolve-image n, never",
     "up --nodes '', ''",
   })
   void bash_completes(String typed, String offered) throws IOException {

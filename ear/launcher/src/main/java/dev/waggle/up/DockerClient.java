@@ -48,6 +48,11 @@ public final class DockerClient {
       return explained;
     }
 
+    /** A missing object is a 404, too, but has other words. */
+    public boolean isUnknownRoute() {
+      return message.equals("page not found");
+    }
+
     /** There is no leader, for example. A write may be applied all the same. */
     public boolean isUnavailable() {
       return status == 503;

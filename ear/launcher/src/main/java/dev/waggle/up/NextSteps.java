@@ -1,10 +1,13 @@
 package dev.waggle.up;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The commands that {@code up} offers: only those that work as printed, on this swarm. */
 final class NextSteps {
@@ -25,6 +28,29 @@ final class NextSteps {
         "docker service ls",
         "docker service scale " + SwarmSetup.SERVICE + "=10",
         "docker service logs --tail 1 " + SwarmSetup.SERVICE);
+  }
+
+  /**
+   * The example stack, if the manual is there: in a checkout, an archive or the package.
+   *
+   * @param script where {@code bin/waggle} is
+   * @param from the reader's directory
+   */
+  static Optional<String> example(String typed, Path script, Path from) {
+    return Stream.of("..", "../share/doc/waggle", "../../doc/waggle")
+        .map(
+            manual ->
+                script.resolveSibling(manual).resolve("docs/example/compose.yaml").normalize())
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .map(
+            file -> {
+              boolean found = typed.equals("waggle") || from.resolve(typed).equals(script);
+              Path shown = file.startsWith(from) ? from.relativize(file) : file;
+              return (found ? typed : quoted(script.toString()))
+                  + " stack deploy -c "
+                  + quoted(shown.toString());
+            });
   }
 
   /** The text as one word of a shell. */

@@ -156,6 +156,7 @@ public final class Up {
               + home);
     }
     List<String> lines = new ArrayList<>(NextSteps.basics(socket));
+    NextSteps.example(typed, script, Path.of("").toAbsolutePath()).ifPresent(lines::add);
     if (lacksOwnService(api)) {
       lines.addAll(NextSteps.ownService(containers, Up::isFree));
     }

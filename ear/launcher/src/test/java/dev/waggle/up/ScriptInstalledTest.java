@@ -57,6 +57,21 @@ class ScriptInstalledTest {
     assertThat(first).contains("cache/waggle/classes-").isEqualTo(again).isNotEqualTo(upgraded);
   }
 
+  @Test
+  void stack_gets_the_callers_variables_and_a_locale_for_accents() throws Exception {
+    String said =
+        typed(
+            """
+    mkdir waggle/lib/lib; touch waggle/lib/lib/up.jar
+    echo 'echo "$root $data $java $LC_ALL"' >>jdk/bin/java
+    LC_ALL=C root=r data=d java=j waggle/bin/waggle stack config -c -
+    """);
+
+    assertThat(said)
+        .endsWith(" LC_ALL=C -- config -c -\nr d j C.UTF-8\n")
+        .doesNotContain("attended", "coloured");
+  }
+
   private static String archiveOf(String start) {
     return start.strip().replaceFirst(".* archive=(\\S+) .*", "$1");
   }

@@ -1,4 +1,4 @@
-package dev.waggle.up.policy;
+package dev.waggle.up.command;
 
 import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Lines of text: a first one, then sections. */
-final class Page {
+public final class Page {
   private final List<String> lines = new ArrayList<>();
 
-  Page(String first) {
+  public Page(String first) {
     lines.add(first);
   }
 
   /** Left out if it has no rows. */
-  void section(String heading, Stream<String> rows) {
+  public void section(String heading, Stream<String> rows) {
     List<String> all = rows.toList();
     if (!all.isEmpty()) {
       paragraph(heading + ":");
@@ -22,23 +22,23 @@ final class Page {
     }
   }
 
-  void paragraph(String text) {
+  public void paragraph(String text) {
     lines.add("");
     lines.add(text);
   }
 
-  void row(String text) {
+  public void row(String text) {
     lines.add("  " + text);
   }
 
   /** Counts what the leader has left out of the last section. */
-  void more(int count, String noun) {
+  public void more(int count, String noun) {
     if (count > 0) {
       row("and " + Words.count(count, "more " + noun));
     }
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return List.copyOf(lines);
   }
 }

@@ -2,6 +2,7 @@ package dev.waggle.up.policy;
 
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.up.DockerClient;
+import dev.waggle.up.command.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,22 +36,11 @@ final class LeaderApi {
     try {
       return call.at(path);
     } catch (DockerClient.ErrorResponse e) {
-      // A missing service is a 404, too, but has other words.
-      if (e.getMessage().equals("page not found")) {
-        throw new Failure(
-            "this node or its leader runs an older version of Waggle: upgrade all managers");
-      }
-      throw new Failure(
-          e.isExplained()
-              ? e.getMessage()
-              : "the node responded with status " + e.status() + ": see its log");
+      throw Failure.of(e);
     } catch (IOException e) {
       throw new Failure("no answer on " + socket + " (" + e.getMessage() + "): " + ifSilent);
     } catch (MalformedJsonException e) {
-      throw new Failure(
-          "cannot read the answer ("
-              + e.getMessage()
-              + "): use the waggle of the leader's version");
+      throw Failure.of(e);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.waggle.up.policy;
 
 import dev.waggle.dispatch.Paths;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.up.command.Failure;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;

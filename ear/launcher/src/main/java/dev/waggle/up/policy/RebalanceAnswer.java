@@ -2,6 +2,7 @@ package dev.waggle.up.policy;
 
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.policy.Label;
+import dev.waggle.up.command.Page;
 import java.util.List;
 
 /** What {@code waggle explain --rebalance} prints of the manager's {@code RebalanceReport}. */

@@ -1,5 +1,6 @@
 package dev.waggle.up.policy;
 
+import dev.waggle.up.command.Page;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

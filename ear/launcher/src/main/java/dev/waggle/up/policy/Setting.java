@@ -1,6 +1,7 @@
 package dev.waggle.up.policy;
 
 import dev.waggle.model.policy.GoDuration;
+import dev.waggle.up.command.Failure;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

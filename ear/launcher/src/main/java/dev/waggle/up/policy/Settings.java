@@ -2,6 +2,7 @@ package dev.waggle.up.policy;
 
 import dev.waggle.dispatch.Paths;
 import dev.waggle.model.meta.Words;
+import dev.waggle.up.command.Failure;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,0 +1,81 @@
+package dev.waggle.up.stack;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import dev.waggle.node.LocalHttpExchange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The way to the swarm that {@code docker} would reach. */
+interface Connection extends AutoCloseable {
+  /** For messages. */
+  String name();
+
+  HttpAnswer send(String method, String path, String json, Duration limit) throws IOException;
+
+  @Override
+  default void close() {}
+
+  /** A socket on this machine needs no {@code docker}. */
+  record Local(Path socket) implements Connection {
+    @Override
+    public String name() {
+      return "unix://" + socket;
+    }
+
+    @Override
+    public HttpAnswer send(String method, String path, String json, Duration limit)
+        throws IOException {
+      try (LocalHttpExchange exchange = new LocalHttp(socket).send(method, path, json, limit)) {
+        return exchange.answer();
+      }
+    }
+  }
+
+  /** Of {@code ~/.docker/config.json}. */
+  record DockerConfig(String currentContext) {}
+
+  /** Connects at the first request. */
+  static Connection of(Caller caller, Optional<String> dataDirectory) {
+    Path node =
+        dataDirectory
+            .map(caller.directory()::resolve)
+            .orElse(caller.nodeDirectory())
+            .resolve("waggle.sock");
+    if (dataDirectory.isPresent()) {
+      return new Local(node);
+    }
+    Optional<String> host = caller.setting("DOCKER_HOST");
+    if (host.isPresent()) {
+      return host.get().startsWith("unix:///")
+          ? new Local(Path.of(host.get().substring("unix://".length())))
+          : new DialStdio(caller, host.get());
+    }
+    String context = caller.setting("DOCKER_CONTEXT").orElseGet(() -> currentContext(caller));
+    // The default context is the engine, which has no stacks of Waggle's.
+    return context.equals("default") && Files.exists(node)
+        ? new Local(node)
+        : new DialStdio(caller, "context " + context);
+  }
+
+  private static String currentContext(Caller caller) {
+    String home = caller.setting("HOME").orElse(System.getProperty("user.home"));
+    Path file = Path.of(caller.setting("DOCKER_CONFIG").orElse(home + "/.docker"), "config.json");
+    try {
+      String name =
+          Files.exists(file)
+              ? EngineJson.api()
+                  .fromJson(Files.readAllBytes(file), DockerConfig.class)
+                  .currentContext()
+              : "";
+      return name.isEmpty() ? "default" : name;
+    } catch (IOException | MalformedJsonException e) {
+      return "of " + file; // docker decides: a guess could deploy to the wrong swarm
+    }
+  }
+}
