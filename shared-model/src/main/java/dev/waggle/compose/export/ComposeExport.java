@@ -1,0 +1,99 @@
+package dev.waggle.compose.export;
+
+import dev.waggle.compose.ComposeLoader;
+import dev.waggle.compose.Loaded;
+import dev.waggle.compose.Sources;
+import dev.waggle.compose.tree.YamlText;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.validation.SpecNormalizer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes a running stack as a Compose file. It loads that file again and compares, so a field that
+ * has no key is never lost silently.
+ */
+public final class ComposeExport {
+  private static final String FILE = "compose.yaml";
+
+  /** The manager supplies these at each deploy. */
+  private static final Pattern SUPPLIED =
+      Pattern.compile(
+          ".*\\.TaskTemplate\\.(ForceUpdate|Placement\\.Platforms|ContainerSpec\\.(Image|.*\\.(Secret|Config)ID))");
+
+  private ComposeExport() {}
+
+  /**
+   * Secrets and configs are written as {@code external}.
+   *
+   * @param running normalized specs with names in place of ids, and the stack's own networks
+   */
+  public static String of(String stack, Dialect dialect, StackSpecs running) {
+    String yaml =
+        YamlText.of(Map.of("name", stack))
+            + YamlText.of(ComposeWriter.tree(stack, dialect, running));
+    Map<String, Payload> files = Map.of(FILE, Payload.of(yaml.getBytes(StandardCharsets.UTF_8)));
+    StackSource source =
+        new StackSource(List.of(FILE), List.of(), List.of(), Optional.empty(), files, Map.of());
+    Loaded again = ComposeLoader.load(Optional.of(stack), dialect, source, Sources.of(source));
+    return "# Dialect: %s. Secrets and configs are external.\n".formatted(dialect.apiName())
+        + comment(
+            "Mend these keys before you deploy this file:",
+            again.notes().stream()
+                .filter(Note::isError)
+                .map(note -> note.key() + ": " + note.text()))
+        + comment("This file cannot say these fields as they are now:", lost(running, again))
+        + yaml;
+  }
+
+  private static Stream<String> lost(StackSpecs running, Loaded again) {
+    Map<String, Object> loaded = trees(again.specs());
+    return trees(running).entrySet().stream()
+        .flatMap(
+            now ->
+                loaded.containsKey(now.getKey())
+                    ? ApiTree.differences(now.getKey(), now.getValue(), loaded.get(now.getKey()))
+                    : Stream.of(now.getKey() + ".Name").filter(any -> !again.isRefused()))
+        .filter(SUPPLIED.asMatchPredicate().negate());
+  }
+
+  /** The services, and the networks that they use. */
+  private static Map<String, Object> trees(StackSpecs specs) {
+    Map<String, Object> trees = new TreeMap<>();
+    Set<Optional<String>> used = new HashSet<>();
+    for (ServiceSpec spec : specs.services()) {
+      trees.put(
+          "service " + spec.nameOrEmpty(), ApiTree.of(SpecNormalizer.service(spec, () -> "")));
+      spec.networksInForce().forEach(attachment -> used.add(attachment.target()));
+    }
+    specs.networks().stream()
+        .filter(network -> used.contains(network.name()))
+        .forEach(
+            network ->
+                trees.put(
+                    "network " + network.name().orElse(""), ApiTree.sparse(ApiTree.of(network))));
+    return trees;
+  }
+
+  private static String comment(String title, Stream<String> items) {
+    // A label's name may hold a line break, which would end the comment.
+    String lines =
+        items
+            .map(item -> "#   " + item.replaceAll("[\\p{C}\\v]", "?") + "\n")
+            .collect(Collectors.joining());
+    return lines.isEmpty() ? "" : "# " + title + "\n" + lines;
+  }
+}
