@@ -6,12 +6,14 @@ import java.util.List;
 
 /**
  * A command that is written as one text. Both tools know quotes and backslashes. Only Docker has
- * comments. Only Compose keeps a substitution in one word, and stops at an operator of the shell.
+ * comments. Only Compose knows {@code \n} and {@code \t}, keeps a substitution in one word, and
+ * stops at an operator of the shell.
  */
 final class CommandWords {
   private final List<String> words = new ArrayList<>();
   private final StringBuilder word = new StringBuilder();
   private final String line;
+  private final boolean compose;
   private int at;
   private boolean begun;
   private boolean broken;
@@ -19,8 +21,9 @@ final class CommandWords {
 
   CommandWords(String line, Dialect dialect) {
     this.line = line;
+    compose = dialect == Dialect.COMPOSE;
     while (at < line.length() && !cut) {
-      take(line.charAt(at++), dialect == Dialect.COMPOSE);
+      take(line.charAt(at++));
     }
     endWord();
   }
@@ -37,7 +40,7 @@ final class CommandWords {
     return cut;
   }
 
-  private void take(char c, boolean compose) {
+  private void take(char c) {
     if (" \t\r\n".indexOf(c) >= 0) {
       endWord();
     } else if (!compose && c == '#' && !begun) {
@@ -61,7 +64,7 @@ final class CommandWords {
 
   private void until(char end) {
     while (at < line.length() && line.charAt(at) != end) {
-      append(line.charAt(at++), end != '\'');
+      append(line.charAt(at++), end == '"');
     }
     broken |= at++ >= line.length();
     begun = true;
@@ -70,7 +73,9 @@ final class CommandWords {
   private void append(char c, boolean escapes) {
     boolean escaped = escapes && c == '\\';
     broken |= escaped && at == line.length();
-    word.append(escaped && at < line.length() ? line.charAt(at++) : c);
+    char next = escaped && at < line.length() ? line.charAt(at++) : c;
+    int control = escaped && compose ? "nt".indexOf(next) : -1;
+    word.append(control < 0 ? next : "\n\t".charAt(control));
     begun = true;
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -23,6 +24,15 @@ record Containers(Conversion stack) {
       stack.idle(service.get("entrypoint"), "in a swarm if it is empty: move the command here");
     }
     Body credentials = service.get("credential_spec").body();
+    Map<String, String> filled =
+        Map.of(
+            "Config",
+            "",
+            "File",
+            credentials.text("File"),
+            "Registry",
+            credentials.text("Registry"));
+    boolean hasDns = service.get("dns").or(service.get("dns_search")).isPresent();
     return service
         .body()
         .put("Image", image(service))
@@ -30,13 +40,14 @@ record Containers(Conversion stack) {
         .put("Command", entrypoint)
         .put("Args", words(service.get("command")))
         .put("Env", each(service.get("environment"), Containers::variable).sorted().toList())
+        .put("DNSConfig", hasDns ? new Body() : null)
         .put("Hosts", hosts(service.get("extra_hosts")))
         .put("Healthcheck", health(service.get("healthcheck")))
         .put("Ulimits", each(service.get("ulimits"), Containers::ulimit).toList())
         .put("CapabilityAdd", added)
         .put("CapabilityDrop", List.copyOf(dropped))
         .put("Privileges.NoNewPrivileges", false)
-        .put("Privileges.CredentialSpec", credentials.isEmpty() ? null : credentials);
+        .put("Privileges.CredentialSpec", credentials.isEmpty() ? null : filled);
   }
 
   private String image(Value service) {

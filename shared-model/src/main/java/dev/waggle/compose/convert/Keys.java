@@ -1,5 +1,6 @@
 package dev.waggle.compose.convert;
 
+
 import dev.waggle.json.EngineJson;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +28,7 @@ final class Keys {
         configs config#; models refused; name,version,include any
       service: image image; hostname,user,stop_signal,isolation text =; working_dir text Dir
         init,tty,read_only flag =; stdin_open flag OpenStdin; stop_grace_period duration =
-        sysctls pairs =; oom_score_adj integer =; group_add text* Groups
+        sysctls pairs =; ~oom_score_adj integer =; group_add text* Groups
         dns text+ DNSConfig.Nameservers; dns_search text+ DNSConfig.Search
         dns_opt text* DNSConfig.Options; credential_spec credentials; logging logging
         command,entrypoint command; environment,labels pairs; cap_add,cap_drop text*

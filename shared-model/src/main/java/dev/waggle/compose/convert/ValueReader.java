@@ -59,6 +59,13 @@ record ValueReader(Notes notes, Dialect dialect) {
           ? Value.of(node, word)
           : wrong(node, "one of " + type.replace("|", ", "));
     }
+    if (type.equals("mode")
+        && dialect == Dialect.DOCKER
+        && node.isRewritten()
+        && node.text().matches("\\d{1,9}")) {
+      notes.warning(node, "is decimal, as with docker stack deploy: --dialect compose reads octal");
+      return scalar(node, "count");
+    }
     Scalar scalar = Scalar.valueOf(type.toUpperCase(Locale.ROOT));
     return Optional.of(node)
         .filter(Node::isScalar)

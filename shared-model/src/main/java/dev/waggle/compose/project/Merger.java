@@ -105,6 +105,12 @@ final class Merger {
       Node pairs = Forms.pairs(base);
       Forms.pairs(over).entries().forEach(entry -> pairs.put(entry.name(), entry));
       return pairs;
+    } else if (reading.isDocker()
+        && path.equals(SERVICE + "/depends_on")
+        && base.isList()
+        && over.isList()) {
+      // It stays a list, because Docker drops only that form.
+      return joined(over, base.items(), over.items());
     } else if (NAMES.matcher(path).matches()) {
       return into(names(base), names(over), path);
     } else if (path.equals(SERVICE + "/extra_hosts")) {

@@ -29,6 +29,9 @@ public final class Budget {
   /** A deep copy, to be put at that depth. */
   public Node copy(Node node, int depth) {
     Node copy = new Node(node.kind(), node.raw(), node.text(), node.file(), node.line());
+    if (node.isRewritten()) {
+      copy.rewrite(node.text());
+    }
     checkDepth(copy, depth);
     spend(copy, 1, (long) node.name().length() + node.raw().length());
     for (Node child : node.children()) {

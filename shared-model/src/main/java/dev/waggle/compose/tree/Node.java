@@ -39,6 +39,7 @@ public final class Node {
   private String text;
   private String tag = "";
   private String name = "";
+  private boolean rewritten;
   private @Nullable Node parent;
   private boolean taken;
 
@@ -183,6 +184,12 @@ public final class Node {
   public void rewrite(String newText) {
     raw = newText;
     text = newText;
+    rewritten = true;
+  }
+
+  /** Whether the text had a variable, or is a path that was resolved. */
+  public boolean isRewritten() {
+    return rewritten;
   }
 
   /** Moves the value into this mapping. */
