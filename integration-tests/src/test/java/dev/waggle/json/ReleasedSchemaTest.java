@@ -89,6 +89,10 @@ class ReleasedSchemaTest {
           "goes to agents that ask for it",
           "StoredObject.ConsoleSession",
           "is stored only in format 3, which waits for all managers (Feature.CONSOLE_SESSIONS)",
+          "StoredObject.StackRevision",
+          "is stored only in format 5 (Feature.STACK_REVISIONS)",
+          "ObjectKind.STACK_REVISION",
+          "names only objects of that kind",
           "ObjectKind.CONSOLE_SESSION",
           "names only objects of that kind");
 

@@ -21,7 +21,8 @@ public enum Feature {
   INGRESS_EXTENSIONS(4, "enlarging ingress"),
 
   // 0.3
-  POLICIES(5, "this label or setting");
+  POLICIES(5, "this label or setting"),
+  STACK_REVISIONS(5, "deploying a stack with revisions");
 
   private static final long NO_FORMAT = 0;
 

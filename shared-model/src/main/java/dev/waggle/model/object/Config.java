@@ -43,4 +43,9 @@ public record Config(
   public Config supersededBy(String successor, Instant at) {
     return withBookkeeping(Optional.of(new Superseded(successor))).withUpdatedAt(at);
   }
+
+  @Override
+  public Config revived() {
+    return withBookkeeping(Optional.empty());
+  }
 }

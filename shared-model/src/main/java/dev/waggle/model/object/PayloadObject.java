@@ -28,4 +28,7 @@ public sealed interface PayloadObject<T extends PayloadObject<T>> permits Secret
 
   /** The object after the one with this id has taken over its name. */
   T supersededBy(String successor, Instant at);
+
+  /** The object when it has its name back. */
+  T revived();
 }

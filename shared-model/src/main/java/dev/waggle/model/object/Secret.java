@@ -49,4 +49,9 @@ public record Secret(
   public Secret supersededBy(String successor, Instant at) {
     return withBookkeeping(Optional.of(new Superseded(successor))).withUpdatedAt(at);
   }
+
+  @Override
+  public Secret revived() {
+    return withBookkeeping(Optional.empty());
+  }
 }

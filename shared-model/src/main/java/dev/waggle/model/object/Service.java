@@ -13,6 +13,7 @@ import dev.waggle.model.object.service.ServiceStatus;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.service.ServiceSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -105,7 +106,9 @@ public record Service(
   /** The job in its next run; the first is 0. */
   public Service inNextRun(Instant now) {
     long index = jobStatus.map(last -> last.jobIteration().index() + 1).orElse(0L);
-    return withJobStatus(new JobStatus(new JobIteration(index), Optional.of(now)));
+    return withJobStatus(new JobStatus(new JobIteration(index), Optional.of(now)))
+        .withBookkeeping(
+            bookkeeping.withPolicy(bookkeeping.policy().map(kept -> kept.withRunClosed(false))));
   }
 
   public Policies policies() {
@@ -143,5 +146,13 @@ public record Service(
 
   public boolean isRollingBack() {
     return updateStatus().filter(s -> s.state() == UpdateState.ROLLBACK_STARTED).isPresent();
+  }
+
+  public boolean isRunClosed() {
+    return bookkeeping.policy().filter(PolicyState::runClosed).isPresent();
+  }
+
+  public Optional<String> stack() {
+    return Optional.ofNullable(spec.labelsOrEmpty().get(Labels.STACK));
   }
 }

@@ -13,7 +13,8 @@ public sealed interface StoredObject
         Volume,
         Cluster,
         RetainedSpec,
-        ConsoleSession {
+        ConsoleSession,
+        StackRevision {
   /** Key in its table: the identity, or what {@link RetainedSpec} says. */
   String key();
 

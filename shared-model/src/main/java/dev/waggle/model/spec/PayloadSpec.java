@@ -12,4 +12,9 @@ public sealed interface PayloadSpec permits SecretSpec, ConfigSpec {
   Optional<Payload> data();
 
   Optional<Driver> templating();
+
+  /** Whether tasks would get the same file. */
+  default boolean hasContentOf(PayloadSpec other) {
+    return data().equals(other.data()) && templating().equals(other.templating());
+  }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.model.stack;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param target the revision that a rollback returned to
  * @param state an earlier revision that is progressing was replaced before its rollout ended
  */
+@RecordBuilder
 public record RevisionSummary(
     long number,
     Instant createdAt,
@@ -20,7 +22,8 @@ public record RevisionSummary(
     String message,
     Dialect dialect,
     Rollout state,
-    int services) {
+    int services)
+    implements RevisionSummaryBuilder.With {
   /** What has made a revision. */
   public enum Origin {
     DEPLOY,

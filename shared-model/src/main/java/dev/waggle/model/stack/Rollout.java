@@ -8,6 +8,9 @@ public enum Rollout {
   PROGRESSING,
   FAILED;
 
+  /** So many failures of a slot fail the rollout. */
+  public static final int ATTEMPTS = 3;
+
   public String apiName() {
     return name().toLowerCase(Locale.ROOT);
   }

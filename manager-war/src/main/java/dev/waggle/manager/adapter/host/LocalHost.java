@@ -3,6 +3,8 @@ package dev.waggle.manager.adapter.host;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.Platform;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -66,15 +69,39 @@ public final class LocalHost implements HostEngine {
   }
 
   @Override
-  public Optional<String> digest(String image, Optional<String> registryAuth) {
+  public Optional<Manifest> manifest(String image, Optional<String> registryAuth) {
     String auth = registryAuth.filter(CREDENTIALS.asMatchPredicate()).orElse("");
     return ask("/distribution/" + image + "/json", REGISTRY_TIMEOUT, "X-Registry-Auth: " + auth)
         .flatMap(
             found ->
                 found.get("Descriptor") instanceof Map<?, ?> descriptor
                         && descriptor.get("digest") instanceof String digest
-                    ? Optional.of(digest)
+                    ? Optional.of(
+                        new Manifest(
+                            digest,
+                            found.get("Platforms") instanceof List<?> all
+                                ? all.stream().map(LocalHost::platform).toList()
+                                : List.of()))
                     : Optional.empty());
+  }
+
+  /** Nodes report variants of {@code arm} that no manifest has, so Docker leaves that one open. */
+  private static Platform platform(Object listed) {
+    Map<?, ?> fields = listed instanceof Map<?, ?> map ? map : Map.of();
+    Function<String, Optional<String>> field =
+        key ->
+            Optional.ofNullable(fields.get(key))
+                .map(Object::toString)
+                .filter(text -> !text.isEmpty());
+    return new Platform(
+        field.apply("architecture").filter(name -> !name.equalsIgnoreCase("arm")),
+        field.apply("os"),
+        Extra.NONE);
+  }
+
+  @Override
+  public boolean isConfigured() {
+    return engine.isPresent();
   }
 
   private Optional<Map<String, Object>> ask(String path, Duration timeout, String... headerLines) {

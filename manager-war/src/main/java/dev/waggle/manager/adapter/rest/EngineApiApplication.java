@@ -21,6 +21,7 @@ import dev.waggle.manager.adapter.rest.network.NetworksResource;
 import dev.waggle.manager.adapter.rest.peer.AdmissionResource;
 import dev.waggle.manager.adapter.rest.peer.ProbeResource;
 import dev.waggle.manager.adapter.rest.peer.ShownResource;
+import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.node.Hosting;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.ApplicationPath;
@@ -82,6 +83,7 @@ public class EngineApiApplication extends Application {
         ClientsResource.class,
         BackupResource.class,
         ApplyResource.class,
+        StacksResource.class,
         PlanResource.class,
         WhatIfResource.class,
         ServiceUpdateResource.class,

@@ -10,6 +10,7 @@ import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.ServiceList;
 import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.stack.Drift;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.ServiceId;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /services}. */
@@ -117,7 +119,14 @@ public class ServicesResource {
   }
 
   private List<String> ofStored(ServiceId id) {
-    return proposals.stale().services().get(id).map(ServiceWarnings::ofStored).orElse(List.of());
+    ClusterState state = proposals.stale();
+    return state.services().get(id).stream()
+        .flatMap(
+            service ->
+                Stream.concat(
+                    ServiceWarnings.ofStored(service).stream(),
+                    Drift.warning(state, service).stream()))
+        .toList();
   }
 
   private List<String> rehearsal() {
@@ -132,7 +141,9 @@ public class ServicesResource {
     return (spec, stored, auth) -> {
       ClusterState state = proposals.read();
       return PinnedSpec.of(
-          spec, stored.apply(state), image -> engine.digest(image, auth.apply(state)));
+          spec,
+          stored.apply(state),
+          image -> engine.manifest(image, auth.apply(state)).map(HostEngine.Manifest::digest));
     };
   }
 

@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.cluster;
 
+import dev.waggle.model.spec.Platform;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,11 +14,19 @@ public interface HostEngine {
   Optional<Map<String, Object>> version();
 
   /**
-   * What the image's registry tells the engine, such as {@code sha256:…}; empty if one of them does
-   * not answer or refuses.
+   * What the image's registry tells the engine; empty if one of them does not answer or refuses.
    *
    * @param image a well-formed reference
    * @param registryAuth credentials as clients send them
    */
-  Optional<String> digest(String image, Optional<String> registryAuth);
+  Optional<Manifest> manifest(String image, Optional<String> registryAuth);
+
+  /** False where tasks are processes, and images mean nothing. */
+  boolean isConfigured();
+
+  /**
+   * @param digest such as {@code sha256:…}
+   * @param platforms as the docker command puts them into a placement
+   */
+  record Manifest(String digest, List<Platform> platforms) {}
 }

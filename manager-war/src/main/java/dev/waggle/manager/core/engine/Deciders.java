@@ -22,6 +22,7 @@ import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.session.SessionExpiry;
+import dev.waggle.manager.core.stack.StackKeeper;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.RollingUpdater;
 import dev.waggle.model.id.NodeId;
@@ -52,6 +53,7 @@ public final class Deciders {
                 dispatcher::takesTasks,
                 isSettled),
             dispatcher::takesTasks));
+    all.add(new StackKeeper());
     all.add(new PayloadReaper());
     all.add(new SessionExpiry());
     return List.copyOf(all);

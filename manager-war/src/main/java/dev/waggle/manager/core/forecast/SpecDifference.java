@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * Values are hidden unless they are numbers, or one of the texts that the history shows, too. A
  * list or a map differs as a whole: nothing in it is named.
  */
-final class SpecDifference {
+public final class SpecDifference {
   static final String REPLICAS = "Replicas";
   static final String IMAGE = "Image";
   static final String RESTART = "Restart";
@@ -35,7 +35,7 @@ final class SpecDifference {
   private final List<Field> fields = new ArrayList<>();
 
   /** A field that differs; it has neither value if they are hidden. */
-  record Field(String name, Optional<String> from, Optional<String> to) {}
+  public record Field(String name, Optional<String> from, Optional<String> to) {}
 
   private SpecDifference(UnaryOperator<String> apiName) {
     this.apiName = apiName;
@@ -46,7 +46,7 @@ final class SpecDifference {
    *
    * @param apiName the API's name of a record component
    */
-  static List<Field> of(Object before, Object after, UnaryOperator<String> apiName) {
+  public static List<Field> of(Object before, Object after, UnaryOperator<String> apiName) {
     SpecDifference difference = new SpecDifference(apiName);
     difference.compare("", Optional.of(before), Optional.of(after));
     return difference.fields;

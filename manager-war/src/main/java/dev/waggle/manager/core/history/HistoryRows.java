@@ -16,12 +16,14 @@ import dev.waggle.model.object.RemoteClient;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
@@ -97,6 +99,7 @@ public final class HistoryRows {
       case SERVICE, RETAINED_SPEC -> "service";
       case TASK -> "task";
       case CONSOLE_SESSION -> "session";
+      case STACK_REVISION -> "stack";
     };
   }
 
@@ -132,6 +135,16 @@ public final class HistoryRows {
                   Overlay.of(network).map(overlay -> "subnet " + overlay.subnet()).orElse("")));
     } else if (object instanceof Volume volume) {
       return Optional.of(HistoryFacts.named(volume.name()));
+    } else if (object instanceof StackRevision revision) {
+      RevisionSummary made = revision.summary();
+      return Optional.of(
+              HistoryFacts.named(revision.stack())
+                  .withState(made.origin().apiName())
+                  .withMessage(
+                      "revision "
+                          + made.number()
+                          + made.target().map(old -> ", as " + old + " was").orElse("")))
+          .filter(any -> event.before().isEmpty() && made.origin() != RevisionSummary.Origin.FOUND);
     } else if (object instanceof ConsoleSession session) {
       return Optional.of(
           HistoryFacts.named(session.name())

@@ -72,15 +72,17 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
 
   /** A job with a schedule gets tasks only while a run is open, on the nodes of that run. */
   static boolean mayGetTask(Service service, Place place) {
-    return service
-        .cron()
-        .map(
-            cron ->
-                cron.run()
-                    .filter(
-                        run ->
-                            !run.restored() && place.node().map(run.nodes()::contains).orElse(true))
-                    .isPresent())
-        .orElse(true);
+    return !service.isRunClosed()
+        && service
+            .cron()
+            .map(
+                cron ->
+                    cron.run()
+                        .filter(
+                            run ->
+                                !run.restored()
+                                    && place.node().map(run.nodes()::contains).orElse(true))
+                        .isPresent())
+            .orElse(true);
   }
 }

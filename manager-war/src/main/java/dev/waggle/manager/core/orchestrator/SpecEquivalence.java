@@ -51,13 +51,14 @@ public final class SpecEquivalence {
             .equals(canonical(other.orElse(EndpointSpec.EMPTY)));
   }
 
-  private static EndpointSpec canonical(EndpointSpec endpoint) {
+  public static EndpointSpec canonical(EndpointSpec endpoint) {
     return endpoint
         .withMode(endpoint.modeOrDefault().apiName())
         .withPorts(sorted(endpoint.ports(), PORTS));
   }
 
-  private static TaskSpec canonical(TaskSpec task) {
+  /** Without its placement. */
+  public static TaskSpec canonical(TaskSpec task) {
     TaskSpec filled = SpecDefaults.task(task).withPlacement(Placement.ANYWHERE);
     return filled.withContainerSpec(filled.containerSpec().map(SpecEquivalence::canonical));
   }

@@ -45,7 +45,7 @@ public final class ConfigCommands {
         ConfigId::new, (draft, context) -> CONFIG.create(draft, newConfig(spec, context), context));
   }
 
-  private static Config newConfig(ConfigSpec spec, DecisionContext context) {
+  static Config newConfig(ConfigSpec spec, DecisionContext context) {
     return new Config(
         new ConfigId(context.freshId()),
         Version.NONE,

@@ -15,6 +15,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Changes of the ids by which a service's spec names secrets and configs. */
@@ -43,7 +44,35 @@ public final class PayloadReferences {
         : (draft, context) -> command.apply(resolved(draft.state(), spec)).decide(draft, context);
   }
 
-  private static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
+  /** The spec with ids only for the secrets and configs with these names. */
+  public static ServiceSpec withIdsOf(
+      ServiceSpec spec, Predicate<String> secrets, Predicate<String> configs) {
+    return mapped(
+        spec,
+        (id, name) -> id.filter(any -> secrets.test(name)),
+        (id, name) -> id.filter(any -> configs.test(name)));
+  }
+
+  /** The spec with ids only where the model has them. */
+  public static ServiceSpec withIdsAsIn(ServiceSpec model, ServiceSpec spec) {
+    ContainerSpec container = model.taskTemplateOrEmpty().containerOrEmpty();
+    return withIdsOf(
+        spec,
+        name ->
+            container.secretsOrEmpty().stream()
+                .anyMatch(
+                    used ->
+                        used.secretId().isPresent() && used.secretName().equals(Optional.of(name))),
+        name ->
+            container.configsOrEmpty().stream()
+                .anyMatch(
+                    used ->
+                        used.configId().isPresent()
+                            && used.configName().equals(Optional.of(name))));
+  }
+
+  /** The spec with the current id wherever it has only a name. */
+  public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
     return mapped(
         spec,
         orNamed(name -> state.secretNamed(name).map(Secret::key)),

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.update.SpecChange;
@@ -81,8 +82,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
 
   /** Replaces the object, and its id in the spec of every service. A job does not run for that. */
   Verdict<Replaced> everywhere(Draft draft, T stored, T next, DecisionContext context) {
-    if (stored.spec().data().equals(next.spec().data())
-        && stored.spec().templating().equals(next.spec().templating())) {
+    if (stored.spec().hasContentOf(next.spec())) {
       return relabelled(draft, stored, next.spec().labelsOrEmpty(), context);
     }
     List<T> former = kind.contents(draft.state(), stored);
@@ -107,7 +107,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
             });
   }
 
-  private Verdict<Replaced> relabelled(
+  Verdict<Replaced> relabelled(
       Draft draft, T stored, Map<String, String> labels, DecisionContext context) {
     T changed = stored.labelled(labels, context.wallClock());
     Optional<Rejection> refusal =
@@ -147,7 +147,9 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
   Verdict<I> takeOver(Draft draft, T stored, T next, DecisionContext context) {
     // An older manager would drop the mark, and have two objects of one name.
     Optional<Rejection> refusal =
-        PayloadRules.full(draft.state(), PayloadSize.of(next))
+        PayloadRules.full(
+                draft.state(),
+                draft.state().find(ObjectRef.of(next)).isPresent() ? 0 : PayloadSize.of(next))
             .or(() -> kind.admit(draft, Optional.of(stored), next, context))
             .or(() -> Features.require(draft, context, kind.replacement()));
     if (refusal.isPresent()) {

@@ -51,7 +51,7 @@ public final class SecretCommands {
             made(spec, context).then(created -> SECRET.create(draft, created, context)));
   }
 
-  private static Verdict<Secret> made(SecretSpec spec, DecisionContext context) {
+  static Verdict<Secret> made(SecretSpec spec, DecisionContext context) {
     Secret created = newSecret(spec, context);
     return driver(spec).map(Verdict::<Secret>refused).orElseGet(() -> Verdict.accepted(created));
   }

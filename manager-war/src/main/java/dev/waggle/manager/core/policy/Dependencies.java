@@ -94,6 +94,9 @@ record Dependencies(
   }
 
   private Optional<String> ofJob(Service job) {
+    if (job.isRunClosed()) {
+      return Optional.empty();
+    }
     if (job.jobStatus().flatMap(JobStatus::lastExecution).isEmpty()) {
       return Optional.of("it has not run yet");
     }

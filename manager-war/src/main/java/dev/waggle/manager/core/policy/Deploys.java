@@ -28,14 +28,13 @@ final class Deploys {
           .state()
           .services()
           .get(id)
-          .flatMap(Holds::stack)
+          .flatMap(Service::stack)
           .ifPresent(stack -> lastWriteMillis.put(stack, nowMillis));
     }
   }
 
   long endMillis(Service service, Hold hold) {
-    long last =
-        Math.max(knownSinceMillis, Holds.stack(service).map(lastWriteMillis::get).orElse(0L));
+    long last = Math.max(knownSinceMillis, service.stack().map(lastWriteMillis::get).orElse(0L));
     return Math.min(
         Math.max(last, hold.writtenAtMillis()) + QUIET_MILLIS,
         hold.writtenAtMillis() + LONGEST_MILLIS);

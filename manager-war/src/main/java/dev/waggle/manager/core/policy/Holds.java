@@ -10,7 +10,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Hold;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.List;
@@ -67,15 +66,11 @@ public final class Holds {
         service.policies().dependsOn().stream()
             .filter(
                 name ->
-                    stack(service).isPresent()
-                        && state.serviceNamed(name).flatMap(Holds::stack).equals(stack(service)))
+                    service.stack().isPresent()
+                        && state.serviceNamed(name).flatMap(Service::stack).equals(service.stack()))
             .toList();
     Instant since = service.hold().map(Hold::since).orElse(context.wallClock());
     return with(service, new Hold(previous, since, unwritten, context.clusterMillis()));
-  }
-
-  static Optional<String> stack(Service service) {
-    return Optional.ofNullable(service.spec().labelsOrEmpty().get(Labels.STACK));
   }
 
   /** The tasks of a spec that was never let go must not start when its successor is. */

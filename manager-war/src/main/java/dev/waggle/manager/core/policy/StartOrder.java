@@ -73,7 +73,7 @@ public final class StartOrder implements Decider {
                             .flatMap(name -> state.serviceNamed(name).stream())))
             .filter(job -> job.spec().isJob() && job.cron().isEmpty() && job.hold().isEmpty())
             .distinct()
-            .filter(job -> isOrdered(state, job))
+            .filter(job -> !job.isRunClosed() && isOrdered(state, job))
             .toList();
     for (Service job : jobs) {
       draft.put(

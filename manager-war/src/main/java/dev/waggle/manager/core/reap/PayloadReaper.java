@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The decider that removes a superseded secret or config once no current or previous spec and no
- * live task names it.
+ * The decider that removes a superseded secret or config once no current or previous spec, no
+ * revision of a stack and no live task names it.
  */
 public final class PayloadReaper implements Decider {
 
@@ -60,7 +60,7 @@ public final class PayloadReaper implements Decider {
         old instanceof Secret secret
             ? state.servicesUsing(secret.id())
             : state.servicesUsing(new ConfigId(old.key()));
-    return !users.isEmpty() || state.isInPreviousSpec(old.key());
+    return !users.isEmpty() || state.isInPreviousSpec(old.key()) || state.isInRevision(old.key());
   }
 
   private static Stream<RetainedSpec> specsOfDirty(Draft draft, ClusterState state) {

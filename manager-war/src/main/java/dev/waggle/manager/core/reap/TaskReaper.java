@@ -13,6 +13,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
@@ -102,6 +103,12 @@ public final class TaskReaper implements Decider {
         state.cluster().map(Cluster::spec).map(s -> s.taskHistoryRetentionLimit()).orElse(-1L);
     boolean keepsRuns =
         RestartRule.isScheduled(state, newest) && (history < 0 || history > attempts);
+    if (attempts == 0
+        && history >= 0
+        && history <= Rollout.ATTEMPTS
+        && isInRollout(state, newest)) {
+      return Rollout.ATTEMPTS + 1;
+    }
     return attempts == 0 || keepsRuns ? history : attempts + 1;
   }
 
@@ -119,5 +126,15 @@ public final class TaskReaper implements Decider {
         .map(Map.Entry::getValue)
         .filter(spec -> !used.contains(spec.specVersion()))
         .toList();
+  }
+
+  /** A stack's rollout counts the failures of each slot. */
+  private static boolean isInRollout(ClusterState state, Task task) {
+    return task.serviceId()
+        .flatMap(state.services()::get)
+        .flatMap(Service::stack)
+        .flatMap(stack -> state.revisionsOf(stack).stream().findFirst())
+        .filter(newest -> !newest.hasConverged())
+        .isPresent();
   }
 }

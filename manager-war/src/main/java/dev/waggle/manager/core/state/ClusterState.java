@@ -16,12 +16,14 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.spec.Driver;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ public final class ClusterState {
   final ServiceIndexes serviceIndexes;
   final PayloadIndex<SecretId> secretIndex;
   final PayloadIndex<ConfigId> configIndex;
+  final RevisionIndex revisionIndex;
   private final Holdings holdings;
 
   record Position(long index, long term, long clusterMillis) {}
@@ -59,6 +62,7 @@ public final class ClusterState {
     serviceIndexes = b.serviceIndexes;
     secretIndex = b.secretIndex;
     configIndex = b.configIndex;
+    revisionIndex = b.revisionIndex;
     holdings = b.holdings;
   }
 
@@ -127,6 +131,38 @@ public final class ClusterState {
   /** Links and sessions of the console, also those that have expired by the wall clock. */
   public Table<ConsoleSessionId, ConsoleSession> consoleSessions() {
     return tables.of(ObjectKind.CONSOLE_SESSION);
+  }
+
+  public Table<String, StackRevision> stackRevisions() {
+    return tables.of(ObjectKind.STACK_REVISION);
+  }
+
+  /** Newest first. */
+  public List<StackRevision> revisionsOf(String stack) {
+    return stackRevisions()
+        .from(stack + "/")
+        .map(Map.Entry::getValue)
+        .takeWhile(revision -> revision.stack().equals(stack))
+        .sorted(Comparator.comparingLong(StackRevision::number).reversed())
+        .toList();
+  }
+
+  public long revisionBytes() {
+    return revisionIndex.bytes();
+  }
+
+  /** Whether a rollback of some stack needs the secret or config with this id. */
+  public boolean isInRevision(String payloadId) {
+    return revisionIndex.byPayload().count(payloadId) > 0;
+  }
+
+  /** The services with the stack's label, in the order of their ids. */
+  public List<Service> servicesOfStack(String stack) {
+    return services(serviceIndexes.byStack().get(stack));
+  }
+
+  public boolean hasStack(String stack) {
+    return serviceIndexes.byStack().count(stack) > 0;
   }
 
   /** Who holds which subnets, addresses and ports. */
@@ -304,6 +340,7 @@ public final class ClusterState {
         + configs().size()
         + volumes().size()
         + Math.max(0, payloadBytes() / PAYLOAD_OF_OBJECT - secrets().size() - configs().size())
+        + revisionBytes() / PAYLOAD_OF_OBJECT
         + serviceIndexes.longText() / TEXT_OF_OBJECT;
   }
 

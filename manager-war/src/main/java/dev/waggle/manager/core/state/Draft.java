@@ -159,6 +159,11 @@ public final class Draft {
     }
   }
 
+  /** Who has asked for the decision that runs. */
+  public Optional<String> actor() {
+    return actor;
+  }
+
   /** Runs a decision whose changes are noted as those of the policy with that label. */
   public void byPolicy(Label label, Runnable decision) {
     policy = Optional.of(label.key());

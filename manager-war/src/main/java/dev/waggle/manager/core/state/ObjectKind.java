@@ -19,6 +19,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
@@ -44,7 +45,9 @@ public enum ObjectKind {
       RetainedSpec.class, StoredObject::key, Function.identity(), RetainedSpec::withVersion),
   TASK(Task.class, Task::id, TaskId::new, Task::withVersion),
   CONSOLE_SESSION(
-      ConsoleSession.class, ConsoleSession::id, ConsoleSessionId::new, ConsoleSession::withVersion);
+      ConsoleSession.class, ConsoleSession::id, ConsoleSessionId::new, ConsoleSession::withVersion),
+  STACK_REVISION(
+      StackRevision.class, StoredObject::key, Function.identity(), StackRevision::withVersion);
 
   private static final Map<Class<?>, ObjectKind> BY_TYPE =
       Stream.of(values()).collect(toUnmodifiableMap(kind -> kind.table.type(), kind -> kind));

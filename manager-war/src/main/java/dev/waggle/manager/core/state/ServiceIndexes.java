@@ -24,6 +24,7 @@ import org.pcollections.TreePSet;
  */
 record ServiceIndexes(
     Index<String, ServiceId> byName,
+    Index<String, ServiceId> byStack,
     Index<String, ServiceId> bySecret,
     Index<String, ServiceId> byConfig,
     Index<String, ServiceId> byPreviousPayload,
@@ -33,6 +34,7 @@ record ServiceIndexes(
     long longText) {
   static ServiceIndexes empty() {
     return new ServiceIndexes(
+        Index.empty(),
         Index.empty(),
         Index.empty(),
         Index.empty(),
@@ -52,6 +54,7 @@ record ServiceIndexes(
     boolean updates = after.flatMap(s -> s.bookkeeping().updateRun()).isPresent();
     return new ServiceIndexes(
         byName.moved(service, before.map(ServiceIndexes::name), after.map(ServiceIndexes::name)),
+        byStack.moved(service, before.flatMap(Service::stack), after.flatMap(Service::stack)),
         bySecret.movedAll(service, secrets(before), secrets(after)),
         byConfig.movedAll(service, configs(before), configs(after)),
         byPreviousPayload.movedAll(service, previousPayloads(before), previousPayloads(after)),

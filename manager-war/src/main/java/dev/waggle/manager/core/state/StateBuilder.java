@@ -6,6 +6,7 @@ import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import java.util.List;
@@ -20,6 +21,7 @@ final class StateBuilder {
   ServiceIndexes serviceIndexes = ServiceIndexes.empty();
   PayloadIndex<SecretId> secretIndex = PayloadIndex.empty();
   PayloadIndex<ConfigId> configIndex = PayloadIndex.empty();
+  RevisionIndex revisionIndex = RevisionIndex.empty();
   Holdings holdings = Holdings.NONE;
 
   StateBuilder() {
@@ -35,6 +37,7 @@ final class StateBuilder {
     serviceIndexes = s.serviceIndexes;
     secretIndex = s.secretIndex;
     configIndex = s.configIndex;
+    revisionIndex = s.revisionIndex;
     holdings = s.holdings();
   }
 
@@ -75,6 +78,10 @@ final class StateBuilder {
       taskIndexes.change(task.id(), as(Task.class, before), as(Task.class, after));
     } else if (either instanceof Service) {
       serviceIndexes = serviceIndexes.moved(as(Service.class, before), as(Service.class, after));
+    } else if (either instanceof StackRevision) {
+      revisionIndex =
+          revisionIndex.moved(
+              either.key(), as(StackRevision.class, before), as(StackRevision.class, after));
     } else if (either instanceof Secret secret) {
       secretIndex =
           secretIndex.moved(secret.id(), as(Secret.class, before), as(Secret.class, after));

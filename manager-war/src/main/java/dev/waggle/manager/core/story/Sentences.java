@@ -27,6 +27,12 @@ record Sentences(NodeNameIndex names) {
           PolicySentences.node(new PolicyRow(row), names.of(row.id()))
               .orElseGet(() -> node(row, names.of(row.id())));
       case "session" -> session(row, name);
+      case "stack" ->
+          did(
+                  row,
+                  row.facts().state().equals(Optional.of("rollback")) ? "rolled back" : "deployed",
+                  "stack " + name)
+              + because(row.facts().message());
       case "swarm" -> swarm(row);
       default -> did(row, verb(row), row.type() + " " + name) + because(row.facts().message());
     };

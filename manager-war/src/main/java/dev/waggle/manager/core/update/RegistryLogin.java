@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Registry credentials, as a client sent them, and the spec whose image they were for. Tokens
@@ -66,6 +67,14 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
         .filter(older -> !current.hasRegistryOf(next))
         .orElse(current)
         .auth();
+  }
+
+  /** The service's credentials for the registry of that spec. They go to no other. */
+  public static Optional<String> forRegistryOf(Service service, ServiceSpec next) {
+    return Stream.concat(Stream.of(current(service)), previous(service).stream())
+        .filter(login -> login.hasRegistryOf(next))
+        .findFirst()
+        .flatMap(RegistryLogin::auth);
   }
 
   private static RegistryLogin current(Service service) {

@@ -114,12 +114,7 @@ public final class SpecChange {
   /** The same with the credentials that came with the request. */
   public static Optional<Service> back(
       Service service, RegistryLogin sent, DecisionContext context) {
-    UpdateStatus status =
-        new UpdateStatus(
-            UpdateState.ROLLBACK_STARTED,
-            Optional.of(context.wallClock()),
-            Optional.empty(),
-            "manually requested rollback");
+    UpdateStatus status = requestedRollback(context);
     return service
         .previousSpec()
         .map(
@@ -152,6 +147,56 @@ public final class SpecChange {
                     swapped(service, registryAuth),
                     context))
         .map(back -> stillPinned(service, withoutPrevious(back)));
+  }
+
+  private static UpdateStatus requestedRollback(DecisionContext context) {
+    return new UpdateStatus(
+        UpdateState.ROLLBACK_STARTED,
+        Optional.of(context.wallClock()),
+        Optional.empty(),
+        "manually requested rollback");
+  }
+
+  /**
+   * The change that {@link #to} has made, as a rollback: if it fails, it does not return to the bad
+   * spec.
+   */
+  public static Service asRollback(Service before, Service changed, DecisionContext context) {
+    Service.Bookkeeping kept = changed.bookkeeping();
+    return stillPinned(
+        before,
+        changed
+            .withUpdateStatus(requestedRollback(context))
+            .withBookkeeping(
+                kept.withPolicy(kept.policy().map(policy -> policy.withHold(before.hold())))));
+  }
+
+  /**
+   * The service with a new run of its failed update. Its previous spec stays.
+   *
+   * @param forced whether all tasks are replaced: only that fills a slot that was given up
+   */
+  public static Service again(Service service, boolean forced, DecisionContext context) {
+    Service.Bookkeeping kept = service.bookkeeping().withUpdateRun(runOver(service));
+    boolean goesBack =
+        service
+            .updateStatus()
+            .filter(status -> status.state() == UpdateState.ROLLBACK_PAUSED)
+            .isPresent();
+    Service resumed =
+        goesBack
+            ? service.withUpdateStatus(requestedRollback(context))
+            : service.withoutUpdateStatus();
+    ServiceSpec spec = service.spec();
+    return forced
+        ? with(
+            resumed,
+            spec.withTaskTemplate(
+                spec.taskTemplate()
+                    .map(task -> task.withForceUpdate(Optional.of(task.forceUpdateOrZero() + 1)))),
+            kept.withSpecVersion(service.version().index()),
+            context)
+        : with(resumed, spec, kept, context);
   }
 
   /** With nothing to go back to. */

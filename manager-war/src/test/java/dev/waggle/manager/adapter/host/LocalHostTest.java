@@ -2,14 +2,19 @@ package dev.waggle.manager.adapter.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.Platform;
 import dev.waggle.testing.FakeNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalHostTest {
-  private static final String FOUND = "{\"Descriptor\":{\"digest\":\"sha256:1\"}}";
+  private static final String FOUND =
+      "{\"Descriptor\":{\"digest\":\"sha256:1\"},\"Platforms\":[{\"architecture\":\"amd64\",\"os\":\"linux\"},{\"architecture\":\"arm\",\"os\":\"linux\"}]}";
 
   @TempDir Path dir;
 
@@ -23,8 +28,14 @@ class LocalHostTest {
         new FakeNode(
             dir.resolve("s"),
             request -> FakeNode.json(request.contains("Auth: abc\r\n") ? 200 : 401, FOUND))) {
-      assertThat(host(engine.socket()).digest("web", Optional.of("abc"))).contains("sha256:1");
-      assertThat(host(engine.socket()).digest("web", Optional.empty())).isEmpty();
+      assertThat(host(engine.socket()).manifest("web", Optional.of("abc")))
+          .contains(
+              new HostEngine.Manifest(
+                  "sha256:1",
+                  List.of(
+                      new Platform(Optional.of("amd64"), Optional.of("linux"), Extra.NONE),
+                      new Platform(Optional.empty(), Optional.of("linux"), Extra.NONE))));
+      assertThat(host(engine.socket()).manifest("web", Optional.empty())).isEmpty();
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  *
  * @param writtenOver the version over which its spec was last written: all later ones have it
  * @param moves those of the rebalancer that have ended, oldest first
+ * @param runClosed its stack was rolled back, so the job gets no task until its next run
  */
 @RecordBuilder
 public record PolicyState(
@@ -19,13 +20,15 @@ public record PolicyState(
     long writtenOver,
     Optional<Hold> hold,
     Optional<CronState> cron,
-    List<EndedMove> moves)
+    List<EndedMove> moves,
+    boolean runClosed)
     implements PolicyStateBuilder.With {
   public PolicyState {
     moves = Copies.of(moves);
   }
 
   public static PolicyState over(long version) {
-    return new PolicyState(Policies.NONE, version, Optional.empty(), Optional.empty(), List.of());
+    return new PolicyState(
+        Policies.NONE, version, Optional.empty(), Optional.empty(), List.of(), false);
   }
 }

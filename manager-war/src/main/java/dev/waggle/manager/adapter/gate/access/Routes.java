@@ -198,6 +198,16 @@ public final class Routes {
               Open.MANAGERS,
               Served.AT_LEADER,
               Console.VIEWER),
+          new Row(
+              "GET", Paths.STACKS + "/*/status", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row(
+              "GET",
+              Paths.STACKS + "/*/revisions",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.VIEWER),
+          new Row(
+              "*", Paths.STACKS + "/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row("GET", Paths.REBALANCE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("POST", Paths.V1 + "/plan", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),

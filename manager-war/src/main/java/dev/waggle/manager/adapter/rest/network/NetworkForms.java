@@ -47,6 +47,26 @@ public final class NetworkForms {
         Extra.NONE);
   }
 
+  /** The request that gives this spec. */
+  public static NetworkCreateRequest request(NetworkSpec spec) {
+    return new NetworkCreateRequest(
+        spec.name(),
+        Optional.empty(),
+        spec.driverConfiguration().flatMap(Driver::name),
+        Optional.empty(),
+        Optional.empty(),
+        spec.ipv6Enabled(),
+        spec.ipamOptions().map(given -> ipam(Optional.of(given))),
+        spec.internal(),
+        spec.attachable(),
+        spec.ingress(),
+        Optional.empty(),
+        spec.configFrom(),
+        spec.driverConfiguration().flatMap(Driver::options),
+        spec.labels(),
+        Extra.NONE);
+  }
+
   private static IpamOptions stored(NetworkIpam ipam) {
     return new IpamOptions(
         Optional.of(

@@ -39,6 +39,7 @@ public final class OpenApi {
     SwarmOperations.addTo(api);
     HostOperations.addTo(api);
     WriteOperations.addTo(api);
+    StackOperations.addTo(api);
     SessionOperations.addTo(api);
     ViewOperations.addTo(api);
     PlanOperations.addTo(api);

@@ -15,12 +15,22 @@ final class Operation {
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
   private static final Map<String, String> VARIABLES =
       Map.of(
-          "id", "The object's id, its name, or a unique prefix of its id.",
-          "kind", "The kind of checks: live, ready or started.",
-          "view", "The name of the view.",
-          "name", "The client's name.",
-          "exec", "The id of the exec instance.",
-          "session", "The id of the session.");
+          "id",
+          "The object's id, its name, or a unique prefix of its id.",
+          "kind",
+          "The kind of checks: live, ready or started.",
+          "view",
+          "The name of the view.",
+          "name",
+          "The client's name.",
+          "stack",
+          "The name of the stack.",
+          "revision",
+          "The number of the revision.",
+          "exec",
+          "The id of the exec instance.",
+          "session",
+          "The id of the session.");
 
   private final ApiSchemas schemas;
   private final Map<String, Object> members = new TreeMap<>();

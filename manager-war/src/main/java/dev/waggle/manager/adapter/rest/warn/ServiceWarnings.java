@@ -20,6 +20,7 @@ import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.spec.volume.VolumeOptions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,20 +64,27 @@ public final class ServiceWarnings {
    * whether it has that.
    */
   public static List<String> ofStored(Service updated) {
-    Map<String, Map<String, String>> old =
-        updated.previousSpec().map(ServiceWarnings::volumeOptions).orElse(Map.of());
     Ignored ignored = new Ignored();
-    volumeOptions(updated.spec())
+    updated
+        .previousSpec()
+        .ifPresent(previous -> ofVolumes(previous, updated.spec()).forEach(ignored::add));
+    PolicyWarnings.ofLabels(updated).forEach(ignored::add);
+    return ignored.warnings();
+  }
+
+  public static List<String> ofVolumes(ServiceSpec before, ServiceSpec after) {
+    Map<String, Map<String, String>> old = volumeOptions(before);
+    List<String> warnings = new ArrayList<>();
+    volumeOptions(after)
         .forEach(
             (volume, options) -> {
               if (!options.isEmpty() && !options.equals(old.getOrDefault(volume, options))) {
-                ignored.add(
+                warnings.add(
                     "volume %s keeps its old options on each node where it exists: use another name, or remove the volume there"
                         .formatted(Ignored.plain(volume)));
               }
             });
-    PolicyWarnings.ofLabels(updated).forEach(ignored::add);
-    return ignored.warnings();
+    return warnings;
   }
 
   private static Map<String, Map<String, String>> volumeOptions(ServiceSpec spec) {

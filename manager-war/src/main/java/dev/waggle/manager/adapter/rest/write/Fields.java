@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The members of a JSON object that may have only known ones. A refusal begins with the field's
  * name, so that a form can show it there, and never repeats a value.
  */
-final class Fields {
+public final class Fields {
   private static final int LONGEST_NAME = 64;
 
   /** All members, each as its JSON text. */
@@ -38,6 +39,16 @@ final class Fields {
 
   static Fields of(byte[] body, String... known) {
     return of(RequestBody.decode(body, Members.class), known);
+  }
+
+  /** The body as that record. A misspelled field must not be dropped: it may be a guard. */
+  public static <T extends Record> T strict(byte[] body, Class<T> type) {
+    of(
+        body,
+        Stream.of(type.getRecordComponents())
+            .map(part -> EngineJson.fieldName(part.getName()))
+            .toArray(String[]::new));
+    return RequestBody.decode(body, type);
   }
 
   static Fields of(Members members, String... known) {

@@ -1,0 +1,64 @@
+package dev.waggle.manager.adapter.rest.openapi;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.stack.StacksResource;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.RevisionText;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.StackDeployed;
+import dev.waggle.model.stack.StackStatus;
+
+/** Stacks from Compose files. */
+final class StackOperations {
+  private static final String STACK = Paths.STACKS + "/{stack}/";
+  private static final String REFUSED =
+      "Nothing was done. For a mistake in the files the body also has Notes, and Missing: the files and variables to send.";
+  private static final String CHANGED =
+      "The result would not be that of the plan with this Check. Nothing was done.";
+
+  private StackOperations() {}
+
+  static void addTo(OpenApi api) {
+    api.section("Stacks", "Compose files, deployed in one transaction and rolled back as a whole.");
+    api.post(
+            STACK + "plan",
+            "planStack",
+            "Says what a deploy of these files would change. Files maps paths to base64. The manager reads nothing else.")
+        .takes(DeployRequest.class)
+        .mayAnswer(400, REFUSED)
+        .answers(StacksResource.PlannedStack.class);
+    api.post(
+            STACK + "deploy",
+            "deployStack",
+            "Writes all objects of the stack and a revision, or nothing. It does not wait for the rollout. With Check it is safe to repeat.")
+        .takes(DeployRequest.class)
+        .mayAnswer(400, REFUSED)
+        .mayAnswer(409, CHANGED)
+        .answers(StackDeployed.class);
+    api.post(STACK + "rollback/plan", "planStackRollback", "Says what a rollback would change.")
+        .takes(RollbackRequest.class)
+        .answers(StacksResource.PlannedStack.class);
+    api.post(
+            STACK + "rollback",
+            "rollBackStack",
+            "Restores a revision, as a new one. The default is the newest earlier one that converged. With From, that revision must still be the newest.")
+        .takes(RollbackRequest.class)
+        .mayAnswer(409, CHANGED)
+        .answers(StackDeployed.class);
+    api.get(
+            STACK + "status",
+            "stackStatus",
+            "Says how far the rollout is, and what others have changed since.")
+        .answers(StackStatus.class);
+    api.get(STACK + "revisions", "listStackRevisions", "Lists the revisions, newest first.")
+        .lists(RevisionSummary.class);
+    api.get(
+            STACK + "revisions/{revision}",
+            "stackRevision",
+            "Returns the Compose files of a revision. Of other files and of variables it has only the names.")
+        .answers(RevisionText.class);
+    api.get(STACK + "export", "exportStack", "Writes what runs as a Compose file.")
+        .sends("text/plain", Shapes.TEXT, "YAML. Secrets and configs are external.");
+  }
+}

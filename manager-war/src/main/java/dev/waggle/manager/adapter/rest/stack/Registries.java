@@ -1,0 +1,39 @@
+package dev.waggle.manager.adapter.rest.stack;
+
+import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.stack.ImagePins;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** Asks the registries for a stack's images, several at once. A silent one costs its time once. */
+record Registries(HostEngine engine, Duration timeout) {
+  private static final int AT_ONCE = 8;
+
+  Map<ImagePins.Lookup, HostEngine.Manifest> ask(List<ImagePins.Lookup> lookups) {
+    Map<ImagePins.Lookup, HostEngine.Manifest> found = new ConcurrentHashMap<>();
+    ExecutorService threads =
+        Executors.newFixedThreadPool(AT_ONCE, work -> new Thread(work, "waggle-registry"));
+    try {
+      lookups.forEach(
+          lookup ->
+              threads.execute(
+                  () ->
+                      engine
+                          .manifest(lookup.image(), lookup.auth())
+                          .ifPresent(manifest -> found.put(lookup, manifest))));
+      threads.shutdown();
+      threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      threads.shutdownNow();
+    }
+    return new HashMap<>(found);
+  }
+}

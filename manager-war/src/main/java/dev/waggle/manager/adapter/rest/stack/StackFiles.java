@@ -1,0 +1,125 @@
+package dev.waggle.manager.adapter.rest.stack;
+
+import dev.waggle.compose.Loaded;
+import dev.waggle.compose.Sources;
+import dev.waggle.manager.adapter.rest.network.NetworkForms;
+import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
+import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
+import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.cluster.Rehearsals;
+import dev.waggle.manager.core.payload.PayloadReferences;
+import dev.waggle.manager.core.stack.ImagePins;
+import dev.waggle.manager.core.stack.KeptInputs;
+import dev.waggle.manager.core.stack.Stack;
+import dev.waggle.manager.core.stack.StackCommand;
+import dev.waggle.manager.core.stack.Wanted;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.stack.StackSpecs;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** From the files that a client has sent to what is wanted of a stack. */
+public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
+  private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(30);
+
+  /** Reads nothing but the request, and what it keeps of the newest revision. */
+  public static StackFiles load(Stack stack, DeployRequest request) {
+    StackSource source = KeptInputs.completed(stack, request);
+    Dialect dialect = request.dialect().orElseGet(stack::dialect);
+    return new StackFiles(
+        stack,
+        request.withDialect(Optional.of(dialect)),
+        ComposeLoader.load(Optional.of(stack.name()), dialect, source, Sources.of(source)));
+  }
+
+  /** The body of the 400, if the files are refused. */
+  public Optional<Map<String, Object>> refusal() {
+    List<Note> notes =
+        loaded.notes().stream().map(note -> request.strict() ? note.strict() : note).toList();
+    return notes.stream()
+        .filter(Note::isError)
+        .findFirst()
+        .map(
+            first ->
+                new TreeMap<>(
+                    Map.of(
+                        "message", first.located(), "Notes", notes, "Missing", loaded.missing())));
+  }
+
+  /** Asks the registries first, which may take seconds. */
+  public StackCommand command(HostEngine engine) {
+    StackSpecs specs = loaded.specs();
+    ImagePins pins =
+        new ImagePins(
+            stack, specs, request.resolveImage().orElse(DeployRequest.ResolveImage.ALWAYS));
+    Map<ImagePins.Lookup, HostEngine.Manifest> found =
+        new Registries(engine, REGISTRY_TIMEOUT).ask(pins.lookups());
+    List<Note> notes = new ArrayList<>(loaded.notes());
+    pins.warning(found).filter(any -> engine.isConfigured()).ifPresent(notes::add);
+    specs.services().forEach(spec -> notes.addAll(warnings(spec)));
+    specs
+        .networks()
+        .forEach(
+            network ->
+                ObjectWarnings.network(network)
+                    .forEach(
+                        text ->
+                            notes.add(
+                                Note.warning(
+                                    "network " + network.name().orElse("") + ": " + text))));
+    Rehearsals.notice(stack.state()).map(Note::warning).ifPresent(notes::add);
+    Wanted wanted =
+        new Wanted(
+            pins.pinned(found),
+            specs.networks().stream().map(NetworkForms::spec).toList(),
+            Stream.<PayloadSpec>concat(specs.secrets().stream(), specs.configs().stream()).toList(),
+            request.prune(),
+            request.dialect().orElseThrow(),
+            Optional.of(loaded.kept()),
+            loaded.places(),
+            notes,
+            Optional.empty());
+    return StackCommand.deploy(
+        stack.name(),
+        wanted,
+        new StackCommand.Options(request.check(), request.message(), request.strict()),
+        new LogCodec());
+  }
+
+  /** Those that Docker's request for the service would get. */
+  private List<Note> warnings(ServiceSpec spec) {
+    Note place = loaded.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
+    return Stream.concat(
+            ServiceWarnings.of(spec, spec).stream(),
+            stack.state().serviceNamed(spec.nameOrEmpty()).stream()
+                .flatMap(runs -> ServiceWarnings.ofVolumes(runs.spec(), spec).stream()))
+        .map(text -> new Note(Note.Level.WARNING, place.file(), place.line(), place.key(), text))
+        .toList();
+  }
+
+  /** The running specs as a Compose file. */
+  public static String export(Stack stack) {
+    StackContent content = stack.content();
+    return ComposeExport.of(
+        stack.name(),
+        stack.dialect(),
+        new StackSpecs(
+            content.services().stream()
+                .map(spec -> PayloadReferences.withIdsOf(spec, any -> false, any -> false))
+                .toList(),
+            content.networks().stream().map(NetworkForms::request).toList(),
+            List.of(),
+            List.of()));
+  }
+}

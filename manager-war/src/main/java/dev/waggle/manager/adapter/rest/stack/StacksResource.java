@@ -1,0 +1,163 @@
+package dev.waggle.manager.adapter.rest.stack;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.Fields;
+import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.forecast.Forecaster;
+import dev.waggle.manager.core.forecast.Plan;
+import dev.waggle.manager.core.stack.KeptInputs;
+import dev.waggle.manager.core.stack.Stack;
+import dev.waggle.manager.core.stack.StackCommand;
+import dev.waggle.manager.core.stack.StackReport;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.RevisionText;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.StackDeployed;
+import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.stack.StackStatus;
+import dev.waggle.node.WorkLimiter;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A stack as a whole. The gate admits viewers only to its status and the list of its revisions. */
+@RestResource
+@Path(Paths.STACKS + "/{stack}")
+public class StacksResource {
+  /** What changes, and what that does to the tasks. */
+  public record PlannedStack(StackPlan stack, Plan forecast) {}
+
+  private final Proposals proposals;
+  private final Forecaster forecaster;
+  private final HostEngine engine;
+
+  /** A file at the limits takes tens of megabytes while it is loaded. */
+  private final WorkLimiter loads = new WorkLimiter(1, 8, Duration.ofSeconds(30));
+
+  /** Each holds a thread of the server while registries are silent. */
+  private final WorkLimiter deploys = new WorkLimiter(4, 4, Duration.ofSeconds(30));
+
+  @Inject
+  public StacksResource(Proposals proposals, Forecaster forecaster, HostEngine engine) {
+    this.proposals = proposals;
+    this.forecaster = forecaster;
+    this.engine = engine;
+  }
+
+  @POST
+  @Path("plan")
+  public Response plan(@PathParam("stack") String name, byte[] body) {
+    return withFiles(
+        name, Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()), this::planned);
+  }
+
+  @POST
+  @Path("deploy")
+  public Response deploy(@PathParam("stack") String name, byte[] body) {
+    return withFiles(
+        name,
+        Fields.strict(body, DeployRequest.class),
+        command -> proposals.submit(command).answer());
+  }
+
+  @POST
+  @Path("rollback/plan")
+  public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
+    RollbackRequest asked = Fields.strict(body, RollbackRequest.class);
+    return planned(
+        StackCommand.rollback(
+            name,
+            new RollbackRequest(asked.revision(), asked.from(), Optional.empty(), ""),
+            new LogCodec()));
+  }
+
+  @POST
+  @Path("rollback")
+  public StackDeployed rollback(@PathParam("stack") String name, byte[] body) {
+    return proposals
+        .submit(
+            StackCommand.rollback(name, Fields.strict(body, RollbackRequest.class), new LogCodec()))
+        .answer();
+  }
+
+  @GET
+  @Path("status")
+  public StackStatus status(@PathParam("stack") String name) {
+    return StackReport.status(existing(name));
+  }
+
+  @GET
+  @Path("revisions")
+  public List<RevisionSummary> revisions(@PathParam("stack") String name) {
+    return StackReport.history(existing(name));
+  }
+
+  @GET
+  @Path("revisions/{revision}")
+  public RevisionText revision(
+      @PathParam("stack") String name, @PathParam("revision") String number) {
+    if (!number.matches("\\d{1,10}")) {
+      throw new RejectedException(Rejection.badParameter("a revision is a number, such as 3"));
+    }
+    return KeptInputs.text(existing(name).revision(Long.parseLong(number)).orThrow());
+  }
+
+  @GET
+  @Path("export")
+  public Response export(@PathParam("stack") String name) {
+    Stack stack = existing(name);
+    String yaml = loads.run(() -> StackFiles.export(stack), StacksResource::busy);
+    return Response.ok(yaml.getBytes(StandardCharsets.UTF_8), "text/plain; charset=utf-8").build();
+  }
+
+  private Stack existing(String name) {
+    return Stack.existing(proposals.read(), name).orThrow();
+  }
+
+  private Response withFiles(
+      String name, DeployRequest request, Function<StackCommand, Object> use) {
+    return deploys.run(
+        () -> {
+          Stack stack = Stack.named(proposals.read(), name).orThrow();
+          StackFiles files = loads.run(() -> StackFiles.load(stack, request), StacksResource::busy);
+          return files
+              .refusal()
+              .map(refusal -> Response.status(400).entity(refusal))
+              .orElseGet(() -> Response.ok(use.apply(files.command(engine))))
+              .build();
+        },
+        StacksResource::busy);
+  }
+
+  private PlannedStack planned(StackCommand command) {
+    List<StackPlan> made = new ArrayList<>();
+    Command<Boolean> noting =
+        (draft, context) ->
+            command
+                .decide(draft, context)
+                .then(done -> Verdict.accepted(made.add(done.plan().orElseThrow())));
+    Plan forecast = forecaster.plan(noting);
+    return new PlannedStack(made.get(0), forecast);
+  }
+
+  private static <T> T busy() {
+    throw new RejectedException(
+        Rejection.unavailable("the leader is busy with other stacks: try again in a moment"));
+  }
+}

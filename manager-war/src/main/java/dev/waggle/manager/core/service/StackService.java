@@ -1,0 +1,66 @@
+package dev.waggle.manager.core.service;
+
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Stamps;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.policy.Holds;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.update.SpecChange;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+
+/** The writes of one service within a stack's deploy or rollback. Its spec has all ids. */
+public final class StackService {
+  private StackService() {}
+
+  /** Creates or updates it, with the credentials that it has. */
+  public static Verdict<ServiceId> forward(Draft draft, ServiceSpec spec, DecisionContext context) {
+    return draft
+        .state()
+        .serviceNamed(spec.nameOrEmpty())
+        .map(
+            old ->
+                ServiceCommands.update(
+                    old.key(),
+                    new ServiceUpdate(
+                        old.version().index(),
+                        spec,
+                        Optional.empty(),
+                        ServiceUpdate.AuthFrom.SPEC)))
+        .orElseGet(() -> ServiceCommands.create(spec, Optional.empty()))
+        .decide(draft, context);
+  }
+
+  /** The same at the pace of its rollback config, without waiting for dependencies. No job runs. */
+  public static Verdict<ServiceId> back(Draft draft, ServiceSpec spec, DecisionContext context) {
+    Optional<Service> before = draft.state().serviceNamed(spec.nameOrEmpty());
+    return forward(draft, spec, context)
+        .then(
+            id -> {
+              Service written = draft.state().services().get(id).orElseThrow();
+              if (written.spec().isJob() && written.cron().isEmpty()) {
+                closeRun(
+                    draft,
+                    before.map(old -> written.withJobStatus(old.jobStatus())).orElse(written),
+                    context);
+              } else if (before.isPresent() && !written.spec().isJob()) {
+                Service back = SpecChange.asRollback(before.get(), written, context);
+                draft.put(Holds.written(draft, before, back, true, context));
+              }
+              return Verdict.accepted(id);
+            });
+  }
+
+  /** No further task of the job starts. One that runs may finish: it may be a migration. */
+  public static void closeRun(Draft draft, Service job, DecisionContext context) {
+    draft.put(
+        job.withoutUpdateStatus()
+            .withPolicyState(kept -> kept.withRunClosed(true).withHold(Optional.empty())));
+    draft.state().tasksOf(job.id()).stream()
+        .filter(task -> task.state().isBefore(TaskState.STARTING))
+        .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
+  }
+}

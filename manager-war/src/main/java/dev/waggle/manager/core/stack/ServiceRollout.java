@@ -1,0 +1,229 @@
+package dev.waggle.manager.core.stack;
+
+import dev.waggle.manager.core.history.TaskErrors;
+import dev.waggle.manager.core.orchestrator.JobProgress;
+import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.update.UpdateFailure;
+import dev.waggle.manager.core.update.UpdateRules;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackStatus.Part;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How far a service is on the way to its own spec. Viewers read the texts.
+ *
+ * @param sinceMillis only failures from then on count against a slot that is still tried
+ */
+record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
+  /** With a longer restart delay, a task that exits with 0 is periodic work and no crash loop. */
+  private static final Duration PERIODIC = Duration.ofSeconds(30);
+
+  private static final Comparator<Task> BY_AGE =
+      Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
+          .thenComparing(Task::id);
+
+  Part part() {
+    if (service.cron().isPresent() || service.isRunClosed()) {
+      return part(
+          Rollout.CONVERGED,
+          0,
+          0,
+          service.cron().isPresent() ? "runs by its schedule" : "not run by a rollback");
+    }
+    Collection<List<Task>> slots = slots();
+    long wanted =
+        Place.isOnNodes(service)
+            ? JobProgress.openNodes(state, service).size()
+            : service.spec().modeOrDefault().wantedTasks();
+    long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
+    if (UpdateFailure.hasPaused(service) && (ready < wanted || !isOutlived())) {
+      return part(Rollout.FAILED, ready, wanted, updateMessage());
+    }
+    if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
+      return part(
+          Rollout.PROGRESSING, ready, wanted, waiting(slots).orElseGet(this::updateMessage));
+    }
+    if (ready == wanted) {
+      return part(
+          Rollout.CONVERGED,
+          ready,
+          wanted,
+          wanted == 0 && Place.isOnNodes(service) ? "no node suits it" : "");
+    }
+    return slots.stream()
+        .filter(slot -> !isReady(slot))
+        .flatMap(slot -> failure(slot).stream())
+        .findFirst()
+        .map(task -> part(Rollout.FAILED, ready, wanted, UpdateFailure.ofTask(state, task)))
+        .orElseGet(() -> part(Rollout.PROGRESSING, ready, wanted, waiting(slots).orElse("")));
+  }
+
+  /** An update stays paused for ever, also if its last task came up at the second attempt. */
+  private boolean isOutlived() {
+    return service.hold().isEmpty()
+        && lastFailed()
+            .filter(task -> task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
+            .isEmpty();
+  }
+
+  Part part(Rollout rollout, long ready, long wanted, String text) {
+    return new Part(
+        service.key(),
+        service.name(),
+        rollout,
+        ready,
+        wanted,
+        text,
+        rollout == Rollout.FAILED && service.hold().isEmpty()
+            ? lastFailed().map(Task::key)
+            : Optional.empty());
+  }
+
+  String updateMessage() {
+    return service
+        .updateStatus()
+        .map(status -> TaskErrors.withoutTemplates(status.message()))
+        .orElse("");
+  }
+
+  /** When the last new task will have run as long as an update would watch it. */
+  long steadyAtMillis() {
+    long monitor = UpdateRules.of(service).monitorMillis();
+    return state.tasksOf(service.id()).stream()
+        .filter(
+            task ->
+                task.state() == TaskState.RUNNING
+                    && task.desiredState() == TaskState.RUNNING
+                    && task.bookkeeping().trial().isEmpty())
+        .mapToLong(task -> task.bookkeeping().statusAppliedAtMillis())
+        .filter(millis -> millis >= sinceMillis)
+        .map(millis -> millis + monitor)
+        .max()
+        .orElse(0);
+  }
+
+  /** The attempts with the current spec, oldest first. */
+  private Collection<List<Task>> slots() {
+    Set<NodeId> open =
+        Place.isOnNodes(service) ? Set.copyOf(JobProgress.openNodes(state, service)) : Set.of();
+    return Place.group(
+            service,
+            state.tasksOf(service.id()).stream()
+                .filter(
+                    task ->
+                        task.desiredState() != TaskState.REMOVE
+                            && DesiredState.isOfThisRun(service, task))
+                .filter(task -> service.spec().isJob() || !TaskDirt.isDirty(state, service, task))
+                .filter(
+                    task ->
+                        !Place.isOnNodes(service)
+                            || task.nodeId().filter(open::contains).isPresent())
+                .sorted(BY_AGE)
+                .toList())
+        .values();
+  }
+
+  private boolean isReady(List<Task> slot) {
+    if (service.spec().isJob()) {
+      return slot.stream().anyMatch(DesiredState::isReached);
+    }
+    return slot.stream()
+            .anyMatch(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+        || slot.stream()
+            .filter(task -> task.state().isTerminal())
+            .max(BY_AGE)
+            .filter(this::isDone)
+            .isPresent();
+  }
+
+  private boolean isDone(Task task) {
+    return RestartRule.hasCompletedAsIntended(state, task)
+        || (task.state() == TaskState.COMPLETE
+            && RestartRule.hasEndedByItself(task)
+            && service
+                    .spec()
+                    .taskTemplateOrEmpty()
+                    .restartOrDefault()
+                    .delayOrDefault()
+                    .compareTo(PERIODIC)
+                >= 0);
+  }
+
+  private boolean hasFailed(Task task) {
+    return RestartRule.hasEndedByItself(task) && !DesiredState.isReached(task) && !isDone(task);
+  }
+
+  /**
+   * A slot has failed if it is given up, or after three attempts unless its policy sets a limit.
+   */
+  private Optional<Task> failure(List<Task> slot) {
+    Task last = slot.get(slot.size() - 1);
+    if (!DesiredState.isWanted(last) && last.state().isTerminal()) {
+      return Optional.of(last).filter(this::hasFailed);
+    }
+    List<Task> failed =
+        slot.stream()
+            .filter(
+                task ->
+                    hasFailed(task) && task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
+            .toList();
+    boolean mayYetComplete = service.spec().isJob() && RestartRule.maxAttempts(state, last) > 0;
+    return failed.stream()
+        .max(BY_AGE)
+        .filter(any -> failed.size() >= Rollout.ATTEMPTS && !mayYetComplete);
+  }
+
+  /** Whether a slot has failed and its restart policy allows no further task. */
+  boolean hasGivenUp() {
+    return slots().stream()
+        .anyMatch(
+            slot ->
+                slot.stream().noneMatch(DesiredState::isWanted)
+                    && hasFailed(slot.get(slot.size() - 1)));
+  }
+
+  private Optional<Task> lastFailed() {
+    return state.tasksOf(service.id()).stream().filter(this::hasFailed).max(BY_AGE);
+  }
+
+  /**
+   * The scheduler's words for the first task without a node, or the failure that is being retried.
+   */
+  private Optional<String> waiting(Collection<List<Task>> slots) {
+    List<Task> tasks = slots.stream().filter(slot -> !isReady(slot)).flatMap(List::stream).toList();
+    return tasks.stream()
+        .filter(task -> task.state().isBefore(TaskState.ASSIGNED) && DesiredState.isWanted(task))
+        .flatMap(
+            task ->
+                task
+                    .status()
+                    .err()
+                    .map(
+                        err ->
+                            state
+                                .specOf(task)
+                                .map(spec -> TaskErrors.hidden(task, err, spec))
+                                .orElse(err))
+                    .stream())
+        .findFirst()
+        .or(
+            () ->
+                tasks.stream()
+                    .filter(this::hasFailed)
+                    .max(BY_AGE)
+                    .map(task -> "restarting after " + UpdateFailure.ofTask(state, task)));
+  }
+}

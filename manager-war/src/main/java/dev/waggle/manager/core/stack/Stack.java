@@ -1,0 +1,151 @@
+package dev.waggle.manager.core.stack;
+
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.network.NetworkTargets;
+import dev.waggle.manager.core.payload.PayloadReferences;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackContent;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The objects that carry a stack's label, and its revisions. */
+public record Stack(ClusterState state, String name) {
+  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][\\w-]{0,60}");
+
+  /** The stack, which need not exist. */
+  public static Verdict<Stack> named(ClusterState state, String name) {
+    return NAME.matcher(name).matches()
+        ? Verdict.accepted(new Stack(state, name))
+        : Verdict.refused(
+            Rejection.badParameter(
+                "invalid stack name: use up to 61 letters, digits, - and _, beginning with a letter or digit"));
+  }
+
+  public static Verdict<Stack> existing(ClusterState state, String name) {
+    return state.servicesOfStack(name).isEmpty()
+        ? Verdict.refused(Rejection.notFound("stack", Printable.cut(name, 63)))
+        : Verdict.accepted(new Stack(state, name));
+  }
+
+  /** In the order of their names. */
+  List<Service> services() {
+    return state.servicesOfStack(name).stream()
+        .sorted(Comparator.comparing(Service::name))
+        .toList();
+  }
+
+  Optional<Service> service(String called) {
+    return state
+        .serviceNamed(called)
+        .filter(found -> found.name().equals(called) && owns(found.spec().labelsOrEmpty()));
+  }
+
+  boolean owns(Map<String, String> labels) {
+    return name.equals(labels.get(Labels.STACK));
+  }
+
+  /** Newest first. */
+  List<StackRevision> revisions() {
+    return state.revisionsOf(name);
+  }
+
+  public Optional<StackRevision> newest() {
+    return revisions().stream().findFirst();
+  }
+
+  long number() {
+    return newest().map(StackRevision::number).orElse(0L);
+  }
+
+  public Verdict<StackRevision> revision(long number) {
+    return state
+        .stackRevisions()
+        .get(StackRevision.key(name, number))
+        .map(Verdict::accepted)
+        .orElseGet(
+            () ->
+                Verdict.refused(
+                    new Rejection.ByEngine(
+                        Rejection.EngineKind.NOT_FOUND,
+                        "stack %s has no revision %s: \"waggle stack history %s\" lists those that are kept"
+                            .formatted(name, number, name))));
+  }
+
+  /** A stack without revisions is new, or {@code docker stack deploy} has made it. */
+  public Dialect dialect() {
+    return newest()
+        .map(revision -> revision.summary().dialect())
+        .orElse(services().isEmpty() ? Dialect.COMPOSE : Dialect.DOCKER);
+  }
+
+  /** What runs. */
+  public StackContent content() {
+    List<StackContent.Owned> payloads =
+        Stream.concat(owned(state.secrets()), owned(state.configs())).toList();
+    Set<String> own =
+        payloads.stream()
+            .map(payload -> payload.secret() + payload.name())
+            .collect(Collectors.toSet());
+    return new StackContent(
+        services().stream()
+            .map(
+                service ->
+                    PayloadReferences.withIdsOf(
+                        withNames(service.spec()),
+                        called -> own.contains(true + called),
+                        called -> own.contains(false + called)))
+            .toList(),
+        state.networks().stream()
+            .map(Network::spec)
+            .filter(spec -> owns(spec.labelsOrEmpty()))
+            .sorted(Comparator.comparing(NetworkSpec::nameOrEmpty))
+            .toList(),
+        payloads);
+  }
+
+  private <T extends StoredObject & PayloadObject<T>> Stream<StackContent.Owned> owned(
+      Table<?, T> all) {
+    return all.stream()
+        .filter(one -> !one.isSuperseded() && owns(one.spec().labelsOrEmpty()))
+        .map(
+            one ->
+                new StackContent.Owned(
+                    one instanceof Secret, one.name(), one.key(), one.spec().labelsOrEmpty()))
+        .sorted(Comparator.comparing(StackContent.Owned::name));
+  }
+
+  /** The spec with its networks by name. */
+  ServiceSpec withNames(ServiceSpec spec) {
+    return spec.withTaskTemplate(
+        spec.taskTemplate()
+            .map(
+                task ->
+                    task.withNetworks(
+                        task.networks().map(all -> all.stream().map(this::named).toList()))));
+  }
+
+  private NetworkAttachmentConfig named(NetworkAttachmentConfig config) {
+    return config.withTarget(
+        NetworkTargets.find(state, config).map(Network::name).or(config::target));
+  }
+}

@@ -1,0 +1,63 @@
+package dev.waggle.model.object;
+
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackContent;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A stack as one deploy or rollback left it. Only its state ever changes.
+ *
+ * @param createdMillis cluster time of the summary's {@code createdAt}
+ * @param check of the plan that made it, by which a repeated request is known
+ * @param leftOver services that were no longer in the file: no rollout waits for them
+ * @param bytes what it takes, with the secrets and configs that it brought
+ */
+@RecordBuilder
+public record StackRevision(
+    String stack,
+    Version version,
+    RevisionSummary summary,
+    long createdMillis,
+    String check,
+    StackContent content,
+    List<String> leftOver,
+    Optional<KeptSource> source,
+    long bytes)
+    implements StoredObject, StackRevisionBuilder.With {
+  public StackRevision {
+    leftOver = List.copyOf(leftOver);
+  }
+
+  /** The revisions of a stack sort by their numbers. */
+  public static String key(String stack, long number) {
+    return String.format(Locale.ROOT, "%s/%010d", stack, number);
+  }
+
+  @Override
+  public String key() {
+    return key(stack, number());
+  }
+
+  public long number() {
+    return summary.number();
+  }
+
+  public boolean hasConverged() {
+    return summary.state() == Rollout.CONVERGED;
+  }
+
+  public StackRevision withState(Rollout state) {
+    return withSummary(summary.withState(state));
+  }
+
+  @Override
+  public String toString() {
+    return "StackRevision[" + stack + ", " + summary + "]";
+  }
+}
