@@ -92,7 +92,7 @@ public final class Invariants {
     }
   }
 
-  void add(PolicyCheck check) {
+  public void add(PolicyCheck check) {
     policies.add(check);
   }
 

@@ -1,5 +1,8 @@
 package dev.waggle.manager.core.policy;
 
+import dev.waggle.manager.core.reap.PayloadReaper;
+import dev.waggle.manager.core.stack.StackKeeper;
+
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +61,7 @@ import java.util.stream.Stream;
  * The real commands and deciders on the nodes n1, n2 and n3. A round happens only when a leader
  * would have one. Agents start and stop a task within a second; only the test ends one.
  */
-final class PolicyWorld {
+public final class PolicyWorld {
   private final TestContext context = new TestContext(0);
   private final Deadlines deadlines = new Deadlines();
   private final List<ClusterEvent> unseen = new ArrayList<>();
@@ -70,7 +73,7 @@ final class PolicyWorld {
   private long lastRoundMillis;
   private ClusterState state;
 
-  PolicyWorld(Clusters.Part... more) {
+  public PolicyWorld(Clusters.Part... more) {
     Cluster cluster = Clusters.cluster().build();
     List<Clusters.Part> parts = new ArrayList<>(List.of(more));
     parts.add(
@@ -98,29 +101,29 @@ final class PolicyWorld {
     }
   }
 
-  DecisionContext now() {
+  public DecisionContext now() {
     return new Skewed(context, context.wallClock().plus(skew));
   }
 
   private List<Decider> newDeciders() {
-    return Deciders.ofTasks(
-        new ConstraintEnforcer(), new CronClock(true), new Allocator(), this::answers, any -> true);
+    return Stream.concat(Deciders.ofTasks(
+        new ConstraintEnforcer(), new CronClock(true), new Allocator(), this::answers, any -> true).stream(), Stream.of(new StackKeeper(), new PayloadReaper())).toList();
   }
 
   boolean answers(NodeId node) {
     return !NodeStanding.isLost(state, node);
   }
 
-  ClusterState state() {
+  public ClusterState state() {
     return state;
   }
 
-  List<Applied> entries() {
+  public List<Applied> entries() {
     return entries;
   }
 
   /** A leader that remembers nothing, with a wall clock that is so far ahead of the first. */
-  void newLeader(Duration ahead) {
+  public void newLeader(Duration ahead) {
     skew = ahead;
     deciders = newDeciders();
     change(Draft::markEverything);
@@ -131,12 +134,12 @@ final class PolicyWorld {
   }
 
   /** These tasks never come to run. */
-  void hang(Predicate<Task> tasks) {
+  public void hang(Predicate<Task> tasks) {
     hangs = tasks;
   }
 
   /** A round with this change, and those that follow at once. A new leader would add nothing. */
-  void change(Consumer<Draft> incoming) {
+  public void change(Consumer<Draft> incoming) {
     round(incoming);
     for (int rounds = 0; !unseen.isEmpty(); rounds++) {
       assertThat(rounds).as("rounds at one instant").isLessThan(20);
@@ -173,13 +176,13 @@ final class PolicyWorld {
     }
   }
 
-  long dueMillis() {
+  public long dueMillis() {
     return deciders.stream()
         .mapToLong(Decider::nextMillis)
         .reduce(deadlines.next(state, lastRoundMillis), Math::min);
   }
 
-  void pass(long seconds) {
+  public void pass(long seconds) {
     for (long second = 0; second < seconds; second++) {
       context.advanceTo(context.clusterMillis() + 1_000);
       List<Task> reports = state.tasks().stream().flatMap(task -> step(task).stream()).toList();
@@ -217,17 +220,17 @@ final class PolicyWorld {
         context);
   }
 
-  void end(List<Task> tasks, TaskState how) {
+  public void end(List<Task> tasks, TaskState how) {
     assertThat(tasks).isNotEmpty();
     change(draft -> tasks.forEach(task -> draft.put(reported(task, how))));
   }
 
-  void submit(Command<?> command) {
+  public void submit(Command<?> command) {
     change(draft -> command.by("anna").decide(draft, now()).orThrow());
   }
 
   /** Creates or updates. */
-  Command<?> write(ServiceSpec spec) {
+  public Command<?> write(ServiceSpec spec) {
     return state
         .serviceNamed(spec.nameOrEmpty())
         .<Command<?>>map(old -> update(spec, old.version().index()))
@@ -240,15 +243,15 @@ final class PolicyWorld {
         new ServiceUpdate(version, spec, Optional.empty(), ServiceUpdate.AuthFrom.SPEC));
   }
 
-  void deploy(ServiceSpec... specs) {
+  public void deploy(ServiceSpec... specs) {
     Stream.of(specs).forEach(spec -> submit(write(spec)));
   }
 
-  void scale(String name, long replicas) {
+  public void scale(String name, long replicas) {
     deploy(stored(name).spec().withReplicas(replicas));
   }
 
-  void force(String name) {
+  public void force(String name) {
     submit(
         new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty())
             .command(name));
@@ -258,11 +261,11 @@ final class PolicyWorld {
     submit(new ServiceRollback(Optional.empty(), true).command(name));
   }
 
-  void set(String node, Availability availability) {
+  public void set(String node, Availability availability) {
     submit(NodeCommands.setAvailability(node, availability, Optional.empty()));
   }
 
-  void set(String name, NodeState now) {
+  public void set(String name, NodeState now) {
     change(draft -> draft.put(node(name).withStatus(node(name).status().withState(now))));
   }
 
@@ -283,23 +286,23 @@ final class PolicyWorld {
     return state.nodes().get(nodeId(name)).orElseThrow();
   }
 
-  Service stored(String name) {
+  public Service stored(String name) {
     return state.serviceNamed(name).orElseThrow();
   }
 
   /** {@code state: message}, or empty text. */
-  String status(String name) {
+  public String status(String name) {
     return stored(name)
         .updateStatus()
         .map(status -> status.state().apiName() + ": " + status.message())
         .orElse("");
   }
 
-  List<Task> tasks(String name) {
+  public List<Task> tasks(String name) {
     return state.tasksOf(stored(name).id());
   }
 
-  List<Task> running(String name) {
+  public List<Task> running(String name) {
     return tasks(name).stream()
         .filter(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
         .toList();
@@ -321,7 +324,7 @@ final class PolicyWorld {
   }
 
   /** The image of each task that has started, in order. */
-  List<String> starts() {
+  public List<String> starts() {
     return started.stream()
         .map(task -> task.spec().orElseThrow().containerOrEmpty().imageOrEmpty())
         .toList();
@@ -342,7 +345,7 @@ final class PolicyWorld {
         .toList();
   }
 
-  Forecast forecast() {
+  public Forecast forecast() {
     return new Forecast(
         state,
         new Forecast.Surroundings(

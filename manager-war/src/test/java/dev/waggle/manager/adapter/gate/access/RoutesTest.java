@@ -53,6 +53,14 @@ class RoutesTest {
       POST   /waggle/v1/services/x/update         operator      L
       POST   /waggle/v1/nodes/x/update            operator      L
       POST   /waggle/v1/services/x/y/update       none          -
+      GET    /waggle/v1/stacks/x/status           viewer        L
+      GET    /waggle/v1/stacks/x/revisions        viewer        L
+      GET    /waggle/v1/stacks/x/revisions/1      administrator L
+      GET    /waggle/v1/stacks/x/export           administrator L
+      POST   /waggle/v1/stacks/x/plan             administrator L
+      POST   /waggle/v1/stacks/x/deploy           administrator L
+      POST   /waggle/v1/stacks/x/rollback         administrator L
+      POST   /waggle/v1/stacks/x/rollback/plan    administrator L
       POST   /waggle/v1/apply                     administrator L
       POST   /waggle/v1/secrets/x/replace         administrator L
       POST   /waggle/v1/configs/x/replace         administrator L

@@ -1,0 +1,133 @@
+package dev.waggle.manager.core.stack;
+
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import java.time.Duration;
+import dev.waggle.json.EngineJson;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.waggle.manager.core.policy.PolicyWorld;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.task.TaskState;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static dev.waggle.manager.core.stack.Shop.FILE;
+import static dev.waggle.manager.core.stack.Shop.WITH_JOB;
+import static dev.waggle.manager.core.stack.Shop.lines;
+
+class StackStatusTest {
+  private static final String ONE = "services: {web: {image: 'web:1', deploy: {%s}}}";
+
+  private final Shop shop = new Shop();
+  private final PolicyWorld world = shop.world;
+
+  private void hasFailed(String why) {
+    assertThat(shop.status().state()).isEqualTo(Rollout.FAILED);
+    assertThat(shop.status().services()).anySatisfy(part -> assertThat(part.text()).contains(why));
+  }
+
+  @Test void it_has_converged_when_its_tasks_have_stayed_up_also_under_a_new_leader() {
+    shop.deploy(FILE);
+    world.pass(3);
+    assertThat(shop.status().services()).allMatch(part -> part.ready() == part.wanted());
+    assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+    world.newLeader(Duration.ZERO);
+    shop.converge();
+    assertThat(world.dueMillis()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @ParameterizedTest @ValueSource(longs = {1, 5})
+  void a_new_slot_fails_with_its_third_task_whatever_history_is_kept(long kept) {
+    Cluster cluster = world.state().cluster().orElseThrow();
+    world.change(draft -> draft.put(cluster.withSpec(EngineJson.api().fromJson("{\"Orchestration\":{\"TaskHistoryRetentionLimit\":" + kept + "}}", ClusterSpec.class))));
+    shop.deploy(ONE.formatted(""));
+    shop.crash("shop_web");
+    shop.crash("shop_web");
+    assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+    shop.crash("shop_web");
+    hasFailed("non-zero exit (1)");
+    assertThat(shop.status().services().get(0).failedTask()).isPresent();
+  }
+
+  @Test void an_update_that_went_back_by_itself_has_failed_though_all_tasks_run() {
+    String file = ONE.formatted("update_config: {failure_action: rollback}");
+    shop.rollOut(file);
+    shop.deploy(file.replace("web:1", "web:2"));
+    shop.crash("shop_web");
+    world.pass(30);
+    hasFailed("update rolled back");
+
+    assertThat(shop.rollBack().changes()).isEmpty();
+    shop.converge();
+    assertThat(shop.history()).containsExactly("3 rollback converged", "2 deploy failed", "1 deploy converged");
+  }
+
+  @Test void the_same_file_tries_a_paused_update_again_and_keeps_the_previous_spec() {
+    shop.rollOut(FILE);
+    ServiceSpec good = world.stored("shop_web").spec();
+    shop.deploy(FILE.replace("web:1", "web:2"));
+    shop.crash("shop_web");
+    world.pass(30);
+    hasFailed("update paused");
+
+    assertThat(lines(shop.deploy(FILE.replace("web:1", "web:2")).changes())).containsExactly("retry shop_web");
+    shop.converge();
+    assertThat(world.stored("shop_web").previousSpec()).contains(good);
+  }
+
+  @Test void a_task_that_is_not_restarted_fails_at_once_and_the_same_file_tries_again() {
+    String file = ONE.formatted("restart_policy: {condition: none}");
+    shop.deploy(file);
+    shop.crash("shop_web");
+    hasFailed("non-zero exit");
+
+    shop.deploy(file);
+    world.pass(2);
+    world.end(world.running("shop_web"), TaskState.COMPLETE);
+    shop.converge();
+  }
+
+  @Test void a_failed_job_fails_the_stack_and_runs_again_with_the_same_file() {
+    String file = WITH_JOB.replace("replicated-job", "replicated-job, restart_policy: {condition: none}");
+    shop.deploy(file);
+    shop.crash("shop_migrate");
+    hasFailed("waits for shop_migrate");
+
+    assertThat(lines(shop.plan(file).changes())).containsExactly("run shop_migrate");
+    shop.rollOut(file);
+  }
+
+  @Test void a_task_without_a_node_says_why_and_is_no_failure() {
+    shop.deploy(ONE.formatted("placement: {constraints: [node.labels.disk==ssd]}"));
+    world.pass(60);
+    assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+    assertThat(shop.status().services().get(0).text()).startsWith("no suitable node");
+  }
+
+  @Test void nothing_waits_for_a_drained_node_or_for_a_schedule() {
+    world.set("n3", Availability.DRAIN);
+    shop.rollOut("services: {a: {image: a, deploy: {mode: global}}, b: {image: b, deploy: {mode: replicated-job, labels: {dev.waggle.cron: '0 3 1 2 *'}}}}");
+    assertThat(shop.status().services()).extracting(StackStatus.Part::wanted).containsExactly(2L, 0L);
+  }
+
+  @Test void a_rollout_that_another_client_overtakes_does_not_converge() {
+    shop.deploy(FILE);
+    shop.setImage("shop_web", "web:other");
+    world.pass(30);
+    hasFailed("another client changed it");
+  }
+
+  @Test void drift_is_shown_to_viewers_and_to_who_causes_it() {
+    shop.rollOut(FILE);
+    world.scale("shop_web", 3);
+    world.submit(ServiceCommands.remove("shop_db"));
+
+    assertThat(lines(shop.status().drift())).containsExactly("remove shop_db", "update shop_web Replicas");
+    assertThat(Drift.warning(world.state(), world.stored("shop_web"))).singleElement().asString().contains("differs from revision 1 of its stack in Replicas");
+  }
+}
