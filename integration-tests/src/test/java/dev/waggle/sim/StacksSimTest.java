@@ -1,50 +1,52 @@
 package dev.waggle.sim;
 
-import java.util.ArrayList;
-import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.model.spec.container.ContainerSpec;
-import dev.waggle.model.stack.DeployRequest;
-import dev.waggle.sim.world.Fault;
-import java.time.Instant;
-import dev.waggle.model.stack.KeptSource;
-import java.util.List;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.rest.stack.LogCodec;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.waggle.model.spec.Payload;
-import dev.waggle.sim.check.PolicyCheck;
-import dev.waggle.model.stack.RollbackRequest;
-import dev.waggle.model.stack.Rollout;
-import dev.waggle.model.object.Secret;
-import dev.waggle.testing.SeedShare;
-import dev.waggle.sim.world.Seeds;
-import dev.waggle.model.spec.service.ServiceSpec;
-import java.util.Set;
-import dev.waggle.sim.world.Simulation;
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.payload.StackPayloads;
+import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.stack.Stack;
 import dev.waggle.manager.core.stack.StackCommand;
-import dev.waggle.model.stack.StackContent;
-import dev.waggle.manager.adapter.rest.stack.StackFiles;
-import dev.waggle.manager.core.payload.StackPayloads;
 import dev.waggle.manager.core.stack.StackReport;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.sim.check.PolicyCheck;
+import dev.waggle.sim.check.Step;
+import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.Seeds;
+import dev.waggle.sim.world.Simulation;
+import dev.waggle.testing.SeedShare;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import dev.waggle.manager.core.query.UsedPayloads;
-import dev.waggle.manager.core.decision.Verdict;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A stack is deployed and rolled back while leaders die. Each edition marks all its objects. */
 class StacksSimTest {
   private static final int RUNS = 16;
   private static final int STEPS = 12;
 
-  private static final String FILE = """
+  private static final String FILE =
+      """
       services:
         db: {image: "alpine:%1$s", secrets: [key]}
         web: {image: "alpine:%1$s", secrets: [key], depends_on: [db], deploy: {replicas: 2}}
@@ -62,7 +64,15 @@ class StacksSimTest {
 
   @Test
   void a_refused_deploy_whose_first_writes_stay_is_caught() {
-    PlantedBugsSimTest.find("mixed editions", seed -> run(new Simulation(seed), command -> (Command<String>) (draft, context) -> Verdict.accepted(command.decide(draft, context).toString())));
+    PlantedBugsSimTest.find(
+        "mixed editions",
+        seed ->
+            run(
+                new Simulation(seed),
+                command ->
+                    (Command<String>)
+                        (draft, context) ->
+                            Verdict.accepted(command.decide(draft, context).toString())));
   }
 
   private static void run(Simulation world, UnaryOperator<Command<?>> planted) {
@@ -73,30 +83,65 @@ class StacksSimTest {
     world.faults().everything().with(Fault.LEADER_CHANGE, 0.02);
     for (int step = 1; step <= STEPS; step++) {
       int edition = step;
-      if (world.workDice().chance(0.3)) { work.trouble(); }
       if (world.workDice().chance(0.3)) {
-        work.operator().attempt("rollback", state -> StackCommand.rollback("shop", new RollbackRequest(Optional.empty(), Optional.empty(), Optional.empty(), ""), new LogCodec()));
+        work.trouble();
+      }
+      if (world.workDice().chance(0.3)) {
+        work.operator()
+            .attempt(
+                "rollback",
+                state ->
+                    StackCommand.rollback(
+                        "shop",
+                        new RollbackRequest(
+                            Optional.empty(), Optional.empty(), Optional.empty(), ""),
+                        new LogCodec()));
       } else {
         String secret = world.workDice().chance(0.2) ? "absent" : "key";
-        work.operator().attempt("deploy " + edition, state -> planted.apply(deploy(state, edition, secret)));
+        work.operator()
+            .attempt("deploy " + edition, state -> planted.apply(deploy(state, edition, secret)));
       }
       world.pass(world.workDice().between(0, 20_000));
     }
     work.healAndSettle();
-    work.operator().achieve("last deploy", state -> state.serviceNamed("shop_x0").isPresent(), state -> deploy(state, 0, "key"));
-    world.await("a converged stack", 300_000, () -> StackReport.status(new Stack(world.state(), "shop")).state() == Rollout.CONVERGED);
+    work.operator()
+        .achieve(
+            "last deploy",
+            state -> state.serviceNamed("shop_x0").isPresent(),
+            state -> deploy(state, 0, "key"));
+    world.await(
+        "a converged stack",
+        300_000,
+        () -> StackReport.status(new Stack(world.state(), "shop")).state() == Rollout.CONVERGED);
     world.requireEqualReplicas();
   }
 
   private static Command<?> deploy(ClusterState state, int edition, String secret) {
-    StackSource source = KeptSource.NONE.source().withFiles(Map.of("compose.yaml", Payload.of(FILE.formatted(edition, secret).getBytes(UTF_8)))).withVariables(Map.of("KEY", "alpine:" + edition));
-    return StackFiles.load(new Stack(state, "shop"), DeployRequest.of(source).withPrune(true).withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER)))
+    StackSource source =
+        KeptSource.NONE
+            .source()
+            .withFiles(
+                Map.of("compose.yaml", Payload.of(FILE.formatted(edition, secret).getBytes(UTF_8))))
+            .withVariables(Map.of("KEY", "alpine:" + edition));
+    return StackFiles.load(
+            new Stack(state, "shop"),
+            DeployRequest.of(source)
+                .withPrune(true)
+                .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER)))
         .command(new LocalHost(Optional.empty(), "sim", Path.of("")));
   }
 
-private record Whole(Simulation world) implements PolicyCheck {
-@Override public void applied(Step step) { requireWhole(world, step.after()); }
-@Override public void restored(ClusterState state, Instant now) { requireWhole(world, state); } }
+  private record Whole(Simulation world) implements PolicyCheck {
+    @Override
+    public void applied(Step step) {
+      requireWhole(world, step.after());
+    }
+
+    @Override
+    public void restored(ClusterState state, Instant now) {
+      requireWhole(world, state);
+    }
+  }
 
   private static void requireWhole(Simulation world, ClusterState state) {
     Stack stack = new Stack(state, "shop");
@@ -108,10 +153,33 @@ private record Whole(Simulation world) implements PolicyCheck {
       marks.add(container.imageOrEmpty());
       marks.add(text(UsedPayloads.secret(state, container.secretsOrEmpty().get(0)).orElseThrow()));
     }
-    world.invariants().require(marks.isEmpty() || (marks.size() == 7 && Set.copyOf(marks).size() == 1), "mixed editions: " + marks);
-    world.invariants().require(stack.newest().map(newest -> newest.content().equals(content)).orElse(marks.isEmpty()), "the newest revision is not what was written");
-    state.stackRevisions().forEach(revision -> revision.content().payloads().forEach(owned -> world.invariants().require(StackPayloads.of(state, owned).isPresent(), "a revision has lost its secret")));
+    world
+        .invariants()
+        .require(
+            marks.isEmpty() || (marks.size() == 7 && Set.copyOf(marks).size() == 1),
+            "mixed editions: " + marks);
+    world
+        .invariants()
+        .require(
+            stack.newest().map(newest -> newest.content().equals(content)).orElse(marks.isEmpty()),
+            "the newest revision is not what was written");
+    state
+        .stackRevisions()
+        .forEach(
+            revision ->
+                revision
+                    .content()
+                    .payloads()
+                    .forEach(
+                        owned ->
+                            world
+                                .invariants()
+                                .require(
+                                    StackPayloads.of(state, owned).isPresent(),
+                                    "a revision has lost its secret")));
   }
 
-  private static String text(Secret secret) { return new String(secret.spec().data().orElseThrow().bytes(), UTF_8); }
+  private static String text(Secret secret) {
+    return new String(secret.spec().data().orElseThrow().bytes(), UTF_8);
+  }
 }

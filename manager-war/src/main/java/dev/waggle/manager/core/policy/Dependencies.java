@@ -2,9 +2,11 @@ package dev.waggle.manager.core.policy;
 
 import dev.waggle.manager.core.orchestrator.JobProgress;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
+import dev.waggle.manager.core.update.UpdateRetry;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
@@ -51,8 +53,30 @@ record Dependencies(
   Optional<Unready> ofHeld(Service service) {
     List<String> unwritten = service.hold().map(Hold::unwritten).orElse(List.of());
     return service.policies().dependsOn().stream()
-        .flatMap(name -> (unwritten.contains(name) ? whileDeployed(name) : of(name)).stream())
+        .flatMap(
+            name ->
+                (unwritten.contains(name)
+                        ? whileDeployed(name)
+                        : wentBack(name, service).or(() -> of(name)))
+                    .stream())
         .max(Comparator.comparing(Unready::failed));
+  }
+
+  /** Its old tasks run again, but the held spec was written for its new ones. */
+  private Optional<Unready> wentBack(String name, Service held) {
+    long since = held.hold().map(Hold::writtenAtMillis).orElse(Long.MAX_VALUE);
+    return state
+        .serviceNamed(name)
+        .filter(other -> held.cron().isEmpty() && UpdateFailure.wasRolledBack(other))
+        .filter(
+            other ->
+                state.tasksOf(other.id()).stream()
+                    .anyMatch(
+                        task ->
+                            RestartRule.hasEndedByItself(task)
+                                && task.bookkeeping().statusAppliedAtMillis() > since
+                                && TaskDirt.isDirty(state, other, task)))
+        .map(other -> new Unready(name, "its update was rolled back", true));
   }
 
   /** Its success or failure may be that of the last deploy. */
@@ -119,6 +143,11 @@ record Dependencies(
                     task.state() == TaskState.RUNNING
                         && task.nodeId().filter(takesTasks).isPresent())
             .toList();
+    if (wanted.isEmpty()
+        && state.tasksOf(service.id()).stream()
+            .anyMatch(task -> UpdateRetry.isDone(state, task) && counts.test(task))) {
+      return Optional.empty(); // it was to run once
+    }
     if (running.isEmpty()) {
       return Optional.of(
           "0 of "

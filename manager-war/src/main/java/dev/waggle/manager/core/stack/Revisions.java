@@ -9,7 +9,7 @@ import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionSummary.Origin;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackContent;
-import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.stack.StackPlan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +28,13 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
       return newest.number();
     }
     long number = before.number();
-    if (newest != null) {
+    if (newest != null && !newest.hasConverged()) {
       close(newest);
     }
     if (changed
         && !before.services().isEmpty()
-        && (newest == null || !Drift.byOthers(before, newest).isEmpty())) {
+        && (newest == null
+            || Drift.byOthers(before, newest).stream().anyMatch(change -> !isRecreated(change)))) {
       StackRevision found = revision(before, ++number, Origin.FOUND, before.dialect());
       put(
           found.withSummary(
@@ -59,17 +60,24 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     return number;
   }
 
+  /** To change its mode, a service is removed first. No rollback should lead into that gap. */
+  private boolean isRecreated(StackPlan.Change drift) {
+    return drift.action() == StackPlan.Action.REMOVE
+        && draft.state().serviceNamed(drift.name()).isPresent();
+  }
+
   private boolean says(StackRevision newest, Wanted wanted, StackWriter.Written written) {
     return newest.summary().dialect() == wanted.dialect()
         && newest.leftOver().equals(written.leftOver())
         && Drift.of(before, newest).isEmpty();
   }
 
-  /** Notes how the revision has fared. What others have broken since is not its fault. */
+  /** Notes how a revision has fared that was still being watched. */
   private void close(StackRevision revision) {
-    StackStatus status = StackReport.status(before);
-    Rollout last = StackReport.worst(status.services());
-    if (last != Rollout.PROGRESSING && (!revision.hasConverged() || status.drift().isEmpty())) {
+    Rollout last = StackReport.worst(StackReport.status(before).services());
+    if (last != Rollout.CONVERGED
+        || before.services().stream()
+            .allMatch(service -> StackReport.rollout(before, service).isCalm())) {
       draft.put(revision.withState(last));
     }
   }
@@ -119,12 +127,10 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         .filter(
             revision -> {
               List<StackRevision> all = draft.state().revisionsOf(revision.stack());
-              return RollbackTarget.before(all)
-                  .filter(
-                      target ->
-                          target.number() != revision.number()
-                              && all.get(0).number() != revision.number())
-                  .isPresent();
+              return all.get(0).number() != revision.number()
+                  && RollbackTarget.before(all)
+                      .filter(target -> target.number() == revision.number())
+                      .isEmpty();
             })
         .sorted(
             Comparator.comparingLong(StackRevision::createdMillis)

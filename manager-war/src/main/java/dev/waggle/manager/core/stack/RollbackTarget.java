@@ -10,7 +10,9 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,7 @@ final class RollbackTarget {
                         Rejection.badParameter(
                             "stack "
                                 + stack.name()
-                                + " has no earlier revision: deploy another file, or remove it with \"docker stack rm\"")));
+                                + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\"")));
     List<Note> notes =
         new ArrayList<>(
             List.of(
@@ -106,12 +108,18 @@ final class RollbackTarget {
                     Drift.isBeyondScaling(change) && !newest.leftOver().contains(change.name()));
   }
 
-  /** The newest earlier revision that converged; without one, the one before. */
+  /**
+   * The newest earlier revision that converged or was found running; else one that has not failed.
+   */
   static Optional<StackRevision> before(List<StackRevision> newestFirst) {
-    return newestFirst.stream()
-        .skip(1)
-        .filter(StackRevision::hasConverged)
+    List<StackRevision> earlier =
+        newestFirst.stream()
+            .skip(1)
+            .filter(one -> one.summary().state() != Rollout.FAILED)
+            .toList();
+    return earlier.stream()
+        .filter(one -> one.hasConverged() || one.summary().origin() == RevisionSummary.Origin.FOUND)
         .findFirst()
-        .or(() -> newestFirst.stream().skip(1).findFirst());
+        .or(() -> earlier.stream().findFirst());
   }
 }

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
+import dev.waggle.manager.core.update.UpdateRetry;
 import dev.waggle.manager.core.update.UpdateRules;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -30,6 +32,9 @@ import java.util.Set;
 record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
   /** With a longer restart delay, a task that exits with 0 is periodic work and no crash loop. */
   private static final Duration PERIODIC = Duration.ofSeconds(30);
+
+  /** A task from before the revision may be in a crash loop, too. It is watched only briefly. */
+  private static final long OLD_TASK_MILLIS = 10_000;
 
   private static final Comparator<Task> BY_AGE =
       Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
@@ -49,30 +54,46 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
             ? JobProgress.openNodes(state, service).size()
             : service.spec().modeOrDefault().wantedTasks();
     long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
-    if (UpdateFailure.hasPaused(service) && (ready < wanted || !isOutlived())) {
+    // An update stays paused for ever, also if its last task came up at the second attempt.
+    if (UpdateFailure.hasPaused(service) && (ready < wanted || !isCalm())) {
       return part(Rollout.FAILED, ready, wanted, updateMessage());
     }
     if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
       return part(
           Rollout.PROGRESSING, ready, wanted, waiting(slots).orElseGet(this::updateMessage));
     }
+    if (wanted == 0 && Place.isOnNodes(service)) {
+      boolean emptied =
+          state.tasksOf(service.id()).stream()
+              .anyMatch(
+                  task ->
+                      task.bookkeeping()
+                          .desiredShutdownAtMillis()
+                          .equals(OptionalLong.of(sinceMillis)));
+      return part(emptied ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
+    }
     if (ready == wanted) {
-      return part(
-          Rollout.CONVERGED,
-          ready,
-          wanted,
-          wanted == 0 && Place.isOnNodes(service) ? "no node suits it" : "");
+      return part(Rollout.CONVERGED, ready, wanted, "");
     }
     return slots.stream()
         .filter(slot -> !isReady(slot))
         .flatMap(slot -> failure(slot).stream())
         .findFirst()
-        .map(task -> part(Rollout.FAILED, ready, wanted, UpdateFailure.ofTask(state, task)))
+        .map(
+            task ->
+                part(
+                    Rollout.FAILED,
+                    ready,
+                    wanted,
+                    UpdateFailure.ofTask(state, task)
+                        + (hasFailed(task)
+                            ? ""
+                            : " was stopped, and its restart policy allows no other")))
         .orElseGet(() -> part(Rollout.PROGRESSING, ready, wanted, waiting(slots).orElse("")));
   }
 
-  /** An update stays paused for ever, also if its last task came up at the second attempt. */
-  private boolean isOutlived() {
+  /** Whether no task has failed since the revision, and no dependency is awaited. */
+  boolean isCalm() {
     return service.hold().isEmpty()
         && lastFailed()
             .filter(task -> task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
@@ -109,8 +130,9 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
                     && task.desiredState() == TaskState.RUNNING
                     && task.bookkeeping().trial().isEmpty())
         .mapToLong(task -> task.bookkeeping().statusAppliedAtMillis())
-        .filter(millis -> millis >= sinceMillis)
-        .map(millis -> millis + monitor)
+        .map(
+            millis ->
+                millis + (millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS)))
         .max()
         .orElse(0);
   }
@@ -150,7 +172,9 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
   }
 
   private boolean isDone(Task task) {
-    return RestartRule.hasCompletedAsIntended(state, task)
+    return (UpdateFailure.hasPaused(service)
+            ? UpdateRetry.isDone(state, task)
+            : RestartRule.hasCompletedAsIntended(state, task))
         || (task.state() == TaskState.COMPLETE
             && RestartRule.hasEndedByItself(task)
             && service
@@ -172,7 +196,11 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
   private Optional<Task> failure(List<Task> slot) {
     Task last = slot.get(slot.size() - 1);
     if (!DesiredState.isWanted(last) && last.state().isTerminal()) {
-      return Optional.of(last).filter(this::hasFailed);
+      return Optional.of(last)
+          .filter(
+              task ->
+                  hasFailed(task)
+                      || !new RestartRule().mayRestart(state, task, slot, state.clusterMillis()));
     }
     List<Task> failed =
         slot.stream()
@@ -184,15 +212,6 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
     return failed.stream()
         .max(BY_AGE)
         .filter(any -> failed.size() >= Rollout.ATTEMPTS && !mayYetComplete);
-  }
-
-  /** Whether a slot has failed and its restart policy allows no further task. */
-  boolean hasGivenUp() {
-    return slots().stream()
-        .anyMatch(
-            slot ->
-                slot.stream().noneMatch(DesiredState::isWanted)
-                    && hasFailed(slot.get(slot.size() - 1)));
   }
 
   private Optional<Task> lastFailed() {

@@ -14,7 +14,6 @@ import dev.waggle.manager.core.service.StackService;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
@@ -23,6 +22,7 @@ import dev.waggle.model.object.service.Endpoint;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.Rollout;
@@ -151,8 +151,7 @@ final class StackWriter {
     for (Service other :
         before.services().stream().filter(one -> !named.contains(one.name())).toList()) {
       if (wanted.prune()) {
-        draft.remove(other);
-        changes.add(new Change("service", other.name(), Action.REMOVE, List.of()));
+        remove(other);
       } else {
         leftOver.add(other.name());
         notes.add(
@@ -160,6 +159,11 @@ final class StackWriter {
                 "service " + other.name() + " is not in the file, and stays: --prune removes it"));
       }
     }
+  }
+
+  private void remove(Service service) {
+    draft.remove(service);
+    changes.add(new Change("service", service.name(), Action.REMOVE, List.of()));
   }
 
   private record Step(ServiceSpec spec, Optional<Service> running, List<Field> fields) {}
@@ -201,8 +205,13 @@ final class StackWriter {
       return new Step(spec, running, StackFields.ofNew(spec));
     }
     ServiceSpec stored = running.get().spec();
+    boolean otherMode = !stored.modeOrDefault().apiName().equals(spec.modeOrDefault().apiName());
+    if (otherMode && wanted.target().isPresent()) {
+      remove(running.get());
+      return new Step(spec, Optional.empty(), StackFields.ofNew(spec));
+    }
     refuseIf(
-        !stored.modeOrDefault().apiName().equals(spec.modeOrDefault().apiName()),
+        otherMode,
         "its mode cannot change from %s to %s: run \"docker service rm %s\" first"
             .formatted(
                 stored.modeOrDefault().apiName(),
@@ -236,26 +245,22 @@ final class StackWriter {
       return Optional.of(service == null ? Action.CREATE : Action.UPDATE);
     }
     Rollout rollout = StackReport.rollout(before, service).part().state();
-    if (service.spec().isJob() && service.cron().isEmpty()) {
-      if (wanted.target().isEmpty()) {
-        return Optional.of(Action.RUN).filter(any -> changed || rollout == Rollout.FAILED);
-      }
-      if (rollout != Rollout.CONVERGED) {
-        StackService.closeRun(draft, service, context);
-      }
-      return Optional.empty();
+    if (!service.spec().isJob() || service.cron().isPresent()) {
+      return Optional.of(Action.RETRY).filter(any -> rollout == Rollout.FAILED);
     }
-    // What is held goes on by itself, once its dependency is ready.
-    return Optional.of(Action.RETRY)
-        .filter(any -> rollout == Rollout.FAILED && service.hold().isEmpty());
+    if (wanted.target().filter(StackRevision::hasConverged).isPresent()
+        && rollout != Rollout.CONVERGED) {
+      StackService.closeRun(draft, service, context);
+    }
+    // A run that is under way goes on: it may be a migration.
+    boolean runs = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
+    return Optional.of(Action.RUN).filter(any -> runs && wanted.target().isEmpty());
   }
 
   private void write(Step step, Action action) {
     String name = step.spec().nameOrEmpty();
     if (action == Action.RETRY) {
-      Service service = step.running().orElseThrow();
-      draft.put(
-          SpecChange.again(service, StackReport.rollout(before, service).hasGivenUp(), context));
+      StackService.retry(draft, step.running().orElseThrow(), context);
     } else {
       attempt(
           "service",
@@ -264,6 +269,12 @@ final class StackWriter {
               wanted.target().isPresent()
                   ? StackService.back(draft, step.spec(), context)
                   : StackService.forward(draft, step.spec(), context));
+    }
+    if (wanted.target().isPresent()
+        && !step.spec().isJob()
+        && step.spec().taskTemplateOrEmpty().restartOrDefault().conditionOrDefault()
+            == RestartCondition.NONE) {
+      notes.add(Note.warning("service " + name + " is no job, so it runs again with its old spec"));
     }
     changes.add(new Change("service", name, action, step.fields()));
   }

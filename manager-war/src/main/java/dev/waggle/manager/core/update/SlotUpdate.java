@@ -196,6 +196,17 @@ record SlotUpdate(
         .findFirst();
   }
 
+  /** Puts a slot on trial again whose task of the current spec has failed. */
+  void retry(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
+    boolean mayComplete =
+        attempts.stream().noneMatch(task -> task.state() == TaskState.COMPLETE && !isDirty(task));
+    draft.put(
+        Trials.movedTo(
+            run,
+            replace(draft, context, rules.isStartFirst() ? serving() : Optional.empty()),
+            mayComplete));
+  }
+
   /** Puts a task of the current spec into the slot at once, in the place of any other. */
   void catchUp(Draft draft, DecisionContext context) {
     draft.put(replace(draft, context, Optional.empty()));

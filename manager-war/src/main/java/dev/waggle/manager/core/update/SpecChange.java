@@ -149,7 +149,7 @@ public final class SpecChange {
         .map(back -> stillPinned(service, withoutPrevious(back)));
   }
 
-  private static UpdateStatus requestedRollback(DecisionContext context) {
+  static UpdateStatus requestedRollback(DecisionContext context) {
     return new UpdateStatus(
         UpdateState.ROLLBACK_STARTED,
         Optional.of(context.wallClock()),
@@ -169,34 +169,6 @@ public final class SpecChange {
             .withUpdateStatus(requestedRollback(context))
             .withBookkeeping(
                 kept.withPolicy(kept.policy().map(policy -> policy.withHold(before.hold())))));
-  }
-
-  /**
-   * The service with a new run of its failed update. Its previous spec stays.
-   *
-   * @param forced whether all tasks are replaced: only that fills a slot that was given up
-   */
-  public static Service again(Service service, boolean forced, DecisionContext context) {
-    Service.Bookkeeping kept = service.bookkeeping().withUpdateRun(runOver(service));
-    boolean goesBack =
-        service
-            .updateStatus()
-            .filter(status -> status.state() == UpdateState.ROLLBACK_PAUSED)
-            .isPresent();
-    Service resumed =
-        goesBack
-            ? service.withUpdateStatus(requestedRollback(context))
-            : service.withoutUpdateStatus();
-    ServiceSpec spec = service.spec();
-    return forced
-        ? with(
-            resumed,
-            spec.withTaskTemplate(
-                spec.taskTemplate()
-                    .map(task -> task.withForceUpdate(Optional.of(task.forceUpdateOrZero() + 1)))),
-            kept.withSpecVersion(service.version().index()),
-            context)
-        : with(resumed, spec, kept, context);
   }
 
   /** With nothing to go back to. */

@@ -1,8 +1,5 @@
 package dev.waggle.manager.core.policy;
 
-import dev.waggle.manager.core.reap.PayloadReaper;
-import dev.waggle.manager.core.stack.StackKeeper;
-
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,12 +21,14 @@ import dev.waggle.manager.core.engine.Forecast;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.query.TaskAnswers;
+import dev.waggle.manager.core.reap.PayloadReaper;
 import dev.waggle.manager.core.service.ServiceAdjustment;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.service.ServiceRollback;
 import dev.waggle.manager.core.service.ServiceUpdate;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.stack.StackKeeper;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterEvent;
@@ -106,8 +105,16 @@ public final class PolicyWorld {
   }
 
   private List<Decider> newDeciders() {
-    return Stream.concat(Deciders.ofTasks(
-        new ConstraintEnforcer(), new CronClock(true), new Allocator(), this::answers, any -> true).stream(), Stream.of(new StackKeeper(), new PayloadReaper())).toList();
+    return Stream.concat(
+            Deciders.ofTasks(
+                new ConstraintEnforcer(),
+                new CronClock(true),
+                new Allocator(),
+                this::answers,
+                any -> true)
+                .stream(),
+            Stream.of(new StackKeeper(), new PayloadReaper()))
+        .toList();
   }
 
   boolean answers(NodeId node) {

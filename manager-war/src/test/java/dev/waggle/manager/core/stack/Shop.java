@@ -1,40 +1,41 @@
 package dev.waggle.manager.core.stack;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.waggle.model.stack.DeployRequest;
-import dev.waggle.manager.core.state.Draft;
-import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.cluster.HostEngine;
-import dev.waggle.model.stack.KeptSource;
-import java.util.List;
-import dev.waggle.manager.adapter.rest.stack.LogCodec;
-import java.util.Map;
-import java.util.Optional;
-import dev.waggle.model.spec.Payload;
-import dev.waggle.manager.core.policy.PolicyWorld;
-import dev.waggle.model.stack.RollbackRequest;
-import dev.waggle.model.stack.Rollout;
-import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.service.ServiceSpec;
-import dev.waggle.manager.adapter.rest.stack.StackFiles;
-import dev.waggle.model.stack.StackPlan;
-import dev.waggle.model.stack.StackStatus;
-import java.util.function.Supplier;
-import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.service.TaskSpec;
-import dev.waggle.model.task.TaskState;
-import java.util.TreeMap;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.rest.stack.LogCodec;
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.policy.PolicyWorld;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The stack {@code shop}, deployed from text as the REST resource does it. */
 final class Shop {
-  static final String FILE = """
+  static final String FILE =
+      """
       services:
         db:
           image: db:1
@@ -47,7 +48,8 @@ final class Shop {
         key: {file: key.txt}
       """;
 
-  static final String WITH_JOB = """
+  static final String WITH_JOB =
+      """
       services:
         migrate:
           image: migrate:1
@@ -59,7 +61,8 @@ final class Shop {
 
   final PolicyWorld world = new PolicyWorld();
   final Registry registry = new Registry();
-  final Map<String, String> files = new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
+  final Map<String, String> files =
+      new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
 
   /** Knows the digests that a test has pushed. */
   static final class Registry implements HostEngine {
@@ -71,16 +74,31 @@ final class Shop {
       return image + "@" + digests.get(image);
     }
 
-    @Override public Map<String, Object> info() { return Map.of(); }
-    @Override public Optional<Map<String, Object>> version() { return Optional.empty(); }
-    @Override public boolean isConfigured() { return !digests.isEmpty(); }
-    @Override public Optional<Manifest> manifest(String image, Optional<String> auth) {
+    @Override
+    public Map<String, Object> info() {
+      return Map.of();
+    }
+
+    @Override
+    public Optional<Map<String, Object>> version() {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean isConfigured() {
+      return !digests.isEmpty();
+    }
+
+    @Override
+    public Optional<Manifest> manifest(String image, Optional<String> auth) {
       asked.put(image, auth);
       return Optional.ofNullable(digests.get(image)).map(digest -> new Manifest(digest, List.of()));
     }
   }
 
-  Stack stack() { return new Stack(world.state(), "shop"); }
+  Stack stack() {
+    return new Stack(world.state(), "shop");
+  }
 
   DeployRequest request(String yaml) {
     Map<String, Payload> sent = new TreeMap<>(Map.of("compose.yaml", bytes(yaml)));
@@ -88,7 +106,9 @@ final class Shop {
     return DeployRequest.of(KeptSource.NONE.source().withFiles(sent));
   }
 
-  static Payload bytes(String text) { return Payload.of(text.getBytes(UTF_8)); }
+  static Payload bytes(String text) {
+    return Payload.of(text.getBytes(UTF_8));
+  }
 
   StackCommand command(String name, DeployRequest request) {
     StackFiles loaded = StackFiles.load(new Stack(world.state(), name), request);
@@ -96,7 +116,13 @@ final class Shop {
     return loaded.command(registry);
   }
 
-  StackPlan plan(String yaml) { return command("shop", request(yaml)).decide(new Draft(world.state()), world.now()).orThrow().plan().orElseThrow(); }
+  StackPlan plan(String yaml) {
+    return command("shop", request(yaml))
+        .decide(new Draft(world.state()), world.now())
+        .orThrow()
+        .plan()
+        .orElseThrow();
+  }
 
   StackCommand.Done submit(StackCommand command) {
     List<StackCommand.Done> done = new ArrayList<>();
@@ -104,15 +130,23 @@ final class Shop {
     return done.get(0);
   }
 
-  StackCommand.Done deploy(DeployRequest request) { return submit(command("shop", request)); }
+  StackCommand.Done deploy(DeployRequest request) {
+    return submit(command("shop", request));
+  }
 
-  StackPlan deploy(String yaml) { return deploy(request(yaml)).plan().orElseThrow(); }
+  StackPlan deploy(String yaml) {
+    return deploy(request(yaml)).plan().orElseThrow();
+  }
 
   /** Deploys, lets each job complete, and waits. */
   void rollOut(String yaml) {
     deploy(yaml);
     world.pass(3);
-    stack().services().stream().filter(service -> service.spec().isJob()).map(job -> world.running(job.name())).filter(tasks -> !tasks.isEmpty()).forEach(tasks -> world.end(tasks, TaskState.COMPLETE));
+    stack().services().stream()
+        .filter(service -> service.spec().isJob())
+        .map(job -> world.running(job.name()))
+        .filter(tasks -> !tasks.isEmpty())
+        .forEach(tasks -> world.end(tasks, TaskState.COMPLETE));
     converge();
   }
 
@@ -121,13 +155,25 @@ final class Shop {
     assertThat(status().state()).as("%s", status()).isEqualTo(Rollout.CONVERGED);
   }
 
-  StackPlan rollBack() { return rollBack("{}"); }
+  StackPlan rollBack() {
+    return rollBack("{}");
+  }
 
-  StackPlan rollBack(String json) { return submit(StackCommand.rollback("shop", EngineJson.api().fromJson(json, RollbackRequest.class), new LogCodec())).plan().orElseThrow(); }
+  StackPlan rollBack(String json) {
+    return submit(
+            StackCommand.rollback(
+                "shop", EngineJson.api().fromJson(json, RollbackRequest.class), new LogCodec()))
+        .plan()
+        .orElseThrow();
+  }
 
   /** The newest task of the service fails, once it runs. */
   void crash(String service) {
-    Supplier<Task> newest = () -> Collections.max(world.tasks(service), Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
+    Supplier<Task> newest =
+        () ->
+            Collections.max(
+                world.tasks(service),
+                Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
     for (int second = 0; newest.get().state() != TaskState.RUNNING; second++) {
       assertThat(second).isLessThan(20);
       world.pass(1);
@@ -139,20 +185,38 @@ final class Shop {
   void setImage(String service, String image) {
     ServiceSpec spec = world.stored(service).spec();
     TaskSpec task = spec.taskTemplateOrEmpty();
-    world.deploy(spec.withTaskTemplate(task.withContainerSpec(task.containerOrEmpty().withImage(image))));
+    world.deploy(
+        spec.withTaskTemplate(task.withContainerSpec(task.containerOrEmpty().withImage(image))));
   }
 
-  String image(String service) { return world.stored(service).spec().taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty(); }
+  String image(String service) {
+    return world.stored(service).spec().taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+  }
 
-  Secret key() { return world.state().secretNamed("shop_key").orElseThrow(); }
+  Secret key() {
+    return world.state().secretNamed("shop_key").orElseThrow();
+  }
 
-  StackStatus status() { return StackReport.status(stack()); }
+  StackStatus status() {
+    return StackReport.status(stack());
+  }
 
   List<String> history() {
-    return StackReport.history(stack()).stream().map(row -> row.number() + " " + row.origin().apiName() + " " + row.state().apiName()).toList();
+    return StackReport.history(stack()).stream()
+        .map(row -> row.number() + " " + row.origin().apiName() + " " + row.state().apiName())
+        .toList();
   }
 
   static List<String> lines(List<StackPlan.Change> changes) {
-    return changes.stream().map(change -> change.action().apiName() + " " + change.name() + change.fields().stream().map(field -> " " + field.name()).collect(Collectors.joining())).toList();
+    return changes.stream()
+        .map(
+            change ->
+                change.action().apiName()
+                    + " "
+                    + change.name()
+                    + change.fields().stream()
+                        .map(field -> " " + field.name())
+                        .collect(Collectors.joining()))
+        .toList();
   }
 }

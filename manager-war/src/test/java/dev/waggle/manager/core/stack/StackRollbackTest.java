@@ -1,30 +1,33 @@
 package dev.waggle.manager.core.stack;
 
-import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.stack.Dialect;
-import dev.waggle.json.EngineJson;
-import java.util.List;
-import java.util.Optional;
-import dev.waggle.manager.core.policy.PolicyWorld;
-import dev.waggle.model.object.Secret;
-import dev.waggle.manager.core.payload.SecretCommands;
-import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.manager.core.service.ServiceCommands;
-import dev.waggle.manager.core.state.Snapshot;
-import dev.waggle.model.object.Task;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static dev.waggle.manager.core.stack.Shop.FILE;
 import static dev.waggle.manager.core.stack.Shop.WITH_JOB;
 import static dev.waggle.manager.core.stack.Shop.lines;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.payload.SecretCommands;
+import dev.waggle.manager.core.policy.PolicyWorld;
+import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.service.ServiceUpdate;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Snapshot;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.stack.Dialect;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class StackRollbackTest {
   private final Shop shop = new Shop();
   private final PolicyWorld world = shop.world;
 
-  @Test void it_restores_digest_secret_and_services_without_a_registry() {
+  @Test
+  void it_restores_digest_secret_and_services_without_a_registry() {
     String pinned = shop.registry.push("web:1", 'a');
     shop.rollOut(FILE);
     Secret key = shop.key();
@@ -35,18 +38,26 @@ class StackRollbackTest {
       shop.converge();
     }
 
-    assertThat(lines(shop.rollBack("{\"Revision\":1}").changes())).containsExactly("update shop_key Data", "remove shop_cache", "create shop_db Image Replicas", "update shop_web Image Secrets.shop_key");
+    assertThat(lines(shop.rollBack("{\"Revision\":1}").changes()))
+        .containsExactly(
+            "update shop_key Data",
+            "remove shop_cache",
+            "create shop_db Image Replicas",
+            "update shop_web Image Secrets.shop_key");
     shop.converge();
     assertThat(shop.image("shop_web")).isEqualTo(pinned);
     assertThat(shop.key().spec()).isEqualTo(key.spec());
     assertThat(world.status("shop_web")).startsWith("rollback_completed");
   }
 
-  @Test void it_skips_failed_revisions_and_spares_the_tasks_that_they_never_reached() {
+  @Test
+  void it_skips_failed_revisions_and_spares_the_tasks_that_they_never_reached() {
     shop.rollOut(FILE);
     for (String image : List.of("web:2", "web:3")) {
       shop.files.put("key.txt", image);
-      shop.deploy(FILE.replace("web:1", image).replace("replicas: 2", "replicas: 2, update_config: {delay: 1m}"));
+      shop.deploy(
+          FILE.replace("web:1", image)
+              .replace("replicas: 2", "replicas: 2, update_config: {delay: 1m}"));
       shop.crash("shop_web");
     }
     List<Task> spared = world.running("shop_web");
@@ -54,10 +65,13 @@ class StackRollbackTest {
     assertThat(shop.rollBack().target()).contains(1L);
     shop.converge();
     assertThat(spared).hasSize(1).isSubsetOf(world.running("shop_web"));
-    assertThat(shop.history()).containsExactly("4 rollback converged", "3 deploy failed", "2 deploy failed", "1 deploy converged");
+    assertThat(shop.history())
+        .containsExactly(
+            "4 rollback converged", "3 deploy failed", "2 deploy failed", "1 deploy converged");
   }
 
-  @Test void no_job_runs_and_a_failed_one_blocks_nothing() {
+  @Test
+  void no_job_runs_and_a_failed_one_blocks_nothing() {
     shop.rollOut(WITH_JOB);
     shop.deploy(WITH_JOB.replace(":1", ":2"));
     shop.crash("shop_migrate");
@@ -74,7 +88,8 @@ class StackRollbackTest {
     assertThat(world.starts()).endsWith("web:fix", "migrate:3", "web:3");
   }
 
-  @Test void a_job_that_returns_does_not_run() {
+  @Test
+  void a_job_that_returns_does_not_run() {
     shop.rollOut(WITH_JOB);
     shop.deploy(shop.request("services: {db: {image: db}}").withPrune(true));
     shop.rollBack();
@@ -83,7 +98,8 @@ class StackRollbackTest {
     assertThat(world.running("shop_web")).hasSize(1);
   }
 
-  @Test void the_first_deploy_over_dockers_stack_can_be_undone() {
+  @Test
+  void the_first_deploy_over_dockers_stack_can_be_undone() {
     shop.rollOut(FILE);
     world.change(draft -> shop.stack().revisions().forEach(draft::remove));
     shop.files.put("key.txt", "second");
@@ -94,7 +110,8 @@ class StackRollbackTest {
     assertThat(shop.key().spec().data()).contains(Shop.bytes("first-key"));
   }
 
-  @Test void it_undoes_the_change_of_another_client_but_scaling_is_none() {
+  @Test
+  void it_undoes_the_change_of_another_client_but_scaling_is_none() {
     shop.rollOut(FILE);
     shop.rollOut(FILE.replace("web:1", "web:2"));
     shop.setImage("shop_web", "web:3");
@@ -107,18 +124,24 @@ class StackRollbackTest {
     assertThat(shop.image("shop_web")).isEqualTo("web:2");
   }
 
-  @Test void it_is_refused_without_a_target_after_a_newer_deploy_and_for_a_removed_secret() {
+  @Test
+  void it_is_refused_without_a_target_after_a_newer_deploy_and_for_a_removed_secret() {
     shop.rollOut(FILE);
     assertThatThrownBy(shop::rollBack).hasMessageContaining("has no earlier revision");
     shop.rollOut(FILE.replace("[key]", "[]"));
-    assertThatThrownBy(() -> shop.rollBack("{\"From\":1}")).hasMessageContaining("no longer the newest");
-    assertThatThrownBy(() -> shop.rollBack("{\"Revision\":7}")).hasMessageContaining("has no revision 7");
+    assertThatThrownBy(() -> shop.rollBack("{\"From\":1}"))
+        .hasMessageContaining("no longer the newest");
+    assertThatThrownBy(() -> shop.rollBack("{\"Revision\":7}"))
+        .hasMessageContaining("has no revision 7");
     world.submit(SecretCommands.remove("shop_key"));
     assertThatThrownBy(shop::rollBack).hasMessageContaining("secret not found: shop_key");
   }
 
-  @Test void an_external_secret_that_was_rotated_is_no_drift_and_stays_rotated() {
-    world.submit(SecretCommands.create(EngineJson.api().fromJson("{\"Name\":\"key\",\"Data\":\"YQ==\"}", SecretSpec.class)));
+  @Test
+  void an_external_secret_that_was_rotated_is_no_drift_and_stays_rotated() {
+    world.submit(
+        SecretCommands.create(
+            EngineJson.api().fromJson("{\"Name\":\"key\",\"Data\":\"YQ==\"}", SecretSpec.class)));
     String file = FILE.replace("{file: key.txt}", "{external: true}");
     shop.rollOut(file);
     shop.rollOut(file.replace("db:1", "db:2"));
@@ -128,7 +151,8 @@ class StackRollbackTest {
     assertThat(lines(shop.rollBack().changes())).containsExactly("update shop_db Image");
   }
 
-  @Test void ten_revisions_stay_with_their_secrets_and_the_last_good_one_is_among_them() {
+  @Test
+  void ten_revisions_stay_with_their_secrets_and_the_last_good_one_is_among_them() {
     shop.rollOut(FILE);
     world.hang(task -> true);
     for (int i = 0; i < 14; i++) {
@@ -140,11 +164,16 @@ class StackRollbackTest {
     assertThat(world.state().secrets()).hasSize(10);
   }
 
-  @Test void large_revisions_push_out_the_oldest() {
+  @Test
+  void large_revisions_push_out_the_oldest() {
     for (String name : List.of("shop", "blog")) {
       for (int i = 0; i < 10; i++) {
         shop.files.put("page", Integer.toString(i).repeat(900_000));
-        shop.submit(shop.command(name, shop.request("services: {web: {image: x, configs: [page]}}\nconfigs: {page: {file: page}}")));
+        shop.submit(
+            shop.command(
+                name,
+                shop.request(
+                    "services: {web: {image: x, configs: [page]}}\nconfigs: {page: {file: page}}")));
         world.pass(10);
       }
     }
@@ -152,11 +181,15 @@ class StackRollbackTest {
     assertThat(world.state().revisionBytes()).isLessThan(Revisions.MOST_BYTES);
   }
 
-  @Test void revisions_survive_a_snapshot_and_go_with_the_last_service() {
+  @Test
+  void revisions_survive_a_snapshot_and_go_with_the_last_service() {
     shop.rollOut(FILE);
     shop.files.put("key.txt", "second");
     shop.rollOut(FILE);
-    ClusterState copy = ClusterState.of(EngineJson.log().fromCbor(EngineJson.log().toCbor(world.state().snapshot()), Snapshot.class));
+    ClusterState copy =
+        ClusterState.of(
+            EngineJson.log()
+                .fromCbor(EngineJson.log().toCbor(world.state().snapshot()), Snapshot.class));
     assertThat(copy.revisionsOf("shop")).hasSize(2).isEqualTo(shop.stack().revisions());
 
     world.submit(ServiceCommands.remove("shop_web"));
@@ -165,5 +198,39 @@ class StackRollbackTest {
     world.submit(ServiceCommands.remove("shop_db"));
     assertThat(world.state().stackRevisions()).isEmpty();
     assertThat(world.state().supersededSecrets()).isEmpty();
+  }
+
+  @Test
+  void it_is_no_way_around_a_migration_that_never_worked() {
+    String file =
+        WITH_JOB.replace("replicated-job", "replicated-job, restart_policy: {condition: none}");
+    for (int i = 0; i < 2; i++) {
+      shop.deploy(file);
+      shop.crash("shop_migrate");
+    }
+    assertThatThrownBy(shop::rollBack).hasMessageContaining("no earlier revision that worked");
+    shop.rollBack("{\"Revision\":1}");
+    world.pass(20);
+    assertThat(world.starts()).doesNotContain("web:1");
+  }
+
+  @Test
+  void a_service_returns_in_its_old_mode_with_the_login_of_its_stack() {
+    shop.rollOut(FILE);
+    world.submit(ServiceCommands.remove("shop_web"));
+    shop.rollOut(FILE.replace("replicas: 2", "mode: global"));
+    Service db = world.stored("shop_db");
+    world.submit(
+        ServiceCommands.update(
+            "shop_db",
+            new ServiceUpdate(
+                db.version().index(),
+                db.spec(),
+                Optional.of("login"),
+                ServiceUpdate.AuthFrom.SPEC)));
+    shop.rollBack();
+    shop.converge();
+    assertThat(world.running("shop_web")).hasSize(2);
+    assertThat(world.stored("shop_web").bookkeeping().registryAuth()).contains("login");
   }
 }

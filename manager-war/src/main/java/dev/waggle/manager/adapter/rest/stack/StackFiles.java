@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.Loaded;
 import dev.waggle.compose.Sources;
 import dev.waggle.manager.adapter.rest.network.NetworkForms;
