@@ -75,7 +75,7 @@ class StacksSimTest {
                             Verdict.accepted(command.decide(draft, context).toString())));
   }
 
-  private static void run(Simulation world, UnaryOperator<Command<?>> planted) {
+  private static Simulation run(Simulation world, UnaryOperator<Command<?>> planted) {
     world.beginNetworks();
     Workload work = new Workload(world);
     work.begin(0, 1);
@@ -114,6 +114,7 @@ class StacksSimTest {
         300_000,
         () -> StackReport.status(new Stack(world.state(), "shop")).state() == Rollout.CONVERGED);
     world.requireEqualReplicas();
+    return world;
   }
 
   private static Command<?> deploy(ClusterState state, int edition, String secret) {

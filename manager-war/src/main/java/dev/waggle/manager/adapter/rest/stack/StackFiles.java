@@ -1,5 +1,7 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.compose.export.ComposeExport;
+
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.Loaded;
 import dev.waggle.compose.Sources;
