@@ -47,7 +47,10 @@ final class Dependencies {
     }
     for (var entry : all.entries().entrySet()) {
       Value use = entry.getValue();
-      if (services.containsKey(entry.getKey())) {
+      Value target = services.get(entry.getKey());
+      if (target != null && target.get("deploy.replicas").or(target.get("scale")).is(0L)) {
+        stack.idle(use, "while that service has 0 replicas");
+      } else if (target != null) {
         names.add(entry.getKey());
       } else if (use.get("required").is(false)) {
         stack.info(use, "is not waited for, because the stack has no such service");
@@ -56,6 +59,10 @@ final class Dependencies {
       }
       if (use.get("condition").is("service_completed_successfully")) {
         jobs.add(entry.getKey());
+      } else if (target != null && mayEnd(target) && !use.get("condition").is("service_healthy")) {
+        stack.warning(
+            use,
+            "is ready only while it runs: if it ends by itself, use service_completed_successfully");
       }
       if (use.get("restart").is(true)) {
         stack.idle(use.get("restart"), "in a swarm: let the service reconnect by itself");
@@ -65,6 +72,11 @@ final class Dependencies {
       }
     }
     return names;
+  }
+
+  private static boolean mayEnd(Value service) {
+    Value restart = service.get("deploy.restart_policy.condition").or(service.get("restart"));
+    return (restart.is("no") || restart.is("none")) && !service.text("deploy.mode").endsWith("job");
   }
 
   private void refuseCircle() {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A YAML value and where it was written. Readers {@link #take} the keys that they know, and {@link
- * #leftOver} has the rest. No reader throws: a node of another kind has no text, keys or items.
+ * A YAML value and where it was written. No reader throws: a node of another kind has no text, keys
+ * or items.
  *
  * <p>A node has one parent; an alias is a copy. A tree is confined to one thread.
  */
@@ -41,7 +41,6 @@ public final class Node {
   private String name = "";
   private boolean rewritten;
   private @Nullable Node parent;
-  private boolean taken;
 
   Node(Kind kind, String raw, String text, String file, int line) {
     this.kind = kind;
@@ -129,7 +128,7 @@ public final class Node {
     return List.copyOf(items);
   }
 
-  /** The values of a mapping, nulls too, in the order of the file. It takes none. */
+  /** The values of a mapping, nulls too, in the order of the file. */
   public List<Node> entries() {
     return List.copyOf(entries.values());
   }
@@ -144,30 +143,9 @@ public final class Node {
     return entries.containsKey(key);
   }
 
-  /** The value unless it is absent or null. It is not taken. */
+  /** The value unless it is absent or null. */
   public Optional<Node> get(String key) {
     return Optional.ofNullable(entries.get(key)).filter(value -> !value.isNull());
-  }
-
-  /** As {@link #get}, and the key is not left over. It stays in the tree. */
-  public Optional<Node> take(String key) {
-    Optional.ofNullable(entries.get(key)).ifPresent(value -> value.taken = true);
-    return get(key);
-  }
-
-  /** As {@link #entries}, and none is left over. */
-  public List<Node> takeAll() {
-    entries.values().forEach(value -> value.taken = true);
-    return entries();
-  }
-
-  /** The keys that nobody took, at any depth below taken ones; {@code x-} keys too. */
-  public List<Node> leftOver() {
-    List<Node> left = new ArrayList<>();
-    for (Node child : children()) {
-      left.addAll(isList() || child.taken ? child.leftOver() : List.of(child));
-    }
-    return left;
   }
 
   /** A new empty mapping, list or null with this node's place. */
