@@ -193,6 +193,31 @@
                   <outputDirectory>${node.dir}/lib</outputDirectory>
                   <destFileName>jackson-dataformat-cbor.jar</destFileName>
                 </artifactItem>
+                <!-- waggle stack loads Compose files. -->
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-databind</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>jackson-databind.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-annotations</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>jackson-annotations.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.datatype</groupId>
+                  <artifactId>jackson-datatype-jdk8</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>jackson-datatype-jdk8.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.snakeyaml</groupId>
+                  <artifactId>snakeyaml-engine</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>snakeyaml-engine.jar</destFileName>
+                </artifactItem>
                 <artifactItem>
                   <groupId>software.amazon.cryptools</groupId>
                   <artifactId>AmazonCorrettoCryptoProvider</artifactId>
