@@ -11,6 +11,7 @@ import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -94,6 +95,21 @@ final class Shop {
       asked.put(image, auth);
       return Optional.ofNullable(digests.get(image)).map(digest -> new Manifest(digest, List.of()));
     }
+  }
+
+  Shop() {
+    NodeNetwork carries =
+        EngineJson.log().fromJson("{\"Reported\":{\"Carries\":true}}", NodeNetwork.class);
+    world.change(
+        draft ->
+            draft
+                .state()
+                .nodes()
+                .forEach(
+                    node ->
+                        draft.put(
+                            node.withBookkeeping(
+                                node.bookkeeping().withNetwork(Optional.of(carries))))));
   }
 
   Stack stack() {

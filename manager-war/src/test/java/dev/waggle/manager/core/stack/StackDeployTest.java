@@ -39,7 +39,7 @@ class StackDeployTest {
             "create shop_key",
             "create shop_db Image Replicas",
             "create shop_web Image Replicas");
-    Stack first = new Stack(world.entries().get(0).state(), "shop");
+    Stack first = new Stack(world.entries().get(1).state(), "shop");
     assertThat(first.newest().orElseThrow().content()).isEqualTo(shop.stack().content());
     assertThat(first.newest().orElseThrow().summary().by()).isEqualTo("anna");
   }
