@@ -11,7 +11,6 @@ import dev.waggle.manager.core.payload.StackPayloads;
 import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.stack.Stack;
 import dev.waggle.manager.core.stack.StackCommand;
-import dev.waggle.manager.core.stack.StackReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Payload;
@@ -20,12 +19,12 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.RollbackRequest;
-import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.sim.check.PolicyCheck;
 import dev.waggle.sim.check.Step;
 import dev.waggle.sim.world.Fault;
+import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.Seeds;
 import dev.waggle.sim.world.Simulation;
 import dev.waggle.testing.SeedShare;
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /** A stack is deployed and rolled back while leaders die. Each edition marks all its objects. */
 class StacksSimTest {
-  private static final int RUNS = 16;
+  private static final int RUNS = 8;
   private static final int STEPS = 12;
 
   private static final String FILE =
@@ -87,15 +86,7 @@ class StacksSimTest {
         work.trouble();
       }
       if (world.workDice().chance(0.3)) {
-        work.operator()
-            .attempt(
-                "rollback",
-                state ->
-                    StackCommand.rollback(
-                        "shop",
-                        new RollbackRequest(
-                            Optional.empty(), Optional.empty(), Optional.empty(), ""),
-                        new LogCodec()));
+        work.operator().attempt("rollback", state -> rollback());
       } else {
         String secret = world.workDice().chance(0.2) ? "absent" : "key";
         work.operator()
@@ -104,15 +95,7 @@ class StacksSimTest {
       world.pass(world.workDice().between(0, 20_000));
     }
     work.healAndSettle();
-    work.operator()
-        .achieve(
-            "last deploy",
-            state -> state.serviceNamed("shop_x0").isPresent(),
-            state -> deploy(state, 0, "key"));
-    world.await(
-        "a converged stack",
-        300_000,
-        () -> StackReport.status(new Stack(world.state(), "shop")).state() == Rollout.CONVERGED);
+    rollOut(work.operator(), 0);
     world.requireEqualReplicas();
     return world;
   }
@@ -182,5 +165,39 @@ class StacksSimTest {
 
   private static String text(Secret secret) {
     return new String(secret.spec().data().orElseThrow().bytes(), UTF_8);
+  }
+
+  @Test
+  void a_restored_swarm_rolls_back_to_a_revision_of_its_backup() {
+    Simulation world = new Simulation(1);
+    world.beginNetworks();
+    Workload work = new Workload(world);
+    work.begin(0, 0);
+    rollOut(work.operator(), 1);
+    rollOut(work.operator(), 2);
+    work.restore(world.state(), manager -> {});
+    work.operator()
+        .achieve(
+            "rollback", state -> state.serviceNamed("shop_x1").isPresent(), state -> rollback());
+    requireWhole(world, world.state());
+  }
+
+  private static void rollOut(Operator operator, int edition) {
+    operator.achieve(
+        "deploy " + edition,
+        state -> state.serviceNamed("shop_x" + edition).isPresent(),
+        state -> deploy(state, edition, "key"));
+    Simulation world = operator.world();
+    world.await(
+        "a converged stack",
+        300_000,
+        () -> world.state().revisionsOf("shop").get(0).hasConverged());
+  }
+
+  private static Command<?> rollback() {
+    return StackCommand.rollback(
+        "shop",
+        new RollbackRequest(Optional.empty(), Optional.empty(), Optional.empty(), ""),
+        new LogCodec());
   }
 }

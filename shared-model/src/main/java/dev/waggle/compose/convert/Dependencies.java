@@ -59,10 +59,6 @@ final class Dependencies {
       }
       if (use.get("condition").is("service_completed_successfully")) {
         jobs.add(entry.getKey());
-      } else if (target != null && mayEnd(target) && !use.get("condition").is("service_healthy")) {
-        stack.warning(
-            use,
-            "is ready only while it runs: if it ends by itself, use service_completed_successfully");
       }
       if (use.get("restart").is(true)) {
         stack.idle(use.get("restart"), "in a swarm: let the service reconnect by itself");
@@ -72,11 +68,6 @@ final class Dependencies {
       }
     }
     return names;
-  }
-
-  private static boolean mayEnd(Value service) {
-    Value restart = service.get("deploy.restart_policy.condition").or(service.get("restart"));
-    return (restart.is("no") || restart.is("none")) && !service.text("deploy.mode").endsWith("job");
   }
 
   private void refuseCircle() {

@@ -91,7 +91,6 @@ class ConverterNotesTest {
       volumes: [data] | volumes[0] | slash
       tmpfs: /a:uid=1 | tmpfs | only the options
       depends_on: [a] + /  a: {image: a, scale: 0} | depends_on[0] | 0 replicas
-      depends_on: [a] + /  a: {image: a, restart: "no"} | depends_on[0] | service_completed_successfully
       gpus: [{count: 1}] | count | all GPUs
       /volumes: {a: {external: true, driver: b}} | a.driver | external
       /networks: {default: {enable_ipv6: true}} | enable_ipv6 | IPv4

@@ -144,10 +144,16 @@ final class StackFields {
             .map(
                 key ->
                     hidden(
-                        whole.name() + "." + Printable.cut(key, 100),
+                        whole.name() + "." + shown(whole, key),
                         action(was.containsKey(key), is.containsKey(key))))
             .toList();
     return changed.isEmpty() ? Stream.of(whole) : changed.stream();
+  }
+
+  /** {@code NAME:value}, written for {@code NAME=value}, has its value in the key. */
+  private static String shown(Field whole, String key) {
+    return Printable.cut(
+        whole.name().matches("Env|.*Labels") ? key.replaceFirst("(?s)[:\\s].*", "…") : key, 100);
   }
 
   private static Action action(boolean was, boolean is) {

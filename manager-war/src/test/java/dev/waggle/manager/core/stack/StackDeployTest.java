@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.network.PredefinedNetworks;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.network.PortConfig;
@@ -265,5 +267,28 @@ class StackDeployTest {
     world.pass(2);
     assertThat(lines(shop.deploy(WITH_JOB.replace("web:1", "web:2")).changes()))
         .containsExactly("update shop_web Image");
+  }
+
+  @Test
+  void a_value_that_was_mistyped_into_its_key_is_not_shown() {
+    shop.deploy("services: {web: {image: x}}");
+    assertThat(
+            lines(
+                shop.plan("services: {web: {image: x, environment: ['KEY:c2VjcmV0==']}}")
+                    .changes()))
+        .containsExactly("update shop_web Env.KEY…");
+  }
+
+  @Test
+  void the_first_revision_waits_for_all_managers_and_raises_the_format() {
+    Node worker = world.state().nodes().iterator().next();
+    world.change(
+        draft -> draft.put(worker.withSpec(worker.spec().withRole(Optional.of("manager")))));
+    assertThatThrownBy(() -> shop.deploy(FILE))
+        .hasMessageContaining("needs a version that supports it on every manager");
+
+    world.change(draft -> draft.put(worker));
+    shop.deploy(FILE);
+    assertThat(Features.format(world.state())).isEqualTo(5);
   }
 }
