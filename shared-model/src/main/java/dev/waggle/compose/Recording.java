@@ -34,7 +34,10 @@ final class Recording implements Inputs {
   @Override
   public Optional<Payload> file(Node at, String path, int mostBytes, Need need) {
     if (path.length() > LONGEST_PATH || path.chars().anyMatch(Character::isISOControl)) {
-      throw new LoadException(at, "a path is too long or has a control character; correct it");
+      if (need != Need.PROBE) {
+        notes.error(at, "the path is too long or has a control character; correct it");
+      }
+      return Optional.empty();
     }
     Sources.Entry entry = read(at, path, mostBytes);
     if (entry instanceof Sources.Content content) {

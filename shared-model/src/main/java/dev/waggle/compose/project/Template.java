@@ -35,7 +35,11 @@ final class Template {
 
   Template(Node at, Dialect dialect, Function<String, Optional<String>> variables, Budget budget) {
     this.at = at;
-    this.variables = variables;
+    this.variables =
+        name -> {
+          budget.spend(at, 1, 0);
+          return variables.apply(name);
+        };
     this.budget = budget;
     if (dialect == Dialect.DOCKER) {
       docker(at.text());

@@ -69,7 +69,7 @@ final class Scalars {
       return Optional.empty();
     }
     // Before Java 19, Double.toString does not always give the fewest digits.
-    BigDecimal exact = new BigDecimal(Math.abs(value)).round(MathContext.DECIMAL128);
+    BigDecimal exact = BigDecimal.valueOf(Math.abs(value));
     BigDecimal shortest = BigDecimal.ZERO;
     for (int precision = 1; shortest.doubleValue() != Math.abs(value); precision++) {
       shortest = exact.round(new MathContext(precision, RoundingMode.HALF_EVEN));
