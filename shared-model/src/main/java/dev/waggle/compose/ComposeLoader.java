@@ -58,10 +58,14 @@ public final class ComposeLoader {
   private Loaded run(Optional<String> name) {
     var result =
         new Converted(
-            new StackSpecs(List.of(), List.of(), List.of(), List.of()), List.of(), Map.of());
+            new StackSpecs(List.of(), List.of(), List.of(), List.of()),
+            List.of(),
+            Map.of(),
+            List.of());
     try {
       project = loader.load(name);
       result = project.map(Converter::convert).orElse(result);
+      recording.refuseSentLinks();
     } catch (LoadException e) {
       e.addTo(notes);
     }
@@ -71,6 +75,7 @@ public final class ComposeLoader {
         notes.all(),
         List.copyOf(recording.missing),
         loader.kept(recording.files, recording.variables, result.supplies()),
-        result.places());
+        result.places(),
+        result.mountedConfigs());
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
  *
  * @param missing files and required variables that were not there; each has an error, too
  * @param places where each service is defined, by its name in the swarm, as a note without text
+ * @param mountedConfigs the names of the configs that replace binds
  */
 public record Loaded(
     String name,
@@ -19,7 +20,8 @@ public record Loaded(
     List<Note> notes,
     List<Input> missing,
     KeptSource kept,
-    Map<String, Note> places) {
+    Map<String, Note> places,
+    List<String> mountedConfigs) {
   public boolean isRefused() {
     return notes.stream().anyMatch(Note::isError);
   }

@@ -1,6 +1,7 @@
 package dev.waggle.compose;
 
 import dev.waggle.compose.project.Inputs;
+import dev.waggle.compose.tree.Budget;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
@@ -16,12 +17,12 @@ import java.util.TreeMap;
 final class Recording implements Inputs {
   private static final int MOST_FILES = 200;
   private static final int MOST_BYTES = 8 << 20;
-  private static final int LONGEST_PATH = 4096;
 
   final Map<String, Payload> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
   final Set<Input> missing = new LinkedHashSet<>();
 
+  private final Map<String, Node> linkedOut = new TreeMap<>();
   private final Sources sources;
   private final Notes notes;
   private long size;
@@ -33,9 +34,9 @@ final class Recording implements Inputs {
 
   @Override
   public Optional<Payload> file(Node at, String path, int mostBytes, Need need) {
-    if (path.length() > LONGEST_PATH || path.chars().anyMatch(Character::isISOControl)) {
+    if (path.chars().anyMatch(Character::isISOControl)) {
       if (need != Need.PROBE) {
-        notes.error(at, "the path is too long or has a control character; correct it");
+        notes.error(at, "the path has a control character; correct it");
       }
       return Optional.empty();
     }
@@ -53,7 +54,7 @@ final class Recording implements Inputs {
             case TOO_LARGE -> " has more than " + mostBytes + " bytes; make it smaller";
             case UNREADABLE -> " cannot be read; check its permissions";
           };
-      notes.error(at, "the file " + path + problem);
+      notes.error(at, "the file " + at.template().orElse(path) + problem);
       if (absent) {
         miss(Input.Kind.FILE, path);
       }
@@ -64,8 +65,33 @@ final class Recording implements Inputs {
   @Override
   public Optional<String> variable(String name) {
     Optional<String> value = sources.variable(name);
+    Budget.checkLength(Node.at("", 0), "a variable", value.orElse("").length());
     value.ifPresent(text -> variables.put(name, text));
     return value;
+  }
+
+  @Override
+  public Optional<Payload> secret(Input.Kind kind, String name) {
+    return sources.secret(new Input(kind, name));
+  }
+
+  @Override
+  public Optional<Payload> mounted(Node at, String path, int mostBytes) {
+    if (sources.isOutside(path)) {
+      linkedOut.put(path, at);
+      return Optional.empty();
+    }
+    return file(at, path, mostBytes, Need.PROBE);
+  }
+
+  /** A manager sees no links: it would make a config of each mounted file that it gets. */
+  void refuseSentLinks() {
+    linkedOut.keySet().retainAll(files.keySet());
+    for (Node bind : linkedOut.values()) {
+      notes.error(
+          bind,
+          "links out of the project, to a file that the stack also reads: use secrets, configs or an absolute path");
+    }
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.waggle.compose;
 
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.StackSource;
+import java.util.Map;
 import java.util.Optional;
 
 /** All that the loader may read. Paths are normalized, and relative to the project or absolute. */
@@ -24,9 +26,28 @@ public interface Sources {
 
   Optional<String> variable(String name);
 
+  /** An input that was restored from a secret. It may supply a secret and nothing else. */
+  default Optional<Payload> secret(Input input) {
+    return Optional.empty();
+  }
+
+  /** Whether the path is known to lead out of the project, as a link can. */
+  default boolean isOutside(String path) {
+    return false;
+  }
+
   /** Only what was sent. */
   static Sources of(StackSource sent) {
+    return of(sent, Map.of());
+  }
+
+  static Sources of(StackSource sent, Map<Input, Payload> secrets) {
     return new Sources() {
+      @Override
+      public Optional<Payload> secret(Input input) {
+        return Optional.ofNullable(secrets.get(input));
+      }
+
       @Override
       public Entry read(String path, int mostBytes) {
         Payload bytes = sent.files().get(path);

@@ -9,6 +9,7 @@ import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.Supply;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -43,10 +44,10 @@ class KeptSourceTest {
   }
 
   @Test
-  void an_env_file_that_is_a_secret_itself_is_dropped() {
+  void an_env_file_that_is_a_secret_itself_is_emptied() {
     KeptSource kept =
         Folder.of(Folder.WEB + "secrets: {s: {file: .env}}").file(".env", "P=p").load().kept();
-    assertThat(kept.source().files()).containsOnlyKeys("compose.yaml");
+    assertThat(kept.source().files()).containsEntry(".env", Payload.of(new byte[0]));
     assertThat(kept.composeFiles()).containsExactly("compose.yaml");
   }
 
@@ -67,5 +68,23 @@ class KeptSourceTest {
             .load();
     assertThat(loaded.specs().secrets()).hasSize(2);
     assertThat(loaded.kept().supplies()).isEmpty();
+  }
+
+  @Test
+  void unused_variables_and_comments_are_dropped() {
+    for (Dialect dialect : Dialect.values()) {
+      Folder folder =
+          Folder.web("user: $U\nenv_file: web.env")
+              .in(dialect)
+              .set("SHELL_PART", "hunter")
+              .file(".env", "# hunter\nOTHER=hunter$SHELL_PART\nA='a' # hunter\nU=$A # hunter\n")
+              .file("web.env", "#B=hunter\nB='b' # Docker reads this\nC=c \n");
+      folder.request = folder.request.withEnvFiles(List.of(".env"));
+      StackSource kept = folder.load().kept().source();
+      assertThat(kept.variables()).isEmpty();
+      assertThat(kept.files().values())
+          .noneMatch(file -> new String(file.bytes(), UTF_8).contains("hunter"));
+      assertThat(folder.load(kept)).isEqualTo(folder.load());
+    }
   }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -39,8 +41,8 @@ class LoadLimitsTest {
     assertThat(
             List.of(
                 Folder.web("command: [&a " + text + ", *a".repeat(200) + "]"),
-                Folder.web("user: " + "$A".repeat(200)).set("A", text),
-                Folder.web("").file(".env", "A0=x\n" + times(60, "A%=$A#$A#\n"))))
+                Folder.web("command:\n" + "- $A\n".repeat(200)).set("A", text),
+                Folder.web("").set("A", text).file(".env", times(200, "A#=$A\n"))))
         .allSatisfy(folder -> assertThat(folder.notes()).contains("16 million characters"));
   }
 
@@ -81,5 +83,63 @@ class LoadLimitsTest {
   void many_warnings_hide_no_error() {
     List<Note> notes = Folder.web("command:\n" + times(1000, "- $A#\n") + "usr: a").load().notes();
     assertThat(notes).hasSize(Notes.MOST + 2).first().returns("services.web.usr", Note::key);
+  }
+
+  @Test
+  void no_value_is_longer_than_a_file() {
+    assertThat(
+            List.of(
+                Folder.web("tmpfs: /a:$A$A$A").set("A", "a,".repeat(200_000)),
+                Folder.web("environment: [A]").set("A", "a".repeat(2 << 20)),
+                Folder.web("").file(".env", "A0=x\n" + times(60, "A%=$A#$A#\n"))))
+        .allSatisfy(folder -> assertThat(folder.notes()).contains("longer than 1 MB"));
+  }
+
+  @Test
+  void paths_are_short_also_in_the_request() {
+    String path = "/a".repeat(3000);
+    Folder folder = Folder.web("");
+    StackSource sent = folder.request.withFiles(folder.files);
+    assertThat(
+            List.of(
+                folder.load(sent.withDirectory(Optional.of(path))),
+                folder.load(sent.withCompose(List.of(path))),
+                folder.load(sent.withEnvFiles(List.of(path))),
+                Folder.web("volumes: ['." + path + ":/a']").load()))
+        .allSatisfy(loaded -> assertThat(loaded.notes().toString()).contains("4096 characters"));
+  }
+
+  @Test
+  void each_use_of_a_variable_is_counted() {
+    assertThat(Folder.web("").file(".env", "A=" + "$B".repeat(200_000)).notes())
+        .contains("200,000 values");
+  }
+
+  @Test
+  void specs_far_above_a_transaction_are_not_made() {
+    String name = "n".repeat(250);
+    assertThat(
+            List.of(
+                Folder.web("extra_hosts: {" + name + ": [" + "a,".repeat(20_000) + "]}"),
+                Folder.of(
+                        Folder.WEB
+                            + "    secrets: ["
+                            + times(9_000, "{source: s, target: t#},")
+                            + "]\nsecrets: {s: {external: true, name: $N}}")
+                    .set("N", "\1".repeat(250)),
+                Folder.web("user: $A").set("A", "\1".repeat(900_000)),
+                Folder.web("command: [$A, $A, $A, $A, $A]").set("A", "a".repeat(900_000))))
+        .allSatisfy(folder -> assertThat(folder.notes()).contains("too large for one deploy"));
+  }
+
+  @Test
+  void networks_secrets_and_configs_are_counted() {
+    String networks = "networks: {" + times(501, "n#: {},") + "}\n";
+    assertThat(
+            List.of(
+                Folder.of(Folder.WEB + "configs:\n" + times(501, "  c#: {content: a}\n")),
+                Folder.of(Folder.WEB + "    " + networks + networks)))
+        .allSatisfy(
+            folder -> assertThat(folder.notes()).contains("500 networks, secrets and configs"));
   }
 }

@@ -112,4 +112,23 @@ class MergingTest {
         .contains("download")
         .doesNotContain("hunter2");
   }
+
+  @Test
+  void secrets_and_configs_of_inactive_profiles_are_not_read() {
+    Folder folder =
+        Folder.of(
+                """
+        services:
+          web: {image: a, secrets: [{source: both}]}
+          debug: {image: a, profiles: [debug], secrets: [both, own], configs: [{source: both}]}
+        secrets: {both: {file: a}, own: {file: b}, unnamed: {file: c}}
+        configs: {both: {file: missing}}
+        """)
+            .file("a", "a")
+            .file("b", "b")
+            .file("c", "c");
+    assertThat(folder.load().isRefused()).isFalse();
+    assertThat(folder.touched().files()).containsOnlyKeys("compose.yaml", "a", "c");
+    assertThat(folder.in(Dialect.DOCKER).load().specs().secrets()).hasSize(3);
+  }
 }

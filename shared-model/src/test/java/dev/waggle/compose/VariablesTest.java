@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,5 +135,24 @@ class VariablesTest {
   @Test
   void a_directory_named_like_the_env_file_is_passed_over() {
     assertThat(Folder.web("").file(".env/bin/python", "").notes()).isEmpty();
+  }
+
+  @Test
+  void a_missing_file_is_noted_as_written_and_asked_for_by_its_path() {
+    for (String keys :
+        List.of(
+            "secrets: {s: {file: $P}}",
+            "configs: {c: {file: $P}}",
+            "include: [$P]",
+            "    env_file: [{path: $P}]",
+            "    label_file: $P\n  copy: {extends: web}",
+            "    extends: {file: $P, service: a}",
+            "    volumes: [./$P:/a]")) {
+      Folder folder = Folder.of(Folder.WEB + keys).set("P", "hunter.2");
+      folder.request = folder.request.withDirectory(Optional.empty());
+      folder.set("COMPOSE_PROJECT_NAME", "shop");
+      assertThat(folder.notes()).as(keys).contains("$P").doesNotContain("hunter");
+      assertThat(folder.load().missing()).containsExactly(new Input(Input.Kind.FILE, "hunter.2"));
+    }
   }
 }

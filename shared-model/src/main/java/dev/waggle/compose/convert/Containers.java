@@ -76,7 +76,8 @@ record Containers(Conversion stack) {
       stack.warning(
           command, "Compose splits it into other words: write a list, or use sh -c '...'");
     }
-    return stack.affords(command, () -> 32L * words.all().size()) ? words.all() : List.of();
+    stack.spend(command.node(), 32L * words.all().size());
+    return words.all();
   }
 
   private static String variable(String name, Value value) {
@@ -100,7 +101,12 @@ record Containers(Conversion stack) {
 
   private List<String> hosts(Value hosts) {
     List<String> lines = new ArrayList<>();
-    hosts.entries().forEach((name, ips) -> ips.texts().forEach(ip -> lines.add(name + ":" + ip)));
+    for (var host : hosts.entries().entrySet()) {
+      for (Value address : host.getValue().items()) {
+        stack.spend(address.node(), host.getKey());
+        lines.add(host.getKey() + ":" + address.text());
+      }
+    }
     Collections.sort(lines);
     for (Value item : hosts.items()) {
       String line = item.text().replaceFirst("=", ":");

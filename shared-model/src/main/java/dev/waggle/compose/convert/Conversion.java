@@ -1,23 +1,32 @@
 package dev.waggle.compose.convert;
 
 import dev.waggle.compose.project.Project;
+import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Node;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Dialect;
 import java.util.Map;
-import java.util.function.LongSupplier;
 
 /** What the parts of one conversion share: the checked tree, names and notes. */
 final class Conversion {
-  /** Several times what a deploy can write. */
-  private static final long MOST_BYTES = 8 << 20;
+  /** Twice what a deploy can write. A manager refuses what lies between, and names the parts. */
+  private static final long MOST_BYTES = 4 << 20;
+
+  private static final int MOST_OBJECTS = 500;
+  private static final int BYTES_OF_A_VALUE = 32;
+
+  /** An item can be the short form of a mapping. */
+  private static final int BYTES_OF_AN_ITEM = 128;
 
   final Project project;
   final ValueReader reader;
   final Value root;
   private long spent;
+  private int objects;
 
   Conversion(Project project) {
     this.project = project;
+    spend(project.root());
     reader = new ValueReader(project.notes(), project.dialect());
     root = reader.read(project.root(), "root");
   }
@@ -37,6 +46,7 @@ final class Conversion {
   /** In the swarm, of a network, volume, secret or config. */
   String name(String key, Value definition) {
     Value name = definition.get("external.name").or(definition.get("name"));
+    spend(name.node(), name.text());
     return name.isPresent() ? name.text() : isExternal(definition) ? key : scoped(key);
   }
 
@@ -55,15 +65,36 @@ final class Conversion {
     return found == null ? Value.absent(use.node()) : found;
   }
 
-  /** Counts what a short text multiplies: a range of ports, a file, a volume's options. */
-  boolean affords(Value at, LongSupplier bytes) {
-    if (spent <= MOST_BYTES) {
-      spent += bytes.getAsLong();
-      if (spent > MOST_BYTES) {
-        error(at, "makes the stack too large for one deploy: use fewer ports, mounts or files");
-      }
+  /** Pays for a copy of a tree, before it is made. */
+  void spend(Node tree) {
+    spend(tree, tree.name());
+    spend(tree, tree.raw());
+    spend(tree, BYTES_OF_A_VALUE + (long) BYTES_OF_AN_ITEM * tree.items().size());
+    tree.children().forEach(this::spend);
+  }
+
+  /** JSON escapes a control character, and {@link RunLabel} a quote. */
+  void spend(Node at, String text) {
+    spend(at, text.chars().map(c -> c < ' ' || c == '\'' ? 6 : c < 128 ? 1 : 3).sum());
+  }
+
+  /** Each step that multiplies a short text pays: a range of ports, a file, a repeated name. */
+  void spend(Node at, long bytes) {
+    spent += bytes;
+    if (spent > MOST_BYTES) {
+      throw new LoadException(
+          at,
+          "makes the stack too large for one deploy: split it, or use fewer ports, mounts or files");
     }
-    return spent <= MOST_BYTES;
+  }
+
+  /** Counts a network, secret or config: each takes time on the leader's control thread. */
+  void count(Value definition) {
+    if (++objects > MOST_OBJECTS) {
+      throw new LoadException(
+          definition.node(),
+          "a stack can create " + MOST_OBJECTS + " networks, secrets and configs: split it");
+    }
   }
 
   /** A warning if the value is there. */

@@ -18,7 +18,11 @@ public final class Converter {
    *
    * @param places where each service is defined, by its name in the swarm
    */
-  public record Converted(StackSpecs specs, List<Supply> supplies, Map<String, Note> places) {}
+  public record Converted(
+      StackSpecs specs,
+      List<Supply> supplies,
+      Map<String, Note> places,
+      List<String> mountedConfigs) {}
 
   private final Conversion stack;
   private final Networks networks;
@@ -32,7 +36,7 @@ public final class Converter {
     dependencies = new Dependencies(stack);
   }
 
-  /** Faults become notes of the project. Its tree stays as it is. */
+  /** Faults become notes of the project; only a limit throws. Its tree stays as it is. */
   public static Converted convert(Project project) {
     return new Converter(project).all();
   }
@@ -55,7 +59,8 @@ public final class Converter {
     return new Converted(
         new StackSpecs(services, networks.used(), payloads.secrets(), payloads.configs()),
         payloads.supplies(),
-        places);
+        places,
+        payloads.mountedConfigs());
   }
 
   private Body service(String key, Value service) {

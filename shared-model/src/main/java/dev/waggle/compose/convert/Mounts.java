@@ -70,7 +70,8 @@ record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
     Body options = mount.get("volume").body();
     if (Conversion.isExternal(volume)) {
       stack.idle(mount.get("volume.labels"), "on what is external");
-    } else if (stack.affords(mount, volume::size)) {
+    } else {
+      stack.spend(volume.node());
       Map<String, String> labels = mount.get("volume.labels").pairs();
       labels.putAll(stack.labels(volume));
       options.with(volume.body()).put("Labels", labels);
@@ -97,7 +98,10 @@ record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
           "is relative, and pasted text has no directory: add the file, or use a named volume or an absolute path");
       if (mayBeConfig && path.lastIndexOf('.') > path.lastIndexOf('/') + 1) {
         // It looks like a file, so the console should ask for it.
-        stack.project.reader().file(mount.node().withText(path), Payloads.MOST_CONFIG_BYTES);
+        stack
+            .project
+            .reader()
+            .file(mount.get("source").node().withText(path), Payloads.MOST_CONFIG_BYTES, false);
       }
     } else if (stack.isDocker()) {
       stack.warning(mount, "must exist on each node: --dialect compose sends or creates it");
@@ -106,16 +110,15 @@ record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
           mount, "each node has its own, and nothing is copied: use a named volume, or configs");
       body.put("BindOptions.CreateMountpoint", !mount.get("bind.create_host_path").is(false));
     }
-    return stack.affords(mount, directory::length)
-        ? Optional.of(body.put("Source", ProjectPaths.resolve(directory, path)))
-        : Optional.empty();
+    stack.spend(mount.node(), directory);
+    return Optional.of(body.put("Source", ProjectPaths.resolve(directory, path)));
   }
 
   private Body tmpfs(Value item) {
     String[] parts = item.text().split(":", 2);
     checkTarget(item, parts[0]);
     Body body = Body.of("Type", "tmpfs").put("Target", parts[0]);
-    for (String option : (parts.length == 1 ? "" : parts[1]).split(",")) {
+    for (String option : (parts.length == 1 ? "" : parts[1]).split(",", ShortForms.MOST_OPTIONS)) {
       String name = option.split("=", 2)[0];
       Node value = item.node().withText(option.substring(option.indexOf('=') + 1));
       switch (name) {

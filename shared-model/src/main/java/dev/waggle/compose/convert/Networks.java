@@ -54,6 +54,7 @@ final class Networks {
       used.put(name, network);
     }
     List<String> aliases = new ArrayList<>(use.get("aliases").texts());
+    stack.spend(use.node(), service + alias.text());
     if (!OF_HOSTS.contains(name) && !name.equals("default")) {
       aliases.add(service);
       if (alias.isPresent() && !aliases.contains(alias.text())) {
@@ -68,6 +69,7 @@ final class Networks {
   }
 
   private NetworkCreateRequest request(String name, Value network) {
+    stack.count(network);
     Body body = Body.of("Name", name).put("Labels", stack.labels(network)).put("Driver", "overlay");
     body.with(network.body());
     Value driver = network.get("driver");

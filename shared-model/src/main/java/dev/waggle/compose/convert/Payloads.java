@@ -55,6 +55,10 @@ final class Payloads {
     return List.copyOf(configs.values());
   }
 
+  List<String> mountedConfigs() {
+    return modes.keySet().stream().map(this::configName).sorted().toList();
+  }
+
   List<Supply> supplies() {
     return List.copyOf(supplies);
   }
@@ -79,10 +83,12 @@ final class Payloads {
   Optional<Body> mounted(String path, Value mount) {
     String name = configName(path);
     if (!modes.containsKey(path)) {
-      Payload bytes = stack.project.reader().fileIfThere(path, MOST_CONFIG_BYTES).orElse(null);
-      if (bytes == null || bytes.size() == 0 || !stack.affords(mount, bytes::size)) {
+      Payload bytes =
+          stack.project.reader().fileIfThere(mount.node(), path, MOST_CONFIG_BYTES).orElse(null);
+      if (bytes == null || bytes.size() == 0) {
         return Optional.empty();
       }
+      stack.spend(mount.node(), bytes.size());
       add(mount, Body.of("Name", name).put("Data", bytes), false);
       supplies.add(new Supply(new Input(Input.Kind.FILE, path), false, name));
       modes.put(path, isProgram(path, bytes) ? 0555L : 0444L);
@@ -128,11 +134,14 @@ final class Payloads {
       stack.error(definition, "needs exactly one of external, " + Words.names(origins));
     } else if (definition.get("driver").isPresent()) {
       add(definition, body.put("Driver.Options", definition.get("driver_opts").json()), secret);
-    } else if (stack.affords(definition, () -> 0)) {
+    } else {
       stack.idle(definition.get("driver_opts"), "without driver");
       bytes(given.get(0).node(), secret, name)
-          .filter(bytes -> stack.affords(definition, bytes::size))
-          .ifPresent(bytes -> add(definition, body.put("Data", bytes), secret));
+          .ifPresent(
+              bytes -> {
+                stack.spend(definition.node(), bytes.size());
+                add(definition, body.put("Data", bytes), secret);
+              });
     }
   }
 
@@ -141,15 +150,17 @@ final class Payloads {
     Optional<String> text = Optional.of(origin.raw());
     if (origin.name().equals("file")) {
       supplies.add(new Supply(new Input(Input.Kind.FILE, origin.text()), secret, name));
-      return reader.file(origin, secret ? SpecValidator.SECRET_LIMIT - 1 : MOST_CONFIG_BYTES);
+      return reader.file(
+          origin, secret ? SpecValidator.SECRET_LIMIT - 1 : MOST_CONFIG_BYTES, secret);
     } else if (origin.name().equals("environment")) {
       supplies.add(new Supply(new Input(Input.Kind.VARIABLE, origin.text()), secret, name));
-      text = reader.variable(origin);
+      text = reader.variable(origin, secret);
     }
     return text.map(content -> Payload.owning(content.getBytes(UTF_8)));
   }
 
   private void add(Value definition, Body body, boolean secret) {
+    stack.count(definition);
     body.put("Labels", stack.labels(definition));
     if (secret) {
       add(definition, body.as(SecretSpec.class), secrets, SpecValidator::secret);

@@ -57,8 +57,9 @@ record Ports(Conversion stack) {
     if (target.size() > 1 && target.size() != published.size()) {
       stack.error(port, "must have as many published ports as targets");
     }
-    boolean fits = stack.affords(port, () -> BYTES_OF_A_PORT * published.size());
-    return LongStream.range(0, fits ? published.size() : 0)
+    stack.spend(port.node(), BYTES_OF_A_PORT * published.size());
+    stack.spend(port.node(), port.text("name").length() * published.size());
+    return LongStream.range(0, published.size())
         .mapToObj(
             i ->
                 new Port(

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Rewrites a port, a mount or a reference that is one text as its long form. */
 final class ShortForms {
+  /** Of a mount. The rest reads as one unknown option. */
+  static final int MOST_OPTIONS = 30;
+
   private static final Pattern PORT =
       Pattern.compile(
           "(?:(?:(\\[[\\p{XDigit}:.]+]|[\\p{XDigit}:.]*):)?([\\d-]*):)?([\\d-]+)(?:/(\\w*))?");
@@ -60,7 +63,7 @@ final class ShortForms {
     Node mount = set(text.empty(Node.Kind.MAP), "type", isPath ? "bind" : "volume");
     set(mount, "source", source);
     set(mount, "target", parts.group(source.isEmpty() ? 1 : 2));
-    for (String option : Objects.requireNonNullElse(parts.group(3), "").split(",")) {
+    for (String option : Objects.requireNonNullElse(parts.group(3), "").split(",", MOST_OPTIONS)) {
       switch (option) {
         // The consistency means nothing on Linux.
         case "", "cached", "delegated", "consistent" -> {}

@@ -89,11 +89,4 @@ record Value(
       default -> body();
     };
   }
-
-  /** Roughly the bytes that a copy of its entries takes. */
-  long size() {
-    return entries.entrySet().stream()
-        .mapToLong(entry -> entry.getKey().length() + entry.getValue().size())
-        .reduce(32L + text().length(), Long::sum);
-  }
 }

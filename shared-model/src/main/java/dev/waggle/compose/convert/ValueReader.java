@@ -61,7 +61,7 @@ record ValueReader(Notes notes, Dialect dialect) {
     }
     if (type.equals("mode")
         && dialect == Dialect.DOCKER
-        && node.isRewritten()
+        && node.template().isPresent()
         && node.text().matches("\\d{1,9}")) {
       notes.warning(node, "is decimal, as with docker stack deploy: --dialect compose reads octal");
       return scalar(node, "count");

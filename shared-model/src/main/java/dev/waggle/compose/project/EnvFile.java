@@ -3,9 +3,11 @@ package dev.waggle.compose.project;
 import dev.waggle.compose.tree.Budget;
 import dev.waggle.compose.tree.Node;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -56,20 +58,21 @@ final class EnvFile {
     return position < text.length() ? Optional.of(Node.at(file, line)) : Optional.empty();
   }
 
-  /**
-   * The text without those variables; the others keep their lines. Empty if it has none of them.
-   */
-  Optional<String> without(Set<String> names) {
+  /** Only those variables of a file, on their lines, and no comment unless a reading has it. */
+  static String only(Collection<EnvFile> readings, Predicate<String> names) {
+    BitSet used = new BitSet();
+    readings.stream()
+        .flatMap(file -> file.entries.stream())
+        .filter(entry -> names.test(entry.name()))
+        .forEach(entry -> used.set(entry.start(), entry.end()));
+    String text = readings.iterator().next().text;
     StringBuilder kept = new StringBuilder();
-    int from = 0;
-    for (Entry entry : entries) {
-      if (names.contains(entry.name())) {
-        kept.append(text, from, entry.start());
-        kept.append(text.substring(entry.start(), entry.end()).replaceAll("[^\n]+", ""));
-        from = entry.end();
+    for (int i = 0; i < text.length(); i++) {
+      if (used.get(i) || text.charAt(i) == '\n') {
+        kept.append(text.charAt(i));
       }
     }
-    return from == 0 ? Optional.empty() : Optional.of(kept + text.substring(from));
+    return kept.toString();
   }
 
   private boolean entry(Node at, Matcher key, boolean raw) {
@@ -90,7 +93,8 @@ final class EnvFile {
       return false;
     }
     Node node = key.group(2) == null ? at.empty(Node.Kind.NULL) : at.withText(value);
-    entries.add(new Entry(key.group(1), node, position, end));
+    entries.add(
+        new Entry(key.group(1), node, position, raw || quoted ? end : start + value.length()));
     moveTo(end);
     return true;
   }

@@ -15,7 +15,8 @@ import java.util.Optional;
  *       checked. A number or boolean may be text, because a variable gave it.
  *   <li>Gone are {@code name}, {@code version}, {@code include} and {@code x-} keys of the root;
  *       {@code extends}, {@code profiles}, {@code env_file} and {@code label_file} of a service;
- *       and services of inactive profiles.
+ *       and services of inactive profiles, in dialect compose with the secrets and configs that
+ *       only they use.
  *   <li>A service's {@code environment} is a mapping of scalars. A key without a value has got that
  *       of its variable, or is null. Rewritten values, such as {@code 1.10}, have their warning.
  *   <li><b>All other keys can have each short and long form of the specification.</b> Merging may
@@ -36,16 +37,18 @@ public record Project(
     Reader reader) {
   /** The bytes of secrets, configs and mounted files. A revision does not keep them as source. */
   public interface Reader {
-    /** The file whose path is the node's text. If empty, the error and what is missing are noted. */
-    Optional<Payload> file(Node path, int mostBytes);
+    /**
+     * The file whose path is the node's text. If empty, the error and what is missing are noted.
+     */
+    Optional<Payload> file(Node path, int mostBytes, boolean secret);
 
     /** The variable whose name is the node's text. If empty, the same is noted. */
-    Optional<String> variable(Node name);
+    Optional<String> variable(Node name, boolean secret);
 
     /**
      * For a bind; it notes nothing. It does not say why there is no file, because a manager cannot
      * tell a directory from what was not sent.
      */
-    Optional<Payload> fileIfThere(String path, int mostBytes);
+    Optional<Payload> fileIfThere(Node bind, String path, int mostBytes);
   }
 }

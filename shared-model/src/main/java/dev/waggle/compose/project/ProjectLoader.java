@@ -8,6 +8,7 @@ import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.Supply;
@@ -53,9 +54,12 @@ public final class ProjectLoader implements Project.Reader {
    * @throws LoadException also from the project's reader
    */
   public Optional<Project> load(Optional<String> givenName) {
+    // A client can make these as long as a request.
+    request.directory().ifPresent(this::normal);
+    reading.budget.spend(NOWHERE, request.profiles().size(), 0);
     request.envFiles().forEach(file -> variables.read(NOWHERE, normal(file), Need.REQUIRED));
     readDotEnv(".");
-    files = findFiles().stream().map(ProjectLoader::normal).toList();
+    files = findFiles().stream().map(this::normal).toList();
     String directory = ProjectPaths.parent(files.get(0));
     if (!directory.equals(".")) {
       readDotEnv(directory);
@@ -74,7 +78,12 @@ public final class ProjectLoader implements Project.Reader {
           NOWHERE, "give the stack a name of at most 63 letters, digits, - and _");
     }
     root.put("services", root.get("services").orElseGet(() -> Node.at(files.get(0), 0)));
+    Set<Node> unused = payloadsInUse(root);
     finish(root.get("services").orElseThrow());
+    if (!reading.isDocker()) {
+      unused.removeAll(payloadsInUse(root));
+      unused.forEach(Node::detach);
+    }
     return Optional.of(
         new Project(name, reading.dialect, request.directory(), root, reading.notes, this));
   }
@@ -92,24 +101,26 @@ public final class ProjectLoader implements Project.Reader {
   }
 
   @Override
-  public Optional<Payload> file(Node path, int mostBytes) {
-    Optional<Payload> bytes = reading.inputs.file(path, path.text(), mostBytes, Need.REQUIRED);
-    bytes.ifPresent(found -> reading.budget.spend(path, 0, found.size()));
-    return bytes;
+  public Optional<Payload> file(Node path, int mostBytes, boolean secret) {
+    return reading
+        .inputs
+        .secret(Input.Kind.FILE, path.text())
+        .filter(unused -> secret)
+        .or(() -> reading.inputs.file(path, path.text(), mostBytes, Need.REQUIRED));
   }
 
   @Override
-  public Optional<String> variable(Node name) {
-    Optional<String> value = assembly.variablesOf(name).peek(name.text());
+  public Optional<String> variable(Node name, boolean secret) {
+    Variables scope = assembly.variablesOf(name);
+    Optional<String> value = secret ? scope.secret(name.text()) : scope.get(name.text());
     if (value.isPresent()) {
-      reading.budget.spend(name, 0, value.get().length());
+
       reading
           .usage
           .supplied
           .computeIfAbsent(name.text(), unused -> new HashSet<>())
           .add(value.get());
-    } else if (name.text().matches("[A-Za-z_][\\w.-]*")
-        && !reading.usage.interpolated.contains(name)) {
+    } else if (name.text().matches("[A-Za-z_][\\w.-]*") && name.template().isEmpty()) {
       reading.inputs.missingVariable(name, name.text(), "");
     } else {
       // "environment: ${PASSWORD}" is a common mistake, and makes the password the name.
@@ -119,12 +130,12 @@ public final class ProjectLoader implements Project.Reader {
   }
 
   @Override
-  public Optional<Payload> fileIfThere(String path, int mostBytes) {
-    return reading.inputs.file(NOWHERE, path, mostBytes, Need.PROBE);
+  public Optional<Payload> fileIfThere(Node bind, String path, int mostBytes) {
+    return reading.inputs.mounted(bind, path, mostBytes);
   }
 
-  private static String normal(String path) {
-    return ProjectPaths.resolve(".", path);
+  private String normal(String path) {
+    return reading.path(NOWHERE, ".", path);
   }
 
   private void readDotEnv(String directory) {
@@ -185,6 +196,23 @@ public final class ProjectLoader implements Project.Reader {
     return names.stream()
         .map(name -> name.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", ""))
         .reduce("", (weaker, name) -> name.isEmpty() ? weaker : name);
+  }
+
+  /** The definitions of the secrets and configs that a service names. */
+  private static Set<Node> payloadsInUse(Node root) {
+    Set<Node> used = new HashSet<>();
+    for (Node service : Forms.entries(root, "services")) {
+      for (String kind : List.of("secrets", "configs")) {
+        List<Node> uses = new ArrayList<>(Forms.items(service, kind));
+        service.get("build").ifPresent(build -> uses.addAll(Forms.items(build, kind)));
+        for (Node use : uses) {
+          root.get(kind)
+              .flatMap(all -> all.get(use.get("source").orElse(use).raw()))
+              .ifPresent(used::add);
+        }
+      }
+    }
+    return used;
   }
 
   private void finish(Node services) {

@@ -2,6 +2,7 @@ package dev.waggle.compose.project;
 
 import dev.waggle.compose.project.Inputs.Need;
 import dev.waggle.compose.tree.Budget;
+import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.compose.tree.YamlReader;
@@ -10,7 +11,6 @@ import dev.waggle.model.stack.Dialect;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,6 +18,7 @@ import java.util.function.Function;
 /** What the steps of one load share. They read text and report on templates through it. */
 final class Reading {
   static final int LARGEST_FILE = 1 << 20;
+  private static final int LONGEST_PATH = 4096;
   static final Node NOWHERE = Node.at("", 0);
 
   /** Files that include each other twice are read exponentially often, however small they are. */
@@ -29,7 +30,6 @@ final class Reading {
   final Inputs inputs;
   final Notes notes;
 
-  private final Map<String, EnvFile> envFiles = new HashMap<>();
   private final Set<String> reported = new HashSet<>();
 
   Reading(Dialect dialect, Inputs inputs, Notes notes) {
@@ -69,8 +69,11 @@ final class Reading {
         .file(at, path, LARGEST_FILE, need)
         .map(
             bytes ->
-                envFiles.computeIfAbsent(
-                    raw + path, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
+                usage
+                    .envFiles
+                    .computeIfAbsent(path, unused -> new HashMap<>())
+                    .computeIfAbsent(
+                        raw, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
   }
 
   /** The entries, paid for. */
@@ -90,7 +93,12 @@ final class Reading {
 
   /** The path that a value names, as one of the project. */
   String path(Node at, String directory, String path) {
-    budget.spend(at, 0, (long) directory.length() + path.length());
+    int length = directory.length() + path.length();
+    if (length > LONGEST_PATH) {
+      throw new LoadException(
+          at, "a path has more than " + LONGEST_PATH + " characters; shorten it");
+    }
+    budget.spend(at, 1, length);
     return ProjectPaths.resolve(directory, path);
   }
 

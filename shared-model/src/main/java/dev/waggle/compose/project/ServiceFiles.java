@@ -83,20 +83,21 @@ record ServiceFiles(Reading reading, Variables variables) {
   }
 
   private List<EnvFile.Entry> entries(Node item, boolean dockerKnowsIt) {
-    String path = Forms.text(Forms.subject(item, "path", "required", "format"));
+    Node file = Forms.subject(item, "path", "required", "format");
+    String path = Forms.text(file);
     Need need =
         Forms.text(item, "required").matches("(?i)false|no?|off") ? Need.OPTIONAL : Need.REQUIRED;
     String format = Forms.text(item, "format");
     if (!format.matches("|raw")) {
       reading.notes.error(item, "has an unknown format; write raw, or leave the key out");
     }
-    Optional<EnvFile> parsed = reading.envFile(item, path, need, !format.isEmpty());
+    Optional<EnvFile> parsed = reading.envFile(file, path, need, !format.isEmpty());
     if (parsed.isEmpty()) {
       return List.of();
     }
     reading.usage.serviceFiles.add(path);
     if (reading.isDocker() && dockerKnowsIt) {
-      EnvFile raw = reading.envFile(item, path, need, true).orElseThrow();
+      EnvFile raw = reading.envFile(file, path, need, true).orElseThrow();
       // What Docker refuses, such as "export A=b", is read as Compose reads it.
       if (raw.mistake().isEmpty()) {
         compare(raw, parsed.get());

@@ -159,5 +159,6 @@ final class Template {
   private void append(String value) {
     budget.spend(at, 0, value.length());
     out.append(value);
+    Budget.checkLength(at, "the value with its variables", out.length());
   }
 }

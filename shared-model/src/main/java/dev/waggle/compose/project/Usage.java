@@ -1,6 +1,5 @@
 package dev.waggle.compose.project;
 
-import dev.waggle.compose.tree.Node;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
@@ -22,8 +21,11 @@ import java.util.stream.Collectors;
 final class Usage {
   final Set<String> composeFiles = new LinkedHashSet<>();
 
+  /** Each env file by its path, and by whether it was read raw. */
+  final Map<String, Map<Boolean, EnvFile>> envFiles = new HashMap<>();
+
   /** Files that give variables, such as {@code .env}. */
-  final Map<String, EnvFile> variableFiles = new HashMap<>();
+  final Set<String> variableFiles = new HashSet<>();
 
   /** Files whose lines all reach a spec. */
   final Set<String> serviceFiles = new HashSet<>();
@@ -40,8 +42,8 @@ final class Usage {
   /** The variables that a variable's line refers to. */
   final Map<String, Set<String>> madeOf = new HashMap<>();
 
-  /** Values of a key {@code environment} that had a variable. */
-  final Set<Node> interpolated = new HashSet<>();
+  /** Variables in extensions, which can require them. */
+  final Set<String> checked = new HashSet<>();
 
   /** Whether a Compose file could not be read. */
   boolean incomplete;
@@ -49,20 +51,32 @@ final class Usage {
   KeptSource kept(StackSource touched, List<Supply> supplies) {
     Set<String> hidden = withParts(secret);
     hidden.removeAll(withParts(open));
+    Set<String> used = withParts(checked);
+    used.addAll(withParts(open));
+    used.removeAll(hidden);
     Map<String, String> variables = new TreeMap<>(touched.variables());
-    variables.keySet().removeAll(hidden);
-    Set<Input> restored = supplies.stream().map(Supply::input).collect(Collectors.toSet());
+    variables.keySet().retainAll(used);
+    Set<Input> restored =
+        supplies.stream()
+            .filter(supply -> !supply.secret())
+            .map(Supply::input)
+            .collect(Collectors.toSet());
     Map<String, Payload> files = new TreeMap<>();
     touched
         .files()
         .forEach(
             (path, bytes) -> {
               boolean needed = !restored.contains(new Input(Input.Kind.FILE, path));
-              EnvFile lines = variableFiles.get(path);
-              if (composeFiles.contains(path) || (needed && serviceFiles.contains(path))) {
+              boolean whole = serviceFiles.contains(path);
+              if (composeFiles.contains(path)) {
                 files.put(path, bytes);
-              } else if (needed && lines != null) {
-                files.put(path, lines.without(hidden).map(Usage::encode).orElse(bytes));
+              } else if (needed && (whole || variableFiles.contains(path))) {
+                files.put(
+                    path,
+                    encode(
+                        EnvFile.only(
+                            envFiles.getOrDefault(path, Map.of()).values(),
+                            name -> whole || used.contains(name))));
               }
             });
     return new KeptSource(

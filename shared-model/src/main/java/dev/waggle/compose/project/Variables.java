@@ -2,6 +2,8 @@ package dev.waggle.compose.project;
 
 import dev.waggle.compose.project.Inputs.Need;
 import dev.waggle.compose.tree.Node;
+import dev.waggle.model.stack.Input;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -36,11 +38,38 @@ final class Variables {
   /** A value that may reach a spec. */
   Optional<String> get(String name) {
     reading.usage.open.add(name);
-    return peek(name);
+    return unsealed(name);
   }
 
-  /** A value that reaches no spec. */
-  Optional<String> peek(String name) {
+  /** A value that reaches at most a secret. Only this may have been restored from one. */
+  Optional<String> secret(String name) {
+
+    return reading
+        .inputs
+        .secret(Input.Kind.VARIABLE, name)
+        .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8))
+        .or(() -> peek(name));
+  }
+
+  /** For an extension, which is dropped: it only matters whether the variable is set. */
+  private Optional<String> checked(String name) {
+    reading.usage.checked.add(name);
+    return peek(name)
+        .or(() -> reading.inputs.secret(Input.Kind.VARIABLE, name).map(unused -> "set"));
+  }
+
+  /** The user believes that a kept variable is set, so it must not fall back to a default. */
+  private Optional<String> unsealed(String name) {
+    Optional<String> value = peek(name);
+    if (value.isEmpty() && reading.inputs.secret(Input.Kind.VARIABLE, name).isPresent()) {
+      reading.inputs.missingVariable(
+          Reading.NOWHERE, name, "it is kept only for secrets, so enter it again");
+    }
+    return value;
+  }
+
+  /** Records no use. */
+  private Optional<String> peek(String name) {
     if (name.equals(PROJECT_NAME) && stack.isPresent() && !reading.isDocker()) {
       return stack;
     }
@@ -67,7 +96,7 @@ final class Variables {
       return;
     }
     if (need != Need.PROBE) {
-      reading.usage.variableFiles.put(path, file.get());
+      reading.usage.variableFiles.add(path);
     }
     for (EnvFile.Entry entry : reading.entries(file.get(), need)) {
       if (!entry.value().isNull()) {
@@ -88,16 +117,15 @@ final class Variables {
     if (!node.text().contains("$")) {
       return;
     }
-    Function<String, Optional<String>> values = open ? this::get : this::peek;
+    Function<String, Optional<String>> values = open ? this::get : this::checked;
     Template template = new Template(node, reading.dialect, values, reading.budget);
     if (reading.isDocker()) {
       template = template.isMalformed() ? reading.template(node, values) : template;
-      compare(node, template);
+      if (open) {
+        compare(node, template);
+      }
     }
-    if (node.name().equals("environment")) {
-      reading.usage.interpolated.add(node);
-    }
-    node.rewrite(reading.report(node, template));
+    node.interpolate(reading.report(node, template));
   }
 
   private void compare(Node node, Template docker) {
@@ -116,6 +144,6 @@ final class Variables {
 
   private Optional<String> partOf(String name, String part) {
     reading.usage.madeOf.computeIfAbsent(name, unused -> new HashSet<>()).add(part);
-    return peek(part);
+    return unsealed(part);
   }
 }

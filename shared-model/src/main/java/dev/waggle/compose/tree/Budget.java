@@ -5,12 +5,21 @@ public final class Budget {
   /** Of values, of defaults of variables, of {@code extends} and of {@code include}. */
   private static final int DEEPEST = 50;
 
+  private static final int LONGEST_VALUE = 1 << 20;
+
   private long values = 200_000;
   private long characters = 16_000_000;
 
   public static void checkDepth(Node at, int depth) {
     if (depth > DEEPEST) {
       throw new LoadException(at, "is nested more than " + DEEPEST + " levels deep; use fewer");
+    }
+  }
+
+  /** Later steps split a value, and each part takes many times its characters. */
+  public static void checkLength(Node at, String what, int length) {
+    if (length > LONGEST_VALUE) {
+      throw new LoadException(at, what + " is longer than 1 MB; shorten it");
     }
   }
 
@@ -29,9 +38,7 @@ public final class Budget {
   /** A deep copy, to be put at that depth. */
   public Node copy(Node node, int depth) {
     Node copy = new Node(node.kind(), node.raw(), node.text(), node.file(), node.line());
-    if (node.isRewritten()) {
-      copy.rewrite(node.text());
-    }
+    copy.inheritOrigin(node);
     checkDepth(copy, depth);
     spend(copy, 1, (long) node.name().length() + node.raw().length());
     for (Node child : node.children()) {

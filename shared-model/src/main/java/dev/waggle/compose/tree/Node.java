@@ -39,7 +39,7 @@ public final class Node {
   private String text;
   private String tag = "";
   private String name = "";
-  private boolean rewritten;
+  private @Nullable String template;
   private @Nullable Node parent;
 
   Node(Kind kind, String raw, String text, String file, int line) {
@@ -162,12 +162,21 @@ public final class Node {
   public void rewrite(String newText) {
     raw = newText;
     text = newText;
-    rewritten = true;
   }
 
-  /** Whether the text had a variable, or is a path that was resolved. */
-  public boolean isRewritten() {
-    return rewritten;
+  /** As {@link #rewrite}, with a text whose variables are replaced. */
+  public void interpolate(String newText) {
+    template = text;
+    rewrite(newText);
+  }
+
+  /** The text as written, if it had a variable. Notes show this: a value can be a password. */
+  public Optional<String> template() {
+    return Optional.ofNullable(template);
+  }
+
+  void inheritOrigin(Node original) {
+    template = original.template;
   }
 
   /** Moves the value into this mapping. */
@@ -193,6 +202,13 @@ public final class Node {
     return value;
   }
 
+  /** Removes this value from its mapping. */
+  public void detach() {
+    if (parent != null) {
+      parent.remove(name);
+    }
+  }
+
   /** Changes the tag in place. */
   public Node tagged(String newTag) {
     tag = newTag;
@@ -206,6 +222,7 @@ public final class Node {
   private Node placed(Node other) {
     other.parent = parent;
     other.name = name;
+    other.inheritOrigin(this);
     return other;
   }
 }

@@ -5,7 +5,6 @@ import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.up.command.Failure;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,17 +17,11 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
    * @param request the body, with or without a check
    */
   private record Write(
-      String planRoute,
-      String route,
-      Function<Optional<String>, Object> request,
-      List<String> outside) {}
+      String planRoute, String route, Function<Optional<String>, Object> request) {}
 
-  int deploy(DeployRequest request, List<String> outside) throws Failure {
+  int deploy(DeployRequest request) throws Failure {
     StackDeployed deployed =
-        write(
-            new Write("plan", "deploy", request::withCheck, outside),
-            line.value(Option.CHECK),
-            asks());
+        write(new Write("plan", "deploy", request::withCheck), line.value(Option.CHECK), asks());
     int exit = follow(deployed);
     if (exit == Exit.FAILED && deployed.changed() && line.has(Option.ROLLBACK_ON_FAILURE)) {
       new Deployment(stack, line, api.afresh(), terminal).undo(deployed.revision());
@@ -73,8 +66,7 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
     return new Write(
         "rollback/plan",
         "rollback",
-        check -> new RollbackRequest(line.revision(), from, check, message),
-        List.of());
+        check -> new RollbackRequest(line.revision(), from, check, message));
   }
 
   private boolean asks() {
@@ -110,7 +102,7 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
         PlanAnswer.of(api.plan(stack, write.planRoute(), write.request().apply(Optional.empty())));
     terminal.say(plan.stack().notes());
     if (asks || !line.has(Option.QUIET)) {
-      terminal.printPlan(plan.lines(write.outside()));
+      terminal.printPlan(plan.lines());
       terminal.print("");
     }
     if (asks

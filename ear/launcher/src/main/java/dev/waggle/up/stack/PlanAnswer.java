@@ -49,10 +49,7 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
     return !stack.changes().isEmpty();
   }
 
-  /**
-   * @param outside the files that were sent from outside the project
-   */
-  List<String> lines(List<String> outside) {
+  List<String> lines() {
     Page page =
         new Page(
             "Plan for %s, revision %s%s%s:%s"
@@ -63,7 +60,7 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
                     stack.dialect() == Dialect.DOCKER ? ", in dialect docker" : "",
                     hasChanges() ? "" : " no changes."));
     rows(stack.changes()).forEach(page::row);
-    page.section("Sent from outside the project", outside.stream());
+
     if (hasChanges()) {
       page.section(
           "Tasks",

@@ -116,14 +116,22 @@ final class Project implements Sources {
 
   /** The files among it that are outside the project's directory, also through a link. */
   List<String> outside() {
-    Path inside = real(directory);
+
     return files.keySet().stream()
-        .filter(path -> !piped.containsKey(path))
+        .filter(this::isOutside)
         .map(path -> real(onDisk(path)))
-        .filter(file -> !file.startsWith(inside))
         .map(Path::toString)
         .distinct()
         .toList();
+  }
+
+  @Override
+  public boolean isOutside(String path) {
+    try {
+      return !piped.containsKey(path) && !real(onDisk(path)).startsWith(real(directory));
+    } catch (InvalidPathException e) {
+      return false; // it cannot be read either
+    }
   }
 
   private static Path real(Path path) {

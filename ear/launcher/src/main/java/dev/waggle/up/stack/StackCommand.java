@@ -140,7 +140,13 @@ public final class StackCommand {
                       specs.services(),
                       specs.networks(),
                       specs.secrets().stream().map(SecretSpec::withoutData).toList(),
-                      specs.configs(),
+                      specs.configs().stream()
+                          .map(
+                              config ->
+                                  loaded.mountedConfigs().contains(config.nameOrEmpty())
+                                      ? config.withData(Optional.empty())
+                                      : config)
+                          .toList(),
                       notes(loaded))));
       report(loaded);
       return;
@@ -175,6 +181,7 @@ public final class StackCommand {
     if (loaded.isRefused()) {
       report(loaded); // otherwise the plan has these notes
     }
+    project.outside().forEach(file -> terminal.say("sending from outside the project: " + file));
     DeployRequest request =
         DeployRequest.of(project.touched())
             .withDialect(Optional.of(dialect))
@@ -186,8 +193,8 @@ public final class StackCommand {
                     .map(
                         word -> DeployRequest.ResolveImage.valueOf(word.toUpperCase(Locale.ROOT))));
     return line.verb.equals("plan")
-        ? plan(api.plan(stack, "plan", request), project.outside())
-        : new Deployment(stack, line, api, terminal).deploy(request, project.outside());
+        ? plan(api.plan(stack, "plan", request))
+        : new Deployment(stack, line, api, terminal).deploy(request);
   }
 
   private String nameOf(Project project) throws Failure {
@@ -199,14 +206,14 @@ public final class StackCommand {
     return loaded.name();
   }
 
-  private int plan(String json, List<String> outside) throws Failure {
+  private int plan(String json) throws Failure {
     PlanAnswer plan = PlanAnswer.of(json);
     terminal.say(plan.stack().notes());
     if (line.wantsJson()) {
-      outside.forEach(file -> terminal.say("sent from outside the project: " + file));
+
       terminal.printDocument(json);
     } else {
-      terminal.printPlan(plan.lines(outside));
+      terminal.printPlan(plan.lines());
       terminal.print("Check: " + plan.stack().check());
     }
     return plan.hasChanges() && line.has(Option.EXIT_CODE) ? Exit.CHANGES : Exit.DONE;

@@ -1,6 +1,5 @@
 package dev.waggle.up.stack;
 
-
 import static dev.waggle.up.stack.Session.error;
 import static dev.waggle.up.stack.Session.json;
 import static dev.waggle.up.stack.Session.plan;
@@ -78,7 +77,35 @@ class StackCommandTest {
     assertThat(user.type("deploy")).isZero();
     assertThat(user.deploys().get(0).files()).containsOnlyKeys("compose.yaml", "link");
     assertThat(user.deploys().get(0).variables()).containsOnlyKeys("TAG");
-    assertThat(user.out).contains("outside the project:\n  " + link.toRealPath() + "\n\n");
+    String said = "waggle: sending from outside the project: " + link.toRealPath();
+    assertThat(user.err.lines()).containsOnlyOnce(said);
+    user.answer("plan", error(400, "no"));
+    assertThat(user.type("deploy --quiet")).isEqualTo(1);
+    assertThat(user.err).startsWith(said);
+  }
+
+  @Test
+  void a_bind_that_links_out_of_the_project_is_never_a_config() throws IOException {
+    user.file("../private", "B=c");
+    Files.createSymbolicLink(user.project.resolve("up"), Path.of(".."));
+    user.file("compose.yaml", "services: {web: {image: a, volumes: [./up/private:/a]}}");
+    assertThat(user.type("deploy")).isZero();
+    assertThat(user.deploys().get(0).files()).containsOnlyKeys("compose.yaml");
+
+    user.file("compose.override.yaml", "secrets: {s: {file: up/private}}");
+    assertThat(user.type("deploy")).isEqualTo(1);
+    assertThat(user.err).contains("volumes[0]: links out of the project");
+    assertThat(user.sent("plan")).isEmpty();
+  }
+
+  @Test
+  void config_prints_no_mounted_file() throws IOException {
+    user.file(
+        "compose.yaml",
+        "services: {web: {image: a, volumes: [./key:/a]}}\nconfigs: {c: {content: abc}}");
+    user.file("key", "hunter2");
+    assertThat(user.type("config --format json")).isZero();
+    assertThat(user.out).contains("shop_key-", "YWJj").containsOnlyOnce("\"Data\"");
   }
 
   @Test
@@ -94,7 +121,7 @@ class StackCommandTest {
     assertThat(sent.compose()).containsExactly("base.yml", "shop/compose.yaml", "<stdin>");
     assertThat(sent.prune()).isTrue();
     assertThat(sent.resolveImage()).contains(DeployRequest.ResolveImage.NEVER);
-    assertThat(user.out).contains("has converged").doesNotContain("outside");
+    assertThat(user.out + user.err).contains("has converged").doesNotContain("outside");
   }
 
   @Test

@@ -10,10 +10,11 @@ import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.Supply;
-import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,6 +24,11 @@ import java.util.stream.Stream;
  */
 public final class KeptInputs {
   private KeptInputs() {}
+
+  /**
+   * @param secrets the inputs that secrets restore: apart, because a plan shows what reaches a spec
+   */
+  public record Completed(StackSource source, Map<Input, Payload> secrets) {}
 
   public static RevisionText text(StackRevision revision) {
     KeptSource kept = revision.source().orElse(KeptSource.NONE);
@@ -52,28 +58,35 @@ public final class KeptInputs {
   }
 
   /** The request's source with what it keeps. What is gone, the loader will report as missing. */
-  public static StackSource completed(Stack stack, DeployRequest request) {
+  public static Completed completed(Stack stack, DeployRequest request) {
     KeptSource kept = stack.newest().flatMap(StackRevision::source).orElse(KeptSource.NONE);
     Map<String, Payload> files = new TreeMap<>(kept.source().files());
     Map<String, String> variables = new TreeMap<>(kept.source().variables());
+    Map<Input, Payload> secrets = new HashMap<>();
     for (Supply supply : kept.supplies()) {
-      StackPayloads.current(stack.state(), supply.secret(), supply.name())
-          .flatMap(PayloadSpec::data)
-          .ifPresent(
-              data -> {
-                if (supply.input().kind() == Input.Kind.FILE) {
-                  files.put(supply.input().name(), data);
-                } else {
-                  variables.put(
-                      supply.input().name(), new String(data.bytes(), StandardCharsets.UTF_8));
-                }
-              });
+      Input input = supply.input();
+      Optional<Payload> data =
+          StackPayloads.current(stack.state(), supply.secret(), supply.name())
+              .flatMap(PayloadSpec::data);
+      if (supply.secret() && data.isPresent()) {
+        secrets.put(input, data.get());
+      } else if (input.kind() == Input.Kind.FILE) {
+        // The kept lines of an env file must not stand in for a whole that is gone.
+        files.compute(input.name(), (path, lines) -> data.orElse(null));
+      }
     }
     Set<Input> keep = new HashSet<>(request.keep());
     files.keySet().removeIf(path -> !keep.contains(new Input(Input.Kind.FILE, path)));
     variables.keySet().removeIf(name -> !keep.contains(new Input(Input.Kind.VARIABLE, name)));
     files.putAll(request.files());
     variables.putAll(request.variables());
-    return request.source().withFiles(files).withVariables(variables);
+    secrets.keySet().retainAll(keep);
+    secrets
+        .keySet()
+        .removeIf(
+            input ->
+                (input.kind() == Input.Kind.FILE ? request.files() : request.variables())
+                    .containsKey(input.name()));
+    return new Completed(request.source().withFiles(files).withVariables(variables), secrets);
   }
 }

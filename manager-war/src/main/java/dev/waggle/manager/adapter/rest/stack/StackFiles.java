@@ -1,10 +1,9 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.compose.export.ComposeExport;
-
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.Loaded;
 import dev.waggle.compose.Sources;
+import dev.waggle.compose.export.ComposeExport;
 import dev.waggle.manager.adapter.rest.network.NetworkForms;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
@@ -22,7 +21,6 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackContent;
-import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,12 +36,16 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
 
   /** Reads nothing but the request, and what it keeps of the newest revision. */
   public static StackFiles load(Stack stack, DeployRequest request) {
-    StackSource source = KeptInputs.completed(stack, request);
+    KeptInputs.Completed all = KeptInputs.completed(stack, request);
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
     return new StackFiles(
         stack,
         request.withDialect(Optional.of(dialect)),
-        ComposeLoader.load(Optional.of(stack.name()), dialect, source, Sources.of(source)));
+        ComposeLoader.load(
+            Optional.of(stack.name()),
+            dialect,
+            all.source(),
+            Sources.of(all.source(), all.secrets())));
   }
 
   /** The body of the 400, if the files are refused. */
