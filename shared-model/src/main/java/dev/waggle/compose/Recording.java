@@ -16,7 +16,9 @@ import java.util.TreeMap;
 /** Reads each input once, within a request's limits, and records what was there and what not. */
 final class Recording implements Inputs {
   private static final int MOST_FILES = 200;
-  private static final int MOST_BYTES = 8 << 20;
+
+  /** As base64 they fit into a request of 8 MB. */
+  private static final int MOST_BYTES = 5 << 20;
 
   final Map<String, Payload> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
@@ -114,7 +116,7 @@ final class Recording implements Inputs {
       if (files.size() > MOST_FILES || size > MOST_BYTES) {
         throw new LoadException(
             at,
-            "a stack can have 200 files with 8 MB in all; split it, or put files into an image");
+            "a stack can have 200 files with 5 MB in all; split it, or put files into an image");
       }
     }
     return entry;

@@ -44,11 +44,13 @@ final class Variables {
   /** A value that reaches at most a secret. Only this may have been restored from one. */
   Optional<String> secret(String name) {
 
-    return reading
-        .inputs
-        .secret(Input.Kind.VARIABLE, name)
-        .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8))
-        .or(() -> peek(name));
+    return peek(name)
+        .or(
+            () ->
+                reading
+                    .inputs
+                    .secret(Input.Kind.VARIABLE, name)
+                    .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8)));
   }
 
   /** For an extension, which is dropped: it only matters whether the variable is set. */

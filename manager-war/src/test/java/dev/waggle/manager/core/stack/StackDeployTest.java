@@ -291,4 +291,15 @@ class StackDeployTest {
     shop.deploy(FILE);
     assertThat(Features.format(world.state())).isEqualTo(5);
   }
+
+  @Test
+  void a_new_env_file_wins_over_the_kept_value_of_a_secret() {
+    String file = FILE.replace("file: key.txt", "environment: KEY");
+    shop.files.put(".env", "TOKEN=t\nKEY=old");
+    shop.deploy(file);
+    shop.files.put(".env", "TOKEN=t\nKEY=new");
+    shop.deploy(
+        shop.request(file).withKeep(KeptInputs.text(shop.stack().newest().orElseThrow()).kept()));
+    assertThat(shop.key().spec().data()).contains(Shop.bytes("new"));
+  }
 }
