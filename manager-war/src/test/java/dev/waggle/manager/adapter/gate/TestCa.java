@@ -93,7 +93,8 @@ public final class TestCa {
 
   private static KeyStore empty() throws GeneralSecurityException {
     try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
+      // PKCS12 would derive a key from the password in each handshake, with 10,000 iterations.
+      KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, PASSWORD);
       return store;
     } catch (IOException e) {
