@@ -36,7 +36,7 @@ class Disk {
       while (rest.hasRemaining()) {
         out.write(rest);
       }
-      ((FileChannel) out).force(true);
+      force((FileChannel) out);
     }
   }
 
@@ -51,8 +51,12 @@ class Disk {
   /** Makes the names in a directory last. */
   void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
+      force(channel);
     }
+  }
+
+  void force(FileChannel channel) throws IOException {
+    channel.force(true);
   }
 
   /** Makes the directory, and those above it, for the owner only. */

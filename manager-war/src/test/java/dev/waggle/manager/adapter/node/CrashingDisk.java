@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /** Dies before its n-th step, as kill -9 would; in the middle of it, where a step has one. */
-final class CrashingDisk extends Disk {
+final class CrashingDisk extends QuickDisk {
   static final class Crash extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }

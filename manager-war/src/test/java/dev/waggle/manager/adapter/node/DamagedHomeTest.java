@@ -29,17 +29,6 @@ class DamagedHomeTest {
   @TempDir Path temp;
   private final SplittableRandom random = new SplittableRandom(5);
 
-  /** Forces nothing: nobody pulls the plug here. */
-  private static final class QuickDisk extends Disk {
-    @Override
-    void create(Path file, byte[] bytes) throws IOException {
-      Files.write(file, bytes);
-    }
-
-    @Override
-    void sync(Path directory) {}
-  }
-
   private NodeHome open() {
     return NodeHome.open(temp, false, new QuickDisk(), Homes.MACHINE);
   }

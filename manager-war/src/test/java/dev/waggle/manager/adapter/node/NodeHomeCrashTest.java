@@ -119,7 +119,7 @@ class NodeHomeCrashTest {
       Path directory = prepared(NodeHomeCrashTest::becomeManager);
       byte[] key = Files.readAllBytes(directory.resolve("node/raft.key"));
       boolean killed = killed(directory, step, home -> home.setRaftAside(Instant.EPOCH));
-      try (NodeHome home = open(directory, new Disk())) {
+      try (NodeHome home = open(directory, new QuickDisk())) {
         home.setRaftAside(Instant.EPOCH.plusMillis(1));
         assertThat(home.raftDirectory()).isEmptyDirectory();
         List<Path> kept = aside(directory);
@@ -145,7 +145,7 @@ class NodeHomeCrashTest {
   void a_worker_keeps_no_log_aside_whichever_version_demoted_it() throws IOException {
     NodeIdentity worker = Homes.RENEWED.withRole(Role.WORKER).withSeat(Optional.empty());
     Path directory = prepared(NodeHomeCrashTest::becomeManager);
-    try (NodeHome home = open(directory, new Disk())) {
+    try (NodeHome home = open(directory, new QuickDisk())) {
       home.setRaftAside(Instant.EPOCH);
       home.become(Homes.RENEWED, Homes.NEXT);
       assertThat(aside(directory)).as("a manager with a new seat").hasSize(1);
@@ -153,14 +153,14 @@ class NodeHomeCrashTest {
       assertThat(aside(directory)).isEmpty();
     }
     Files.createDirectory(directory.resolve("raft.damaged-19700101T000000.000Z"));
-    open(directory, new Disk()).close();
+    open(directory, new QuickDisk()).close();
     assertThat(aside(directory)).isEmpty();
   }
 
   @Test
   void only_the_newest_logs_stay_aside() throws IOException {
     Path directory = prepared(home -> {});
-    try (NodeHome home = open(directory, new Disk())) {
+    try (NodeHome home = open(directory, new QuickDisk())) {
       assertThat(home.setRaftAside(Instant.EPOCH)).as("there is no log").isEmpty();
       Files.createFile(home.raftDirectory().resolve("lock"));
       assertThat(home.setRaftAside(Instant.EPOCH)).as("only a lock").isEmpty();
@@ -200,7 +200,7 @@ class NodeHomeCrashTest {
         assertThat(step).as("steps of a first start").isGreaterThan(1);
         return;
       } catch (CrashingDisk.Crash e) {
-        try (NodeHome home = NodeHome.open(directory, false, new Disk(), "m")) {
+        try (NodeHome home = NodeHome.open(directory, false, new QuickDisk(), "m")) {
           assertThat(Found.in(home)).isEqualTo(NOTHING);
         }
       }
@@ -251,7 +251,7 @@ class NodeHomeCrashTest {
         Path directory = prepared(before);
         boolean killed = killed(directory, step, change);
         boolean killedAgain = killed(directory, later, home -> {});
-        try (NodeHome home = open(directory, new Disk())) {
+        try (NodeHome home = open(directory, new QuickDisk())) {
           assertThat(Found.in(home))
               .as("killed at step %d, then at step %d of the next start", step, later)
               .isIn(killed ? List.of(old, changed) : List.of(changed));
@@ -276,7 +276,7 @@ class NodeHomeCrashTest {
   private Path prepared(Consumer<NodeHome> before) {
     directories++;
     Path directory = temp.resolve(Integer.toString(directories));
-    try (NodeHome home = open(directory, new Disk())) {
+    try (NodeHome home = open(directory, new QuickDisk())) {
       before.accept(home);
     }
     return directory;
