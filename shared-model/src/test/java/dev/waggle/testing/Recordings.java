@@ -60,6 +60,8 @@ public final class Recordings {
           Pattern.compile("/swarm"), Cluster.class,
           Pattern.compile("/swarm/unlockkey"), UnlockKey.class);
 
+  private static final List<Body> ALL = readAll();
+
   private Recordings() {}
 
   /** One object: where it was recorded, what it is, and its JSON. */
@@ -82,7 +84,12 @@ public final class Recordings {
     }
   }
 
+  /** Shared by the tests of a JVM: change none of the trees. */
   public static List<Body> all() {
+    return ALL;
+  }
+
+  private static List<Body> readAll() {
     try (Stream<Path> files = Files.walk(FOLDER)) {
       return files
           .filter(f -> f.toString().endsWith(".json"))
