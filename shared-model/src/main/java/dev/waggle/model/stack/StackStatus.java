@@ -31,5 +31,10 @@ public record StackStatus(
       long ready,
       long wanted,
       String text,
-      Optional<String> failedTask) {}
+      Optional<String> failedTask) {
+    /**
+     * Ends the text of a service that counts as failed only because somebody else has changed it.
+     */
+    public static final String OVERTAKEN = " before the rollout ended";
+  }
 }

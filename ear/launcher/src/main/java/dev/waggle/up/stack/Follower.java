@@ -62,8 +62,14 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
             .formatted(revision, by, stack));
   }
 
-  private int failed(StackStatus now) {
+  private int failed(StackStatus now) throws Failure {
     List<StackStatus.Part> failed = parts(now, Rollout.FAILED);
+    for (StackStatus.Part part : failed) {
+      // A rollback on failure would undo that change.
+      if (part.text().endsWith(StackStatus.Part.OVERTAKEN)) {
+        throw overtaken(now.stack(), now.revision(), "a change of " + part.name());
+      }
+    }
     failed.stream()
         .filter(part -> part.failedTask().filter(CommandLine::isName).isPresent())
         .limit(MOST_LOGS)

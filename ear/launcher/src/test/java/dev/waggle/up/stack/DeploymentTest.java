@@ -11,6 +11,7 @@ import static dev.waggle.up.stack.Session.status;
 import static dev.waggle.up.stack.Session.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.model.stack.StackStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,6 +154,8 @@ class DeploymentTest {
     Map.of(
             status(3, "failed"),
             "overtaken by revision 3",
+            status(2, "failed", "it was removed" + StackStatus.Part.OVERTAKEN),
+            "a change of shop_web",
             NO_STACK,
             "removed",
             status(2, "progressing", "no suitable node"),

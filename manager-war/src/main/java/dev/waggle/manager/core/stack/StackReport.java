@@ -93,13 +93,7 @@ public final class StackReport {
     Service service = stack.service(name).orElse(null);
     if (service == null) {
       return new Part(
-          "",
-          name,
-          Rollout.FAILED,
-          0,
-          0,
-          "it was removed before the rollout ended",
-          Optional.empty());
+          "", name, Rollout.FAILED, 0, 0, "it was removed" + Part.OVERTAKEN, Optional.empty());
     }
     ServiceRollout rollout = rollout(stack, service);
     Part own = rollout.part();
@@ -111,7 +105,7 @@ public final class StackReport {
             Rollout.FAILED,
             own.ready(),
             own.wanted(),
-            "another client changed it before the rollout ended",
+            "another client changed it" + Part.OVERTAKEN,
             Optional.empty());
   }
 }
