@@ -73,8 +73,7 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
       page.paragraph(totals());
     }
     return Stream.concat(
-            page.lines().stream(),
-            Stream.of(String.join(" ", forecast.summary())).filter(any -> hasChanges()))
+            page.lines().stream(), forecast.summary().stream().filter(any -> hasChanges()))
         .toList();
   }
 

@@ -7,6 +7,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.up.command.Failure;
+import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -92,7 +93,10 @@ final class Project implements Sources {
       throw CommandLine.usage("only one file can come from standard input");
     }
     try (InputStream own = standard ? InputStream.nullInputStream() : new FileInputStream(word)) {
-      piped.put(name, Payload.owning((standard ? in : own).readNBytes(MOST_PIPED)));
+      // Without the buffer, Java 17 seeks in the pipe.
+      piped.put(
+          name,
+          Payload.owning(new BufferedInputStream(standard ? in : own).readNBytes(MOST_PIPED)));
       return name;
     } catch (IOException e) {
       throw new Failure("cannot read " + word + " (" + e.getMessage() + "): name a file");

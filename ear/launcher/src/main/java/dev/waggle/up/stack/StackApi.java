@@ -146,7 +146,12 @@ final class StackApi {
         mayHaveWritten |= writes;
         trouble = "no answer from " + swarm() + " (" + e.getMessage() + ")";
         if (!reached) {
-          throw new Failure(trouble + ": start the node, or " + CHOOSE);
+          throw new Failure(
+              trouble
+                  + ": start the node, or "
+                  + (swarm().startsWith("tcp:")
+                      ? "check DOCKER_TLS_VERIFY and DOCKER_CERT_PATH"
+                      : CHOOSE));
         }
       }
       if (!deadline.allowsAnother()) {

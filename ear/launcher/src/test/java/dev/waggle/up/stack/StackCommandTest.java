@@ -4,6 +4,7 @@ import static dev.waggle.up.stack.Session.error;
 import static dev.waggle.up.stack.Session.json;
 import static dev.waggle.up.stack.Session.plan;
 import static dev.waggle.up.stack.Session.status;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.stack.DeployRequest;
@@ -137,6 +138,27 @@ class StackCommandTest {
     assertThat(user.out).contains("shop_s", "\"error\"").doesNotContain("\"Data\"");
     assertThat(user.err).startsWith("error: compose.yaml:1: services.web.build: ");
     assertThat(user.sent("status")).isEmpty();
+  }
+
+  @Test
+  void a_real_process_reads_pipes_and_prints_accents() throws Exception {
+    String script =
+        "exec \"$@\" -- config -c - --env-file <(printf 'A=caf\\303\\251') <<<'services: {a: {image: a, user: $A}}'";
+    Process process =
+        new ProcessBuilder(
+                "bash",
+                "-c",
+                script,
+                "-",
+                System.getProperty("java.home") + "/bin/java",
+                "-cp",
+                System.getProperty("java.class.path"),
+                StackCommand.class.getName())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).contains("café");
+    assertThat(process.waitFor()).isZero();
   }
 
   @Test
