@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.forecast;
 
 import dev.waggle.manager.core.schedule.FreeResources;
+import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
@@ -77,7 +78,8 @@ final class DeterminismCheck {
         holdsRoom |= holdsRoom(state, task);
         boolean wasUnbound =
             !(event.before().orElse(null) instanceof Task old) || ServiceTrace.waits(old);
-        if (wasUnbound && DesiredState.isWanted(task)) {
+        // A held task waits for a dependency, not for room.
+        if (wasUnbound && DesiredState.isWanted(task) && !Scheduler.isHeld(task)) {
           decided(state, task, nowMillis > beginMillis);
           task.nodeId().ifPresent(filled::add);
         }

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.SecretSpec;
@@ -196,6 +198,19 @@ class StartOrderTest {
         .asString()
         .startsWith(
             "The update of shop_app would not begin: it waits for shop_migrate: the run failed");
+  }
+
+  @Test
+  void a_plan_does_not_take_a_held_task_for_a_lack_of_room() {
+    var both = List.of(world.write(migrate(1)), world.write(DB));
+    Command<Boolean> deploy =
+        (draft, context) ->
+            both.get(0)
+                .decide(draft, context)
+                .then(any -> both.get(1).decide(draft, context))
+                .then(any -> Verdict.accepted(true));
+
+    assertThat(world.forecast().plan(deploy).warnings()).isEmpty();
   }
 
   @Test
