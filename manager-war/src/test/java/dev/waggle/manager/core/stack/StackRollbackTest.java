@@ -6,7 +6,10 @@ import static dev.waggle.manager.core.stack.Shop.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.dispatch.Epoch;
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.history.HistoryRows;
 import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.service.ServiceCommands;
@@ -18,6 +21,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.stack.Dialect;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -232,5 +236,20 @@ class StackRollbackTest {
     shop.converge();
     assertThat(world.running("shop_web")).hasSize(2);
     assertThat(world.stored("shop_web").bookkeeping().registryAuth()).contains("login");
+  }
+
+  @Test
+  void the_history_has_one_row_for_each_deploy_and_rollback() {
+    shop.rollOut(FILE);
+    shop.rollOut(FILE.replace("web:1", "web:2"));
+    shop.rollBack();
+    HistoryLine line =
+        new HistoryLine(world.state().cluster().orElseThrow().id(), new Epoch(1, "a"));
+    assertThat(
+            world.entries().stream()
+                .flatMap(entry -> HistoryRows.of(line, entry, Instant.EPOCH).stream())
+                .filter(row -> row.type().equals("stack"))
+                .map(row -> row.facts().message().orElseThrow()))
+        .containsExactly("revision 1", "revision 2", "revision 3, as 1 was");
   }
 }
