@@ -5,14 +5,18 @@ const KEY = "waggle.key";
 
 /** What the manager answered instead of doing it. Status 0 means that it did not answer. */
 export class Refusal extends Error {
-  /** @param {number} status @param {string} message */
-  constructor(status, message) {
+  /** @param {number} status @param {string} message @param {any} [answer] its whole body */
+  constructor(status, message, answer) {
     super(message);
     this.status = status;
+    this.answer = answer;
   }
 }
 
-/** Fires "over" when a manager does not know the session, and "view-only" when it may no longer write. */
+/**
+ * Fires "over" when a manager does not know the session, "view-only" when it may no longer write,
+ * and "left" when the person signs out.
+ */
 export const sessionEvents = new EventTarget();
 
 export const storedKey = () => localStorage.getItem(KEY);
@@ -62,7 +66,7 @@ export async function open(method, path, body, { signal, headers } = {}) {
   }
   const answer = await response.json().catch(() => null);
   const message = answer?.message ?? `The manager answered with status ${response.status}.`;
-  throw new Refusal(response.status, message.replace(/^rpc error: code = \w+ desc = /, ""));
+  throw new Refusal(response.status, message.replace(/^rpc error: code = \w+ desc = /, ""), answer);
 }
 
 /**

@@ -74,6 +74,7 @@ export async function signOut() {
   await request("DELETE", PATH, undefined, { signal: AbortSignal.timeout(3000) }).catch(() => {});
   storeKey(null);
   current = undefined;
+  sessionEvents.dispatchEvent(new Event("left"));
   sessionIsOver();
 }
 

@@ -47,5 +47,6 @@
 /** @typedef {Row<"nodes">} SwarmNode */
 /** @typedef {Pick<Service, "ID" | "Name">} Ref */
 /** @typedef {Answer<"POST", "/waggle/v1/plan">} Plan */
+/** @typedef {Answer<"POST", "/waggle/v1/stacks/{stack}/plan">["Stack"]} StackPlan */
 
 export {};

@@ -61,7 +61,10 @@ async function find(input) {
       icon: iconOf(`${Kind}s`),
       label: Name,
       hint: Text || Kind,
-      run: () => (Kind === "service" ? go(["services", Name]) : go([`${Kind}s`], { q: Name })),
+      run: () =>
+        ["service", "stack"].includes(Kind)
+          ? go([`${Kind}s`, Name])
+          : go([`${Kind}s`], { q: Name }),
     })),
     ...pages.map((page) => ({
       icon: page.icon,

@@ -5,6 +5,7 @@ import { taskInk } from "../logs/element.js";
 import { MOST_LINES } from "../logs/lines.js";
 import { LogReader } from "../logs/reader.js";
 import { button, choice, filterBox } from "../parts/controls.js";
+import { save } from "../parts/files.js";
 import { emptyState, refused, skeleton } from "../parts/states.js";
 import { count, number, visible } from "../parts/text.js";
 import { toast } from "../parts/toast.js";
@@ -119,13 +120,6 @@ async function copy(lines) {
   }
 }
 
-/** @param {Kept[]} lines @param {string} service */
-function save(lines, service) {
-  const href = URL.createObjectURL(new Blob([asText(lines)], { type: "text/plain" }));
-  Object.assign(document.createElement("a"), { href, download: `${service}.log` }).click();
-  URL.revokeObjectURL(href);
-}
-
 /** @param {LogReader} reader @param {number} matching @param {number} all */
 function status({ state, error, lines }, matching, all) {
   const amount =
@@ -177,7 +171,7 @@ export function logsTab({ query }, service) {
           />Follow</label
         >
         ${button("Copy log", () => copy(matching), { ...look, icon: "copy" })}
-        ${button("Save log", () => save(matching, service.Name), { ...look, icon: "download" })}
+        ${button("Save log", () => save(`${service.Name}.log`, asText(matching)), { ...look, icon: "download" })}
       </div>
     </div>
     <div class="log-box">

@@ -1,28 +1,15 @@
-// What can be done to a secret or a config. The API has their bytes in base64.
+// What can be done to a secret or a config.
 import { asRefusal, request } from "../api.js";
 import { html } from "../lit.js";
 import { command } from "../parts/command.js";
 import { formDialog } from "../parts/dialog.js";
+import { decoded, encoded } from "../parts/files.js";
 import { planDialog } from "../parts/plan.js";
 import { toast } from "../parts/toast.js";
 import { go, route } from "../router.js";
 
 /** @typedef {"secret" | "config"} Kind */
 /** @typedef {import("../types.js").Ref} Ref */
-
-/** @param {string} typed */
-const encoded = (typed = "") =>
-  btoa(Array.from(new TextEncoder().encode(typed), (byte) => String.fromCharCode(byte)).join(""));
-
-/** The bytes as text, or undefined if they are not UTF-8. @param {string} base64 */
-export function decoded(base64 = "") {
-  const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-  try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
-}
 
 /** @param {Kind} kind @param {string} label @param {string} [value] @returns {import("../parts/form.js").Field} */
 const content = (kind, label, value) => ({

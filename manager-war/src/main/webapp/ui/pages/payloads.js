@@ -2,6 +2,7 @@
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
 import { action, choice, filterBox, notice, pageHead } from "../parts/controls.js";
+import { decoded } from "../parts/files.js";
 import { figures, objectHead, serviceLinks } from "../parts/names.js";
 import { loaded } from "../parts/states.js";
 import { pager, table } from "../parts/table.js";
@@ -9,7 +10,7 @@ import { bytes, text, titled, visible } from "../parts/text.js";
 import { ago } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
 import { may } from "../session.js";
-import { create, decoded, remove, replace } from "./payload-changes.js";
+import { create, remove, replace } from "./payload-changes.js";
 
 /** @typedef {import("./payload-changes.js").Kind} Kind */
 /** @typedef {import("../types.js").Row<"secrets" | "configs">} Payload */

@@ -1,64 +1,17 @@
 // Stacks: whatever carries the label that `docker stack deploy` sets.
-import { readView } from "../api.js";
 import { html } from "../lit.js";
 import { view } from "../live.js";
-import { quoted } from "../parts/command.js";
 import { action, filterBox, pageHead } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
-import { planDialog } from "../parts/plan.js";
 import { pager, table } from "../parts/table.js";
-import { count, number, text, titled } from "../parts/text.js";
+import { number, text, titled } from "../parts/text.js";
 import { ago } from "../parts/time.js";
-import { href, listQuery } from "../router.js";
+import { go, href, listQuery } from "../router.js";
+import { remove } from "../stacks/changes.js";
+import { editorPage, NEW } from "../stacks/editor.js";
+import { resources, stackPage } from "./stack.js";
 
 /** @typedef {import("../types.js").Row<"stacks">} Stack */
-
-/** As many as `apply` takes. */
-const MOST_REQUESTS = 100;
-
-/** Services first: the rest cannot be removed while they use it. */
-const KINDS = /** @type {const} */ (["services", "secrets", "configs", "networks"]);
-
-/** @param {Stack} stack */
-async function removals({ ID, Name }) {
-  const lists = await Promise.all(
-    KINDS.map(async (kind) => {
-      const { Rows } = await readView(kind, { stack: ID, limit: 500 });
-      return Rows.filter(({ Stack }) => Stack === Name).map((row) => `/${kind}/${row.ID}`);
-    }),
-  );
-  const paths = lists.flat();
-  if (!paths.length) throw new Error("This stack has been removed meanwhile.");
-  if (paths.length > MOST_REQUESTS)
-    throw new Error(
-      `This stack has more than ${MOST_REQUESTS} objects. Remove it with: docker stack rm ${quoted(ID)}`,
-    );
-  return paths.map((Path) => ({ Method: "DELETE", Path }));
-}
-
-/** @param {Stack} stack */
-function remove(stack) {
-  planDialog({
-    title: `Remove ${stack.Name}`,
-    confirm: "Remove",
-    danger: true,
-    intro: "Its services, networks, secrets and configs are removed together. Volumes stay.",
-    requests: () => removals(stack),
-  });
-}
-
-/** @param {Stack} stack */
-function parts({ ID, Networks, Secrets, Configs }) {
-  const links = Object.entries({ network: Networks, secret: Secrets, config: Configs })
-    .filter(([, { Total }]) => Total)
-    .map(
-      ([kind, { Total }], i) =>
-        html`${i ? ", " : ""}<a href=${href([`${kind}s`], { stack: ID })}
-            >${count(Total, kind)}</a
-          >`,
-    );
-  return links.length ? html`<span class="muted">${links}</span>` : "";
-}
 
 /** @type {import("../parts/table.js").Column<Stack>[]} */
 const COLUMNS = [
@@ -67,7 +20,7 @@ const COLUMNS = [
     sort: "name",
     size: "m",
     cell: ({ ID, Name, Health }) =>
-      mark(Health, html`<a href=${href(["services"], { stack: ID })}>${titled(Name)}</a>`),
+      mark(Health, html`<a href=${href(["stacks", ID])}>${titled(Name)}</a>`),
   },
   { title: "Status", sort: "state", cell: ({ Text }) => titled(Text) },
   {
@@ -76,7 +29,11 @@ const COLUMNS = [
     cell: ({ Running, Wanted }) =>
       html`<span class="count">${number(Running)} of ${number(Wanted)}</span>`,
   },
-  { title: "Resources", wide: true, cell: parts },
+  {
+    title: "Resources",
+    wide: true,
+    cell: (stack) => html`<span class="reason muted">${resources(stack)}</span>`,
+  },
   {
     title: "Changed",
     size: "s",
@@ -102,8 +59,15 @@ function unused({ Unused: { Total, Names } }) {
 
 /** @param {import("../router.js").Route} route */
 export function stacksPage(route) {
+  if (route.id === NEW || route.tab === "edit") return editorPage(route.id);
+  if (route.id) return stackPage(route);
+  const create = action("New stack", () => go(["stacks", NEW]), {
+    role: "administrator",
+    icon: "plus",
+    primary: true,
+  });
   const source = view("stacks", listQuery(route));
-  return html`${pageHead("Stacks")}
+  return html`${pageHead("Stacks", create)}
     <div class="toolbar">${filterBox("Filter stacks")} ${pager(source)}</div>
     ${table({
       label: "Stacks",
@@ -114,7 +78,7 @@ export function stacksPage(route) {
         icon: "layers",
         title: "No stacks yet",
         text: "A stack is the services, networks, secrets and configs of one compose file.",
-        command: "docker stack deploy -c compose.yml NAME",
+        command: "waggle stack deploy NAME",
       },
     })}`;
 }

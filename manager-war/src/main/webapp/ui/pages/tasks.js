@@ -162,7 +162,7 @@ function facts(service, detail) {
   const links = (/** @type {string} */ page, /** @type {{Name: string}[]} */ refs) =>
     refs.length
       ? html`<span class="chips"
-          >${refs.map(({ Name }) => html`<a class="chip" href=${href([page], { q: Name })}><span class="clip">${titled(Name)}</span></a>`)}</span
+          >${refs.map(({ Name }) => html`<a class="chip" href=${page === "stacks" ? href([page, Name]) : href([page], { q: Name })}><span class="clip">${titled(Name)}</span></a>`)}</span
         >`
       : "";
   const names = (/** @type {string[]} */ all) =>

@@ -6,7 +6,7 @@ import { button } from "./controls.js";
 import { errorSummary, field, refusalOf, requireFilled, valuesOf } from "./form.js";
 import { text } from "./text.js";
 
-/** A `bare` dialog draws its own body and foot. @typedef {{title: string, draw: () => unknown, wide?: boolean, bare?: boolean}} Dialog */
+/** A `bare` dialog draws its own body and foot. @typedef {{title: string, draw: () => unknown, wide?: boolean, bare?: boolean, closed?: () => void}} Dialog */
 
 /** @type {Dialog | undefined} */
 let current;
@@ -22,6 +22,7 @@ export function openDialog(opened) {
 export const isOpen = (opened) => current === opened;
 
 export function closeDialog() {
+  current?.closed?.();
   current = undefined;
   /** @type {HTMLDialogElement | null} */ (document.querySelector("#dialog"))?.close();
   redraw();

@@ -10,8 +10,12 @@ import { clockTime } from "./time.js";
 
 const to = html`${icon("arrow-right")}<span class="sr-only"> to </span>`;
 
+/** @param {string} before @param {string} after */
+export const fromTo = (before, after) =>
+  html`<span class="muted">${text(before)}</span> ${to} <strong>${text(after)}</strong>`;
+
 /** @param {number} total @param {unknown[]} shown */
-const more = (total, shown) =>
+export const more = (total, shown) =>
   total > shown.length
     ? html`<p class="muted small">and ${number(total - shown.length)} more</p>`
     : nothing;
@@ -30,8 +34,7 @@ function changes({ Changes, ChangesTotal }) {
     const values =
       From === undefined && To === undefined
         ? "changes"
-        : html`<span class="muted">${text(From ?? "not set")}</span> ${to}
-            <strong>${text(To ?? "not set")}</strong>`;
+        : fromTo(From ?? "not set", To ?? "not set");
     const short = Field.replace(/^TaskTemplate\.(ContainerSpec\.)?/, "");
     return html`<dt>${text(several ? `${Name}: ${short}` : short)}</dt>
       <dd>${values}</dd>`;
@@ -78,8 +81,11 @@ function shifts(title, rows, total) {
   </div>`;
 }
 
-/** @param {Plan} plan @param {boolean} current whether it is the plan of what is typed now */
-export function forecast(plan, current) {
+/**
+ * @param {Plan} plan @param {boolean} current whether it is the plan of what is typed now
+ * @param {unknown} [rows] shown in place of its changes
+ */
+export function forecast(plan, current, rows) {
   const { Managers } = plan;
   const warnings = [...plan.Waiting.map(({ Text }) => Text), ...plan.Warnings];
   return html`<section
@@ -110,7 +116,7 @@ export function forecast(plan, current) {
           : nothing
       }
     </div>
-    ${changes(plan)}
+    ${rows ?? changes(plan)}
     ${shifts(plan.NodesExact ? "Node" : "Node (estimate)", plan.Nodes, plan.NodesTotal)}
     ${plan.Services.length > 1 ? shifts("Service", plan.Services, plan.ServicesTotal) : nothing}
   </section>`;

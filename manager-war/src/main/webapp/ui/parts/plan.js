@@ -19,23 +19,33 @@ const TYPING_MS = 350;
  * @typedef {{Method: string, Path: string, Body?: Record<string, unknown>}} Change
  * @typedef {import("./form.js").Values} Values
  * @typedef {{title: string, confirm: string, danger?: boolean, wide?: boolean, intro?: unknown,
- *   fields?: import("./form.js").Field[], requests: (values: Values) => Change[] | Promise<Change[]>,
+ *   fields?: import("./form.js").Field[],
  *   fieldOf?: (message: string) => string | undefined, done?: (answer: unknown) => void,
- *   secret?: boolean, below?: (values: Values) => unknown}} Proposal
+ *   secret?: boolean, below?: (values: Values) => unknown}
+ *   & ({requests: (values: Values) => Change[] | Promise<Change[]>}
+ *     | {make: (signal: AbortSignal) => Promise<Made>})} Proposal
  */
 
-/** The one request that carries out a plan. Operators have only the routes that take a `Version`. @param {Change[]} Requests @param {import("../types.js").Plan} plan */
-function carriedOut(Requests, { Versions }) {
+/**
+ * A plan, and the one request that carries it out. `plain` is its body for "Show as a command".
+ * @typedef {{plan: import("../types.js").Plan, path: string, body: object, plain?: object,
+ *   rows?: unknown, repeatable?: boolean}} Made
+ */
+
+/** Operators have only the routes that take a `Version`. @param {Change[]} Requests @param {AbortSignal} signal @returns {Promise<Made>} */
+async function planned(Requests, signal) {
+  const plan = await request("POST", "/waggle/v1/plan", { Requests }, { signal });
+  const { Versions } = plan;
   const [only] = Requests;
   const type = Requests.length === 1 && /^\/waggle\/v1\/(\w+)s\//.exec(only?.Path ?? "")?.[1];
   if (!only || !type)
-    return { path: "/waggle/v1/apply", plain: { Requests }, body: { Requests, Versions } };
+    return { plan, path: "/waggle/v1/apply", plain: { Requests }, body: { Requests, Versions } };
   const Version = Versions.find(({ Type }) => Type === type)?.Version;
-  return { path: only.Path, plain: only.Body, body: { ...only.Body, Version } };
+  return { plan, path: only.Path, plain: only.Body ?? {}, body: { ...only.Body, Version } };
 }
 
 class PlanDialog {
-  /** @type {{plan: import("../types.js").Plan, requests: Change[]} | undefined} */ made;
+  /** @type {Made | undefined} */ made;
   /** @type {import("./form.js").Refused | undefined} */ refusal;
   /** Whether `made` is for what is typed now. */ current = false;
   /** Whether the person asked, and did not only type: then a refusal also stands on top. */ insisted = false;
@@ -69,10 +79,12 @@ class PlanDialog {
         return void Object.assign(this, { made: undefined, refusal: undefined });
       }
       requireFilled(this.fields, this.values);
-      const requests = await this.proposal.requests(this.values);
-      const plan = await request("POST", "/waggle/v1/plan", { Requests: requests }, { signal });
+      const { proposal } = this;
+      const made = await ("make" in proposal
+        ? proposal.make(signal)
+        : planned(await proposal.requests(this.values), signal));
       if (signal.aborted) return;
-      this.made = { plan, requests };
+      this.made = made;
       Object.assign(this, { current: true, refusal: undefined });
       if (insisted) redrawAndFocus(this.changedMeanwhile ? "#changed-meanwhile" : "#confirm");
     } catch (error) {
@@ -81,6 +93,10 @@ class PlanDialog {
       if (!signal.aborted) this.planning.abort();
       redraw();
     }
+  }
+
+  closed() {
+    this.outdate();
   }
 
   outdate() {
@@ -114,9 +130,8 @@ class PlanDialog {
   async confirm() {
     if (this.sending || whyOff()) return;
     if (!this.made || !this.current) return this.plan(true);
-    const { plan, requests } = this.made;
+    const { plan, path, body, repeatable } = this.made;
     if (plan.Empty) return;
-    const { path, body } = carriedOut(requests, plan);
     this.sending = true;
     redraw();
     try {
@@ -128,8 +143,9 @@ class PlanDialog {
     } catch (/** @type {any} */ error) {
       this.changedMeanwhile = error.status === 409 || error.message.includes("out of sequence");
       if (error.status === 0)
-        error.message =
-          "The manager did not answer. The change may have been made: check before you repeat it.";
+        error.message = repeatable
+          ? "The manager did not answer. Try again: nothing is done twice."
+          : "The manager did not answer. The change may have been made: check before you repeat it.";
       if (!isOpen(this)) toast(`${this.title}: ${error.message}`, "bad");
       else if (this.changedMeanwhile) await this.plan(true);
       else this.refuse(error, true);
@@ -152,7 +168,6 @@ class PlanDialog {
   draw() {
     const { proposal, made, refusal, current } = this;
     const plan = made?.plan;
-    const sent = made && carriedOut(made.requests, made.plan);
     const off = whyOff();
     const label =
       plan?.Action && plan.Action !== "Apply" && !plan.Empty ? plan.Action : proposal.confirm;
@@ -175,9 +190,9 @@ class PlanDialog {
         ${this.changedMeanwhile && current ? html`<div id="changed-meanwhile" tabindex="-1" role="alert">${notice("warn", changed)}</div>` : nothing}
         ${proposal.intro ? html`<div class="muted">${proposal.intro}</div>` : nothing}
         ${this.fields.map((spec) => field(spec, refusal))}
-        ${plan ? forecast(plan, current) : this.planning.signal.aborted || refusal ? nothing : skeleton(3)}
+        ${plan ? forecast(plan, current, made.rows) : this.planning.signal.aborted || refusal ? nothing : skeleton(3)}
         ${proposal.below?.(this.values)}
-        ${sent && !plan?.Empty ? asCommand(sent.path, sent.plain, proposal.secret) : nothing}
+        ${made?.plain && !plan?.Empty ? asCommand(made.path, made.plain, proposal.secret) : nothing}
       </div>
       ${confirmOrCancel(label, {
         off: !!off || this.sending || !current || plan?.Empty,

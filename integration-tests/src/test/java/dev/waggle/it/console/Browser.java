@@ -166,6 +166,16 @@ final class Browser implements AutoCloseable {
     press(text);
   }
 
+  /** Pastes over what the field with the focus holds. */
+  void paste(String text) {
+    run("document.activeElement.select()");
+    devTools("Input.insertText", Map.of("text", text));
+  }
+
+  void upload(String selector, Path file) {
+    driver.findElement(By.cssSelector(selector)).sendKeys(file.toString());
+  }
+
   void fill(String field, String text) {
     soon("the field " + field).untilAsserted(() -> driver.findElement(By.name(field)).click());
     typeOver(text);

@@ -77,6 +77,14 @@ class ConsoleIT {
 
   @Nested
   @Order(5)
+  class Stacks extends StackScenes {
+    Stacks() {
+      super(shop());
+    }
+  }
+
+  @Nested
+  @Order(6)
   class Outages extends OutageScenes {
     Outages() {
       super(shop());

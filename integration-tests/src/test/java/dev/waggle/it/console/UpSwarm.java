@@ -86,6 +86,16 @@ final class UpSwarm implements AutoCloseable {
     return dir.resolve("waggle/up/" + node);
   }
 
+  /** What all nodes have logged. */
+  String logs() throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (int node : NODES) {
+      all.append(Files.readString(data(node).resolve("log/server.0.log")));
+      all.append(Files.readString(data(node).resolveSibling(node + ".log")));
+    }
+    return all.toString();
+  }
+
   static String name(int node) {
     return "waggle-" + node;
   }

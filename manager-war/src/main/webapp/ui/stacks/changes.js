@@ -1,0 +1,156 @@
+// What can be done to a stack.
+import { asRefusal, open, readView, request } from "../api.js";
+import { html, nothing } from "../lit.js";
+import { quoted } from "../parts/command.js";
+import { notice } from "../parts/controls.js";
+import { closeDialog } from "../parts/dialog.js";
+import { save } from "../parts/files.js";
+import { planDialog } from "../parts/plan.js";
+import { count } from "../parts/text.js";
+import { toast } from "../parts/toast.js";
+import { redrawAndFocus } from "../redraw.js";
+import { go, route } from "../router.js";
+import { changeRows, noteList } from "./rows.js";
+
+/** @typedef {import("../types.js").Row<"stacks">} Stack */
+
+/** @template {string} P @param {string} name @param {P} rest @returns {`/waggle/v1/stacks/${string}/${P}`} */
+export const stackPath = (name, rest) => `/waggle/v1/stacks/${encodeURIComponent(name)}/${rest}`;
+
+/** Undefined if there is no such stack. @param {string} name */
+const newestRevision = (name) =>
+  request("GET", stackPath(name, "status")).then(
+    ({ Revision }) => Revision,
+    (error) => (error.status === 404 ? undefined : Promise.reject(error)),
+  );
+
+/**
+ * @param {import("../types.js").Answer<"POST", "/waggle/v1/stacks/{stack}/plan">} answer
+ * @param {number | undefined} newest @param {string} verb @param {object} body @param {unknown} notes
+ * @returns {import("../parts/plan.js").Made}
+ */
+function made({ Stack: plan, Forecast }, newest, verb, body, notes) {
+  const { Stack, Changes, Unchanged, Revision, Target, Check } = plan;
+  // A deploy without changes may still store a revision.
+  const Empty = !Changes.length && Revision === newest;
+  return {
+    plan: { ...Forecast, Empty, Action: Target ? `Roll back to revision ${Target}` : "" },
+    path: stackPath(Stack, verb),
+    body: { ...body, Check },
+    repeatable: true,
+    rows: html`<div class="stack">
+      ${notes} ${Changes.length ? changeRows(Changes) : nothing}
+      <p class="muted small">
+        ${Unchanged ? `${count(Unchanged, "service")} unchanged.` : ""}
+        ${Empty ? "No revision is stored." : `This becomes revision ${Revision}.`}
+      </p>
+    </div>`,
+  };
+}
+
+/** What a deploy would overwrite that the draft has not seen. @param {number} [newest] @param {number} [seen] */
+function overwritten(newest, seen) {
+  if (newest === undefined || newest === seen) return nothing;
+  const what =
+    seen === undefined
+      ? "A stack of this name exists."
+      : `Revision ${newest} was deployed while you edited.`;
+  return notice("warn", html`<strong>${what}</strong> Your text replaces it.`);
+}
+
+/**
+ * @param {string} name @param {import("./draft.js").Draft} draft
+ * @param {(note: import("./draft.js").Note) => void} jump @param {() => void} done
+ */
+export function deploy(name, draft, jump, done) {
+  const body = draft.request();
+  planDialog({
+    title: `Deploy ${name}`,
+    confirm: "Deploy",
+    wide: true,
+    done,
+    make: async (signal) => {
+      try {
+        const answer = await request("POST", stackPath(name, "plan"), body, { signal });
+        draft.answered(answer.Stack.Notes);
+        const newest = await newestRevision(name);
+        const notes = [overwritten(newest, draft.stored.Number), noteList(draft.notes, jump)];
+        return made(answer, newest, "deploy", body, notes);
+      } catch (error) {
+        const { Notes, Missing } = asRefusal(error).answer ?? {};
+        // Mistakes in the files are shown where they can be mended.
+        if (Notes?.length && !signal.aborted) {
+          draft.answered(Notes, Missing);
+          closeDialog();
+          redrawAndFocus("#notes");
+        }
+        throw error;
+      }
+    },
+  });
+}
+
+/** @param {string} name @param {number} [Revision] by default the newest earlier one that converged */
+export function rollBack(name, Revision) {
+  planDialog({
+    title: `Roll back ${name}`,
+    confirm: "Roll back",
+    wide: true,
+    make: async (signal) => {
+      const body = { Revision };
+      const answer = await request("POST", stackPath(name, "rollback/plan"), body, { signal });
+      return made(
+        answer,
+        await newestRevision(name),
+        "rollback",
+        body,
+        noteList(answer.Stack.Notes),
+      );
+    },
+  });
+}
+
+/** What runs, as a Compose file. @param {string} name */
+export const exported = async (name) => (await open("GET", stackPath(name, "export"))).text();
+
+/** @param {string} name */
+export const saveExport = (name) =>
+  exported(name).then(
+    (yaml) => save(`${name}.yaml`, yaml),
+    (error) => toast(asRefusal(error).message, "bad"),
+  );
+
+/** As many as `apply` takes. */
+const MOST_REQUESTS = 100;
+
+/** Services first: the rest cannot be removed while they use it. */
+const KINDS = /** @type {const} */ (["services", "secrets", "configs", "networks"]);
+
+/** @param {Stack} stack */
+async function removals({ ID, Name }) {
+  const lists = await Promise.all(
+    KINDS.map(async (kind) => {
+      const { Rows } = await readView(kind, { stack: ID, limit: 500 });
+      return Rows.filter(({ Stack }) => Stack === Name).map((row) => `/${kind}/${row.ID}`);
+    }),
+  );
+  const paths = lists.flat();
+  if (!paths.length) throw new Error("This stack has been removed meanwhile.");
+  if (paths.length > MOST_REQUESTS)
+    throw new Error(
+      `This stack has more than ${MOST_REQUESTS} objects. Remove it with: docker stack rm ${quoted(ID)}`,
+    );
+  return paths.map((Path) => ({ Method: "DELETE", Path }));
+}
+
+/** @param {Stack} stack */
+export function remove(stack) {
+  planDialog({
+    title: `Remove ${stack.Name}`,
+    confirm: "Remove",
+    danger: true,
+    intro: "Its services, networks, secrets and configs are removed together. Volumes stay.",
+    requests: () => removals(stack),
+    done: () => route().id === stack.ID && go(["stacks"]),
+  });
+}

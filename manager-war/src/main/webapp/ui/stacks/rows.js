@@ -1,0 +1,71 @@
+// The changes and notes of a stack, as the command prints them.
+import { html, nothing } from "../lit.js";
+import { notice } from "../parts/controls.js";
+import { fromTo, more } from "../parts/forecast.js";
+import { text } from "../parts/text.js";
+
+/** @typedef {import("../types.js").StackPlan["Changes"][number]} Change */
+/** @typedef {import("./draft.js").Note} Note */
+
+const MOST_NOTES = 50;
+
+/** Sign, tone, and what the sign does not say. @type {Record<Change["Action"], string[]>} */
+const ACTIONS = {
+  create: ["+", "ok"],
+  update: ["~", "busy"],
+  remove: ["-", "bad"],
+  run: ["~", "busy", "runs again"],
+  retry: ["~", "busy", "is tried again"],
+};
+
+/** @param {Change["Action"]} action @param {unknown} content */
+function row(action, content) {
+  const [sign, tone] = ACTIONS[action];
+  return html`<li>
+    <span class="sign ${tone}" role="img" aria-label=${action}>${sign}</span>
+    <div>${content}</div>
+  </li>`;
+}
+
+/** @param {Change["Fields"][number]} field */
+function fieldRow({ Name, Action, From, To }) {
+  const values = From !== undefined && To !== undefined ? fromTo(From, To) : text(From ?? To);
+  return row(Action, html`${text(Name)}${(From ?? To) === undefined ? "" : ":"} ${values}`);
+}
+
+/** @param {Change[]} changes */
+export const changeRows = (changes) =>
+  html`<ul class="changes">
+    ${changes.map(({ Type, Name, Action, Fields }) =>
+      row(
+        Action,
+        html`${Type} <strong>${text(Name)}</strong> ${ACTIONS[Action][2]}
+          <ul class="mono">
+            ${Fields.map(fieldRow)}
+          </ul>`,
+      ),
+    )}
+  </ul>`;
+
+const LEVELS = /** @type {const} */ ([
+  ["error", "bad"],
+  ["warning", "warn"],
+  ["info", "off"],
+]);
+
+/** Errors first. @param {Note[]} notes @param {(note: Note) => void} [jump] shows the note's line */
+export function noteList(notes, jump) {
+  const line = (/** @type {Note} */ note) => {
+    const place = text(note.Line ? `${note.File}:${note.Line}` : note.File);
+    return html`<p class="note">
+      <span class="sr-only">${note.Level}</span>
+      ${note.File && jump ? html`<button type="button" @click=${() => jump(note)}>${place}</button>` : place}
+      <code>${text(note.Key && `${note.Key}:`)}</code> ${text(note.Text)}
+    </p>`;
+  };
+  return LEVELS.map(([level, tone]) => {
+    const all = notes.filter(({ Level }) => Level === level);
+    const shown = all.slice(0, MOST_NOTES);
+    return all.length ? notice(tone, [shown.map(line), more(all.length, shown)]) : nothing;
+  });
+}
