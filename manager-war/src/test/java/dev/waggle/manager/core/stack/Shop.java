@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.LogCodec;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.state.Draft;
@@ -142,7 +143,13 @@ final class Shop {
 
   StackCommand.Done submit(StackCommand command) {
     List<StackCommand.Done> done = new ArrayList<>();
-    world.change(draft -> done.add(command.by("anna").decide(draft, world.now()).orThrow()));
+    world.change(
+        draft ->
+            done.add(
+                command
+                    .by("anna @ " + Clusters.nodeId("n1"))
+                    .decide(draft, world.now())
+                    .orThrow()));
     return done.get(0);
   }
 

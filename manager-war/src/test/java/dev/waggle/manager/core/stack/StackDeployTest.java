@@ -43,7 +43,7 @@ class StackDeployTest {
             "create shop_web Image Replicas");
     Stack first = new Stack(world.entries().get(1).state(), "shop");
     assertThat(first.newest().orElseThrow().content()).isEqualTo(shop.stack().content());
-    assertThat(first.newest().orElseThrow().summary().by()).isEqualTo("anna");
+    assertThat(StackReport.history(first).get(0).by()).isEqualTo("anna @ n1");
   }
 
   @Test

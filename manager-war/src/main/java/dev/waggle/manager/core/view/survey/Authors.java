@@ -52,7 +52,7 @@ public final class Authors {
     return byService.get(service).map(by -> Texts.cut(withHostname(state, by)));
   }
 
-  private static String withHostname(ClusterState state, String by) {
+  public static String withHostname(ClusterState state, String by) {
     int last = by.lastIndexOf(' ') + 1;
     return Optional.of(by.substring(last))
         .filter(Ids::isWellFormed)
