@@ -16,6 +16,8 @@ class Swarm:
     leaves nothing behind.
     """
 
+    label: str
+
     def __init__(self, size, managers, hosts):
         self.size = size
         self.managers = range(1, (managers or size) + 1)
@@ -51,6 +53,9 @@ class Swarm:
     def _init(self, host):
         self.api(host).post("/swarm/init", {
             "ListenAddr": "0.0.0.0:2377", "AdvertiseAddr": self.hosts.address(host)}, timeout=60)
+
+    def socket(self, host: int) -> str:
+        raise NotImplementedError
 
     def api(self, host, timeout=30.0):
         return Api(self.socket(host), timeout)
