@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -72,6 +72,9 @@ chaos: ## check histories of API calls to three and five managers under faults f
 
 policies: ## deploy a stack for each policy on three real hosts, in 15 minutes (needs dockerd, docker-registry and root)
 	$(ITS) -Dit.test=PoliciesIT
+
+stacks: ## deploy, roll back and export Compose files with waggle stack on three real hosts, in ten minutes (needs dockerd, docker-registry and root)
+	$(ITS) -Dit.test=StacksIT
 
 networks: ## test overlay networks on real hosts under load, faults and unusual settings, in 30 minutes (needs dockerd and root)
 	$(ITS) -Dit.test='Overlay*IT' -Dwaggle.test.jvms=1

@@ -47,12 +47,22 @@ final class HostRegistries implements AutoCloseable {
 
   /** Leaves no copy on a machine, and returns its {@link #variables}. */
   String push(int build) {
+    return push(build, build);
+  }
+
+  /** Moves the tag of an earlier build to this one. */
+  String push(int build, int tag) {
     on(
         1,
         ("c=$(docker create busybox true) && docker commit -c 'ENV BUILD=%1$d' $c %2$s && docker rm $c"
                 + " && docker --config %3$s push %2$s && docker rmi %2$s")
-            .formatted(build, image(build), directory));
-    return variables(build);
+            .formatted(build, image(tag), directory));
+    return variables(tag);
+  }
+
+  /** For {@code docker --config}: it has the login. */
+  Path configuration() {
+    return directory;
   }
 
   /** What the stack file reads. */

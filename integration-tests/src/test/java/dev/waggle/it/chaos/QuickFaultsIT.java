@@ -75,6 +75,11 @@ class QuickFaultsIT {
     EngineFaultsIT.anEngineCrashes(busy(), swarm);
   }
 
+  @Test
+  void a_stack_whose_rollout_fails_goes_back_with_its_secret() {
+    StacksIT.aFailedDeployIsRolledBack(swarm);
+  }
+
   /** A machine with containers: one that has joined anew gets none of those that run. */
   private static int busy() {
     return Running.steady(swarm).processes(swarm.machines()).entrySet().stream()
