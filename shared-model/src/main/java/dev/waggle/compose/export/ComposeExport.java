@@ -42,9 +42,9 @@ public final class ComposeExport {
    * @param running normalized specs with names in place of ids, and the stack's own networks
    */
   public static String of(String stack, Dialect dialect, StackSpecs running) {
-    String yaml =
-        YamlText.of(Map.of("name", stack))
-            + YamlText.of(ComposeWriter.tree(stack, dialect, running));
+    // docker stack deploy refuses this key.
+    String name = dialect == Dialect.COMPOSE ? YamlText.of(Map.of("name", stack)) : "";
+    String yaml = name + YamlText.of(ComposeWriter.tree(stack, dialect, running));
     Map<String, Payload> files = Map.of(FILE, Payload.of(yaml.getBytes(StandardCharsets.UTF_8)));
     StackSource source =
         new StackSource(List.of(FILE), List.of(), List.of(), Optional.empty(), files, Map.of());

@@ -100,6 +100,7 @@ class ComposeExportTest {
     StackSpecs running = load(dialect, LARGE);
     String yaml = ComposeExport.of("shop", dialect, running);
     assertThat(yaml).doesNotContain("#   ", "squeamish");
+    assertThat(yaml.contains("\nname: shop\n")).isEqualTo(dialect == Dialect.COMPOSE);
     assertThat(load(dialect, yaml))
         .isEqualTo(running.withSecrets(List.of()).withConfigs(List.of()));
   }
