@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** The manager's plan, and how it is printed. */
 record PlanAnswer(StackPlan stack, Forecast forecast) {
   record Forecast(
+      boolean empty,
       List<String> summary,
       List<Tasks> services,
       int servicesTotal,
@@ -73,7 +74,8 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
       page.paragraph(totals());
     }
     return Stream.concat(
-            page.lines().stream(), forecast.summary().stream().filter(any -> hasChanges()))
+            page.lines().stream(),
+            forecast.summary().stream().filter(any -> hasChanges() && !forecast.empty()))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.up.stack;
 
+
 import static dev.waggle.up.stack.Session.error;
 import static dev.waggle.up.stack.Session.json;
 import static dev.waggle.up.stack.Session.plan;
@@ -64,6 +65,21 @@ class StackCommandTest {
     assertThat(user.deploys()).isEmpty();
     user.answer("plan", plan("c", ""));
     assertThat(user.type("plan --exit-code")).isZero();
+  }
+
+  @Test
+  void a_plan_with_a_retry_does_not_say_that_nothing_changes() {
+    user.answer(
+        "plan",
+        json(
+            200,
+            """
+        {'Stack':{'Dialect':'compose','Changes':[{'Type':'service','Name':'web','Action':'retry'}]},
+         'Forecast':{'Empty':true,'Summary':['Nothing changes.']}}
+        """));
+
+    assertThat(user.type("plan")).isZero();
+    assertThat(user.out).contains("1 to retry").doesNotContain("Nothing changes");
   }
 
   @Test
