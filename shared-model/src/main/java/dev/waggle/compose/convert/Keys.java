@@ -1,6 +1,5 @@
 package dev.waggle.compose.convert;
 
-
 import dev.waggle.json.EngineJson;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.waggle.compose.export;
 
-
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package dev.waggle.up.stack;
 
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.json.EngineJson;

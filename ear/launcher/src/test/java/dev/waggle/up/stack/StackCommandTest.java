@@ -1,6 +1,5 @@
 package dev.waggle.up.stack;
 
-
 import static dev.waggle.up.stack.Session.error;
 import static dev.waggle.up.stack.Session.json;
 import static dev.waggle.up.stack.Session.plan;
