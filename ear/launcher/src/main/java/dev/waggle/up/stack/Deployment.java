@@ -1,7 +1,12 @@
 package dev.waggle.up.stack;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.up.command.Failure;
@@ -23,7 +28,9 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
     StackDeployed deployed =
         write(new Write("plan", "deploy", request::withCheck), line.value(Option.CHECK), asks());
     int exit = follow(deployed);
-    if (exit == Exit.FAILED && deployed.changed() && line.has(Option.ROLLBACK_ON_FAILURE)) {
+    if (exit == Exit.FAILED
+        && line.has(Option.ROLLBACK_ON_FAILURE)
+        && (deployed.changed() || isUnproven())) {
       new Deployment(stack, line, api.afresh(), terminal).undo(deployed.revision());
     } else if (exit == Exit.FAILED) {
       terminal.say(
@@ -31,6 +38,18 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
               + (deployed.revision() > 1 ? ", or run: waggle stack rollback " + stack : ""));
     }
     return exit;
+  }
+
+  /** A repeated CI job changes nothing, and follows the rollout that the first one began. */
+  private boolean isUnproven() throws Failure {
+    return EngineJson.api()
+        .listFromJson(api.get(stack, "revisions").getBytes(UTF_8), RevisionSummary.class)
+        .stream()
+        .limit(1)
+        .anyMatch(
+            newest ->
+                newest.origin() == RevisionSummary.Origin.DEPLOY
+                    && newest.state() != Rollout.CONVERGED);
   }
 
   int rollBack() throws Failure {

@@ -170,4 +170,19 @@ class DeploymentTest {
               assertThat(user.type("deploy --detach")).isZero();
             });
   }
+
+  @ParameterizedTest
+  @CsvSource({"failed, 1", "converged, 0"})
+  void a_repeated_job_rolls_back_only_what_has_never_converged(String state, int rollbacks) {
+    user.answer("deploy", json(200, "{'Revision':2}"));
+    user.answer("status", status(2, "progressing"), status(2, "failed"), status(3, "converged"));
+    user.answer(
+        "revisions",
+        json(200, "[{'Origin':'deploy','Dialect':'compose','State':'" + state + "'}]"));
+    user.answer("rollback/plan", backTo(1));
+    user.answer("rollback", stored(3));
+
+    assertThat(user.type("deploy --rollback-on-failure")).isEqualTo(3);
+    assertThat(user.sent("rollback")).hasSize(rollbacks);
+  }
 }

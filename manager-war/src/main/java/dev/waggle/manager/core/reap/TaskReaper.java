@@ -103,13 +103,9 @@ public final class TaskReaper implements Decider {
         state.cluster().map(Cluster::spec).map(s -> s.taskHistoryRetentionLimit()).orElse(-1L);
     boolean keepsRuns =
         RestartRule.isScheduled(state, newest) && (history < 0 || history > attempts);
-    if (attempts == 0
-        && history >= 0
-        && history <= Rollout.ATTEMPTS
-        && isInRollout(state, newest)) {
-      return Rollout.ATTEMPTS + 1;
-    }
-    return attempts == 0 || keepsRuns ? history : attempts + 1;
+    long limit = attempts == 0 || keepsRuns ? history : attempts + 1;
+    long counted = Math.max(Rollout.ATTEMPTS, attempts + 1) + 1;
+    return limit >= 0 && limit < counted && isInRollout(state, newest) ? counted : limit;
   }
 
   private static List<RetainedSpec> unusedSpecs(ClusterState state, ServiceId id) {

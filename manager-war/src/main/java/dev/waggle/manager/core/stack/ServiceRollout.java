@@ -5,12 +5,17 @@ import dev.waggle.manager.core.orchestrator.JobProgress;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.manager.core.update.UpdateRetry;
 import dev.waggle.manager.core.update.UpdateRules;
+import dev.waggle.model.constraint.ConstraintMatcher;
+import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.stack.Rollout;
@@ -63,14 +68,7 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
           Rollout.PROGRESSING, ready, wanted, waiting(slots).orElseGet(this::updateMessage));
     }
     if (wanted == 0 && Place.isOnNodes(service)) {
-      boolean emptied =
-          state.tasksOf(service.id()).stream()
-              .anyMatch(
-                  task ->
-                      task.bookkeeping()
-                          .desiredShutdownAtMillis()
-                          .equals(OptionalLong.of(sinceMillis)));
-      return part(emptied ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
+      return withoutNodes();
     }
     if (ready == wanted) {
       return part(Rollout.CONVERGED, ready, wanted, "");
@@ -98,6 +96,37 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
         && lastFailed()
             .filter(task -> task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
             .isEmpty();
+  }
+
+  /**
+   * A global service without a node is fine, unless this deploy took its nodes, or they are Down.
+   */
+  private Part withoutNodes() {
+    List<String> down =
+        ConstraintParser.parseAll(
+                service.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty())
+            .stream()
+            .flatMap(
+                constraints ->
+                    state.nodes().stream()
+                        .filter(
+                            node ->
+                                NodeStanding.isLost(state, node.id())
+                                    && ConstraintMatcher.matches(node, constraints)))
+            .map(Node::displayName)
+            .toList();
+    if (!down.isEmpty()) {
+      return part(
+          Rollout.PROGRESSING, 0, 0, "only nodes that are Down suit it: " + Words.names(down));
+    }
+    boolean emptied =
+        state.tasksOf(service.id()).stream()
+            .anyMatch(
+                task ->
+                    task.bookkeeping()
+                        .desiredShutdownAtMillis()
+                        .equals(OptionalLong.of(sinceMillis)));
+    return part(emptied ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
   }
 
   Part part(Rollout rollout, long ready, long wanted, String text) {
@@ -190,12 +219,12 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
     return RestartRule.hasEndedByItself(task) && !DesiredState.isReached(task) && !isDone(task);
   }
 
-  /**
-   * A slot has failed if it is given up, or after three attempts unless its policy sets a limit.
-   */
+  /** A slot has failed if it is given up, or after three attempts. A job may ask for more. */
   private Optional<Task> failure(List<Task> slot) {
     Task last = slot.get(slot.size() - 1);
-    if (!DesiredState.isWanted(last) && last.state().isTerminal()) {
+    if (!DesiredState.isWanted(last)
+        && (last.state().isTerminal()
+            || last.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent())) {
       return Optional.of(last)
           .filter(
               task ->
@@ -208,7 +237,8 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
                 task ->
                     hasFailed(task) && task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
             .toList();
-    boolean mayYetComplete = service.spec().isJob() && RestartRule.maxAttempts(state, last) > 0;
+    boolean mayYetComplete =
+        service.spec().isJob() && failed.size() <= RestartRule.maxAttempts(state, last);
     return failed.stream()
         .max(BY_AGE)
         .filter(any -> failed.size() >= Rollout.ATTEMPTS && !mayYetComplete);

@@ -21,6 +21,7 @@ import dev.waggle.model.stack.StackPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,6 +30,10 @@ import java.util.stream.Collectors;
 public final class StackCommand implements Command<StackCommand.Done> {
   /** An entry of the log has 2 MB. The rest is for what the deciders add to the services. */
   private static final long MOST_BYTES = 1_900_000;
+
+  /** These follow from how far a rollout is, which must not outdate a check. */
+  private static final Set<StackPlan.Action> BY_PROGRESS =
+      Set.of(StackPlan.Action.RUN, StackPlan.Action.RETRY);
 
   private static final int LONGEST_MESSAGE = 500;
 
@@ -155,7 +160,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
                     before.content(),
                     target,
                     written.changes().stream()
-                        .filter(change -> change.action() != StackPlan.Action.RETRY)
+                        .filter(change -> !BY_PROGRESS.contains(change.action()))
                         .toList()));
     refuse(
         options

@@ -29,6 +29,7 @@ import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
 import dev.waggle.model.stack.StackPlan.Field;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import java.util.ArrayList;
@@ -276,7 +277,21 @@ final class StackWriter {
             == RestartCondition.NONE) {
       notes.add(Note.warning("service " + name + " is no job, so it runs again with its old spec"));
     }
+    if (wanted.target().isEmpty() && step.running().filter(this::isRunningJob).isPresent()) {
+      notes.add(
+          Note.warning(
+              "job "
+                  + name
+                  + " is running, and is stopped for its new run: wait if that is not safe"));
+    }
     changes.add(new Change("service", name, action, step.fields()));
+  }
+
+  private boolean isRunningJob(Service service) {
+    return service.spec().isJob()
+        && service.cron().isEmpty()
+        && before.state().tasksOf(service.id()).stream()
+            .anyMatch(task -> task.state() == TaskState.RUNNING);
   }
 
   private static void refuseIf(boolean wrong, String why) {

@@ -29,7 +29,8 @@ public final class UpdateRetry {
                         && slot.standing().stream()
                             .noneMatch(
                                 task ->
-                                    task.state() == TaskState.RUNNING
+                                    (task.state() == TaskState.RUNNING
+                                            && DesiredState.isWanted(task))
                                         || isDone(draft.state(), task)))
             .toList();
     if (!UpdateFailure.hasPaused(service)

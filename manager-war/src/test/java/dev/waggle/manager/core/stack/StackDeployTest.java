@@ -302,4 +302,24 @@ class StackDeployTest {
         shop.request(file).withKeep(KeptInputs.text(shop.stack().newest().orElseThrow()).kept()));
     assertThat(shop.key().spec().data()).contains(Shop.bytes("new"));
   }
+
+  @Test
+  void the_plan_warns_before_a_changed_job_is_stopped() {
+    shop.deploy(WITH_JOB);
+    world.pass(2);
+    assertThat(shop.plan(WITH_JOB.replace(":1", ":2")).notes())
+        .singleElement()
+        .asString()
+        .contains("job shop_migrate is running");
+  }
+
+  @Test
+  void a_check_outlasts_the_end_of_a_job() {
+    shop.deploy(WITH_JOB);
+    world.pass(2);
+    String next = WITH_JOB.replace("web:1", "web:2");
+    String check = shop.plan(next).check();
+    world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    assertThat(shop.plan(next).check()).isEqualTo(check);
+  }
 }

@@ -10,6 +10,7 @@ import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -239,5 +240,36 @@ class StackStatusTest {
     world.end(world.running("shop_init"), TaskState.COMPLETE);
     shop.rollOut(file.replace("web:1", "web:2"));
     assertThat(world.starts()).containsExactly("init:latest", "web:1", "web:2");
+  }
+
+  @Test
+  void a_slot_that_may_not_restart_is_filled_when_its_node_is_down() {
+    String file = ONE.formatted("replicas: 3, restart_policy: {condition: none}");
+    shop.rollOut(file);
+    world.set("n1", NodeState.DOWN);
+    hasFailed("allows no other");
+    shop.rollOut(file);
+  }
+
+  @Test
+  void a_job_that_fails_too_slowly_for_its_window_still_fails() {
+    shop.deploy(
+        ONE.formatted("mode: replicated-job, restart_policy: {max_attempts: 3, window: 1s}"));
+    for (int i = 0; i < 4; i++) {
+      assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+      world.pass(10);
+      shop.crash("shop_web");
+    }
+    hasFailed("non-zero exit");
+  }
+
+  @Test
+  void a_global_service_waits_for_its_only_node() {
+    world.set("n1", NodeState.DOWN);
+    shop.deploy(ONE.formatted("mode: global, placement: {constraints: [node.hostname==n1]}"));
+    world.pass(10);
+    assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+    world.set("n1", NodeState.READY);
+    shop.converge();
   }
 }
