@@ -1,84 +1,56 @@
 package dev.waggle.manager.core.stack;
 
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.decision.SpecFaults;
-import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.forecast.SpecDifference;
 import dev.waggle.manager.core.network.NetworkCommands;
-import dev.waggle.manager.core.network.NetworkTargets;
-import dev.waggle.manager.core.payload.PayloadReferences;
 import dev.waggle.manager.core.payload.StackPayloads;
-import dev.waggle.manager.core.query.UsedPayloads;
-import dev.waggle.manager.core.service.StackService;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
-import dev.waggle.model.object.service.Endpoint;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
-import dev.waggle.model.spec.service.RestartCondition;
-import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
-import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
-import dev.waggle.model.stack.StackPlan.Field;
-import dev.waggle.model.task.TaskState;
-import dev.waggle.model.validation.SpecNormalizer;
-import dev.waggle.model.validation.SpecValidator;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Writes a stack's objects by the commands that Docker's requests use, and lists what it did. A
  * refusal is thrown, and the caller's draft is dropped with it.
  */
-final class StackWriter {
-  private final Draft draft;
-  private final DecisionContext context;
-  private final Stack before;
-  private final Wanted wanted;
-  private final List<Change> changes = new ArrayList<>();
-  private final List<Note> notes;
-  private final List<String> leftOver = new ArrayList<>();
-  private int unchanged;
-
+record StackWriter(
+    Draft draft,
+    DecisionContext context,
+    Stack before,
+    Wanted wanted,
+    List<Change> changes,
+    List<Note> notes) {
   /**
    * @param leftOver services that are no longer in the file, and stay
    */
   record Written(List<Change> changes, int unchanged, List<Note> notes, List<String> leftOver) {}
 
-  private StackWriter(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
-    this.draft = draft;
-    this.context = context;
-    this.before = before;
-    this.wanted = wanted;
-    notes = new ArrayList<>(wanted.notes());
-  }
-
   static Written write(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
-    StackWriter writer = new StackWriter(draft, context, before, wanted);
+    StackWriter writer =
+        new StackWriter(
+            draft, context, before, wanted, new ArrayList<>(), new ArrayList<>(wanted.notes()));
     wanted.networks().forEach(writer::network);
     wanted.payloads().forEach(writer::payload);
-    writer.others();
-    writer.services();
+    ServicesWriter services =
+        new ServicesWriter(draft, context, before, wanted, writer.changes, writer.notes);
+    List<String> leftOver = services.prune();
+    int unchanged = services.writeAll();
     return new Written(
         writer.changes,
-        writer.unchanged,
+        unchanged,
         writer.notes,
-        wanted.target().map(StackRevision::leftOver).orElse(writer.leftOver));
+        wanted.target().map(StackRevision::leftOver).orElse(leftOver));
   }
 
   private void network(NetworkSpec spec) {
@@ -90,7 +62,7 @@ final class StackWriter {
             .findFirst()
             .orElse(null);
     if (stored == null) {
-      attempt("network", name, () -> NetworkCommands.create(spec).decide(draft, context));
+      wanted.attempt("network", name, () -> NetworkCommands.create(spec).decide(draft, context));
       changes.add(new Change("network", name, Action.CREATE, List.of()));
     } else if (!before.owns(stored.labelsOrEmpty())) {
       notes.add(
@@ -112,7 +84,7 @@ final class StackWriter {
     String type = secret ? "secret" : "config";
     String name = spec.nameOrEmpty();
     PayloadSpec was = StackPayloads.current(draft.state(), secret, name).orElse(null);
-    attempt(type, name, () -> StackPayloads.put(draft, spec, context));
+    wanted.attempt(type, name, () -> StackPayloads.put(draft, spec, context));
     PayloadSpec is = StackPayloads.current(draft.state(), secret, name).orElseThrow();
     if (was == null) {
       changes.add(new Change(type, name, Action.CREATE, List.of()));
@@ -144,178 +116,5 @@ final class StackWriter {
             ? state.secretNamed(name).map(found -> state.servicesUsing(found.id()))
             : state.configNamed(name).map(found -> state.servicesUsing(found.id())))
         .orElse(List.of());
-  }
-
-  private void others() {
-    Set<String> named =
-        wanted.services().stream().map(ServiceSpec::nameOrEmpty).collect(Collectors.toSet());
-    for (Service other :
-        before.services().stream().filter(one -> !named.contains(one.name())).toList()) {
-      if (wanted.prune()) {
-        remove(other);
-      } else {
-        leftOver.add(other.name());
-        notes.add(
-            Note.warning(
-                "service " + other.name() + " is not in the file, and stays: --prune removes it"));
-      }
-    }
-  }
-
-  private void remove(Service service) {
-    draft.remove(service);
-    changes.add(new Change("service", service.name(), Action.REMOVE, List.of()));
-  }
-
-  private record Step(ServiceSpec spec, Optional<Service> running, List<Field> fields) {}
-
-  private void services() {
-    List<Step> steps =
-        wanted.services().stream()
-            .sorted(Comparator.comparing(ServiceSpec::nameOrEmpty))
-            .map(spec -> attempt("service", spec.nameOrEmpty(), () -> Verdict.accepted(step(spec))))
-            .toList();
-    boolean changed =
-        !changes.isEmpty() || steps.stream().anyMatch(step -> !step.fields().isEmpty());
-    // Two services may swap their ports or their start order: only the result must be valid.
-    steps.stream()
-        .filter(step -> !step.fields().isEmpty())
-        .forEach(step -> step.running().map(StackWriter::withoutClaims).ifPresent(draft::put));
-    for (Step step : steps) {
-      step.running().ifPresent(draft::put);
-      action(step, changed).ifPresentOrElse(action -> write(step, action), () -> unchanged++);
-      // The deploy is complete, so no start order waits for the rest of it.
-      step.running().ifPresent(service -> draft.markWritten(service.id()));
-    }
-  }
-
-  private Step step(ServiceSpec sent) {
-    ClusterState state = draft.state();
-    Optional<Service> running = before.service(sent.nameOrEmpty());
-    ServiceSpec spec = PayloadReferences.resolved(state, sent);
-    SpecFaults.refuse(SpecValidator.service(spec));
-    spec = NetworkTargets.resolved(state, SpecNormalizer.service(spec, () -> ""));
-    refuseIf(
-        running.isEmpty() && state.serviceNamed(spec.nameOrEmpty()).isPresent(),
-        "a service with this name exists, and is not of this stack: remove it, or choose another name");
-    UsedPayloads.missing(state, spec)
-        .ifPresent(
-            missing ->
-                refuseIf(true, missing.reason() + ". Create what is external before you deploy"));
-    if (running.isEmpty()) {
-      return new Step(spec, running, StackFields.ofNew(spec));
-    }
-    ServiceSpec stored = running.get().spec();
-    boolean otherMode = !stored.modeOrDefault().apiName().equals(spec.modeOrDefault().apiName());
-    if (otherMode && wanted.target().isPresent()) {
-      remove(running.get());
-      return new Step(spec, Optional.empty(), StackFields.ofNew(spec));
-    }
-    refuseIf(
-        otherMode,
-        "its mode cannot change from %s to %s: run \"docker service rm %s\" first"
-            .formatted(
-                stored.modeOrDefault().apiName(),
-                spec.modeOrDefault().apiName(),
-                stored.nameOrEmpty()));
-    spec =
-        spec.withTaskTemplate(
-            spec.taskTemplate()
-                .map(task -> task.withForceUpdate(stored.taskTemplateOrEmpty().forceUpdate())));
-    Stack now = new Stack(state, before.name());
-    return new Step(spec, running, StackFields.of(now.withNames(stored), now.withNames(spec)));
-  }
-
-  private static Service withoutClaims(Service service) {
-    return service
-        .withEndpoint(Endpoint.EMPTY)
-        .withSpec(service.spec().withEndpointSpec(Optional.empty()))
-        .withBookkeeping(
-            service
-                .bookkeeping()
-                .withPolicy(
-                    service
-                        .bookkeeping()
-                        .policy()
-                        .map(kept -> kept.withPolicies(kept.policies().withDependsOn(List.of())))));
-  }
-
-  private Optional<Action> action(Step step, boolean changed) {
-    Service service = step.running().orElse(null);
-    if (service == null || !step.fields().isEmpty()) {
-      return Optional.of(service == null ? Action.CREATE : Action.UPDATE);
-    }
-    Rollout rollout = StackReport.rollout(before, service).part().state();
-    if (!service.spec().isJob() || service.cron().isPresent()) {
-      return Optional.of(Action.RETRY).filter(any -> rollout == Rollout.FAILED);
-    }
-    if (wanted.target().filter(StackRevision::hasConverged).isPresent()
-        && rollout != Rollout.CONVERGED) {
-      StackService.closeRun(draft, service, context);
-    }
-    // A run that is under way goes on: it may be a migration.
-    boolean runs = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
-    return Optional.of(Action.RUN).filter(any -> runs && wanted.target().isEmpty());
-  }
-
-  private void write(Step step, Action action) {
-    String name = step.spec().nameOrEmpty();
-    if (action == Action.RETRY) {
-      StackService.retry(draft, step.running().orElseThrow(), context);
-    } else {
-      attempt(
-          "service",
-          name,
-          () ->
-              wanted.target().isPresent()
-                  ? StackService.back(draft, step.spec(), context)
-                  : StackService.forward(draft, step.spec(), context));
-    }
-    if (wanted.target().isPresent()
-        && !step.spec().isJob()
-        && step.spec().taskTemplateOrEmpty().restartOrDefault().conditionOrDefault()
-            == RestartCondition.NONE) {
-      notes.add(Note.warning("service " + name + " is no job, so it runs again with its old spec"));
-    }
-    if (wanted.target().isEmpty() && step.running().filter(this::isRunningJob).isPresent()) {
-      notes.add(
-          Note.warning(
-              "job "
-                  + name
-                  + " is running, and is stopped for its new run: wait if that is not safe"));
-    }
-    changes.add(new Change("service", name, action, step.fields()));
-  }
-
-  private boolean isRunningJob(Service service) {
-    return service.spec().isJob()
-        && service.cron().isEmpty()
-        && before.state().tasksOf(service.id()).stream()
-            .anyMatch(task -> task.state() == TaskState.RUNNING);
-  }
-
-  private static void refuseIf(boolean wrong, String why) {
-    if (wrong) {
-      throw new RejectedException(Rejection.badParameter(why));
-    }
-  }
-
-  /** The result, or a refusal that names the object and its line. */
-  private <R> R attempt(String type, String name, Supplier<? extends Verdict<? extends R>> write) {
-    try {
-      return write.get().orThrow();
-    } catch (RejectedException refused) {
-      Note place = type.equals("service") ? wanted.places().get(name) : null;
-      String why =
-          refused
-              .rejection()
-              .reason()
-              .replaceFirst(
-                  "^network \\S+ not found$",
-                  "$0. Create it with \"docker network create -d overlay\"");
-      throw new RejectedException(
-          Rejection.badParameter(
-              (place == null ? type + " " + name + ": " : place.located()) + why));
-    }
   }
 }

@@ -1,5 +1,8 @@
 package dev.waggle.manager.core.stack;
 
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
@@ -10,6 +13,7 @@ import dev.waggle.model.stack.Note;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What a deploy or a rollback makes of a stack.
@@ -32,5 +36,24 @@ public record Wanted(
   @Override
   public String toString() {
     return "Wanted" + services.stream().map(ServiceSpec::nameOrEmpty).toList();
+  }
+
+  /** The result, or a refusal that names the object and its line. */
+  <R> R attempt(String type, String name, Supplier<? extends Verdict<? extends R>> write) {
+    try {
+      return write.get().orThrow();
+    } catch (RejectedException refused) {
+      Note place = type.equals("service") ? places.get(name) : null;
+      String why =
+          refused
+              .rejection()
+              .reason()
+              .replaceFirst(
+                  "^network \\S+ not found$",
+                  "$0. Create it with \"docker network create -d overlay\"");
+      throw new RejectedException(
+          Rejection.badParameter(
+              (place == null ? type + " " + name + ": " : place.located()) + why));
+    }
   }
 }

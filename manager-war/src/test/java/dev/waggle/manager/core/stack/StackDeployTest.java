@@ -82,6 +82,7 @@ class StackDeployTest {
         .contains("64 M")
         .doesNotContain("second-", "first-");
     assertThat(world.stored("shop_db")).isEqualTo(db);
+    assertThat(plan.unchanged()).isEqualTo(1);
   }
 
   @Test
