@@ -51,6 +51,7 @@ class StackRollbackTest {
     shop.converge();
     assertThat(shop.image("shop_web")).isEqualTo(pinned);
     assertThat(shop.key().spec()).isEqualTo(key.spec());
+    assertThat(shop.key().id()).isEqualTo(key.id());
     assertThat(world.status("shop_web")).startsWith("rollback_completed");
   }
 
