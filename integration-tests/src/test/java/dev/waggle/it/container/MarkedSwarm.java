@@ -1,5 +1,6 @@
 package dev.waggle.it.container;
 
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -30,7 +31,7 @@ final class MarkedSwarm {
   /** In single quotes; {@code ~} stands for the mark of specs, {@code ^} for the other. */
   private static final String SERVICE =
       """
-      {'Name':'%s','Labels':{'l':'~servicelabel'},
+      {'Name':'%s','Labels':{'l':'~servicelabel','com.docker.stack.namespace':'failing'},
        'UpdateConfig':{'FailureAction':'%s','Monitor':60000000000},
        'TaskTemplate':{'RestartPolicy':{'Condition':'none'},%s
         'ContainerSpec':{'StopGracePeriod':1000000,'Labels':{'l':'~label'},%s}}}""";
@@ -114,6 +115,7 @@ final class MarkedSwarm {
         "'LogDriver':{'Name':'json-file','Options':{'max-size':'~log1k'}},",
         SLEEPS,
         "logging");
+    deployStack();
     updated("paused", "pause", secret);
     updated("rolled", "rollback", check);
     for (Map.Entry<String, String> service : errors.entrySet()) {
@@ -130,6 +132,21 @@ final class MarkedSwarm {
         Map.of("paused", "paused", "rolled", "rollback").entrySet()) {
       await().atMost(PATIENCE).until(() -> updateState(end.getKey()).contains(end.getValue()));
     }
+  }
+
+  /** Its revision stores the file and the variables. */
+  private void deployStack() throws IOException {
+    String file =
+        encoded(
+            "{services: {web: {image: '"
+                + IMAGE
+                + "', scale: 0, network_mode: host, environment: [A=~file, B=$B], secrets: [key]}}, secrets: {key: {environment: KEY}}}",
+            specMarks);
+    accepted(
+        "/waggle/v1/stacks/deployed/deploy",
+        "{'ResolveImage':'never','Variables':{'B':'~variable','KEY':'^stack'},'Files':{'compose.yaml':'"
+            + file
+            + "'}}");
   }
 
   private List<String> ended(String service) throws IOException {

@@ -60,6 +60,7 @@ final class RouteWalk {
 
   RouteWalk(UnixHttp api) throws IOException {
     routes = api.get("/waggle/v1/openapi").json().get("paths");
+    ids.put("stacks", List.of("failing", "deployed"));
     for (String kind : KINDS) {
       List<String> all = new ArrayList<>();
       for (JsonNode object : api.get("/" + kind).json()) {
