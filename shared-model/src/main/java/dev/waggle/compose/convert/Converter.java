@@ -1,6 +1,7 @@
 package dev.waggle.compose.convert;
 
 import dev.waggle.compose.project.Project;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSpecs;
@@ -65,7 +66,7 @@ public final class Converter {
 
   private Body service(String key, Value service) {
     Map<String, String> labels = stack.labels(service.get("deploy"));
-    labels.put("com.docker.stack.image", service.text("image"));
+    labels.put(Labels.STACK_IMAGE, service.text("image"));
     dependencies.label(key, labels);
     new RunLabel(stack).label(service, labels);
     List<Body> files = new ArrayList<>();

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 
 /** Builds the tree of one Compose file by {@link KeyTable}, and declares what its services use. */
 final class ComposeWriter {
-  private static final String IMAGE_LABEL = "com.docker.stack.image";
   private static final int MEGABYTE = 1 << 20;
   private static final Map<String, String> RECURSION =
       Map.of(
@@ -122,14 +121,14 @@ final class ComposeWriter {
     List<String> same =
         Stream.of(running, running.replaceFirst("@.*", "")).map(ImageReference::key).toList();
     return at(service, "Labels")
-        .map(labels -> (String) ((Map<?, ?>) labels).get(IMAGE_LABEL))
+        .map(labels -> (String) ((Map<?, ?>) labels).get(Labels.STACK_IMAGE))
         .filter(written -> same.contains(ImageReference.key(written)))
         .orElse(running);
   }
 
   private static Object labels(Map<?, ?> all) {
     Map<Object, Object> own = new TreeMap<>(all);
-    own.keySet().removeAll(Set.of(Labels.STACK, IMAGE_LABEL));
+    own.keySet().removeAll(Set.of(Labels.STACK, Labels.STACK_IMAGE));
     return own;
   }
 

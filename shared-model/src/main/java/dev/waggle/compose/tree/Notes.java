@@ -54,10 +54,6 @@ public final class Notes {
     return byLevel.getOrDefault(level, Set.of()).size() > MOST;
   }
 
-  public boolean hasErrors() {
-    return byLevel.containsKey(Level.ERROR);
-  }
-
   /** Errors first; then by file and line. */
   public List<Note> all() {
     List<Note> all = new ArrayList<>();

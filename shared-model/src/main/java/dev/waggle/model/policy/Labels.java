@@ -16,6 +16,9 @@ public final class Labels {
   /** The label by which the docker command groups a stack. */
   public static final String STACK = "com.docker.stack.namespace";
 
+  /** A service's image as its stack file names it. */
+  public static final String STACK_IMAGE = "com.docker.stack.image";
+
   /** {@code waggle import} writes these. */
   static final String IMPORT = Label.PREFIX + "import.";
 

@@ -64,7 +64,10 @@ public final class Drift {
 
   /** For the client that has just written the service by Docker's API. */
   public static List<String> warning(ClusterState state, Service service) {
-    Stack stack = new Stack(state, service.stack().orElse(""));
+    if (service.stack().isEmpty()) {
+      return List.of();
+    }
+    Stack stack = new Stack(state, service.stack().orElseThrow());
     return stack.newest().stream()
         .flatMap(revision -> revision.content().services().stream())
         .filter(stored -> stored.nameOrEmpty().equals(service.name()))

@@ -32,7 +32,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
       close(newest);
     }
     if (changed
-        && !before.services().isEmpty()
+        && before.state().hasStack(before.name())
         && (newest == null
             || Drift.byOthers(before, newest).stream().anyMatch(change -> !isRecreated(change)))) {
       StackRevision found = revision(before, ++number, Origin.FOUND, before.dialect());

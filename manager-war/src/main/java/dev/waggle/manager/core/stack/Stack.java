@@ -42,7 +42,7 @@ public record Stack(ClusterState state, String name) {
   }
 
   public static Verdict<Stack> existing(ClusterState state, String name) {
-    return state.servicesOfStack(name).isEmpty()
+    return !state.hasStack(name)
         ? Verdict.refused(Rejection.notFound("stack", Printable.cut(name, 63)))
         : Verdict.accepted(new Stack(state, name));
   }
@@ -95,7 +95,7 @@ public record Stack(ClusterState state, String name) {
   public Dialect dialect() {
     return newest()
         .map(revision -> revision.summary().dialect())
-        .orElse(services().isEmpty() ? Dialect.COMPOSE : Dialect.DOCKER);
+        .orElse(state.hasStack(name) ? Dialect.DOCKER : Dialect.COMPOSE);
   }
 
   /** What runs. */

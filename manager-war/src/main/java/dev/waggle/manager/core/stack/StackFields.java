@@ -4,6 +4,7 @@ import dev.waggle.manager.core.forecast.SpecDifference;
 import dev.waggle.manager.core.orchestrator.SpecEquivalence;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.PortConfig;
@@ -27,7 +28,6 @@ import java.util.stream.Stream;
  */
 final class StackFields {
   private static final int MOST = 50;
-  private static final String IMAGE_LABEL = "com.docker.stack.image";
 
   /** By the path that {@link SpecDifference} gives. */
   private static final Map<String, Function<ServiceSpec, Map<String, ?>>> ENTRIES =
@@ -52,16 +52,20 @@ final class StackFields {
 
   /** Without the keys of entries: viewers do not see the names of variables. */
   static List<Field> coarse(ServiceSpec before, ServiceSpec after) {
-    return SpecDifference.of(comparable(before), comparable(after), StackFields::capital).stream()
+    return differing(comparable(before), comparable(after));
+  }
+
+  private static List<Field> differing(ServiceSpec was, ServiceSpec is) {
+    return SpecDifference.of(was, is, StackFields::capital).stream()
         .map(StackFields::field)
         .toList();
   }
 
   static List<Field> of(ServiceSpec before, ServiceSpec after) {
+    ServiceSpec was = comparable(before);
+    ServiceSpec is = comparable(after);
     List<Field> all =
-        coarse(before, after).stream()
-            .flatMap(field -> entries(field, comparable(before), comparable(after)))
-            .toList();
+        differing(was, is).stream().flatMap(field -> entries(field, was, is)).toList();
     return all.size() <= MOST
         ? all
         : Stream.concat(
@@ -98,7 +102,7 @@ final class StackFields {
   /** A restart is no difference. The platforms and the image's label follow from the image. */
   private static ServiceSpec comparable(ServiceSpec spec) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
-    labels.remove(IMAGE_LABEL);
+    labels.remove(Labels.STACK_IMAGE);
     TaskSpec task = spec.taskTemplateOrEmpty();
     return spec.withLabels(Optional.of(labels))
         .withEndpointSpec(
