@@ -6,6 +6,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.usage.UsageReport;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,7 @@ public sealed interface AgentMessage {
    * @param network empty from older versions, and until the agent has checked its host
    * @param faults empty for none, and from older versions
    * @param images empty while it has no question, and from older versions
+   * @param usage empty unless there is a new sample, and from older versions
    */
   record Heartbeat(
       long sequence,
@@ -92,7 +94,8 @@ public sealed interface AgentMessage {
       Optional<String> remark,
       Optional<NetworkReport> network,
       Optional<NodeFaults> faults,
-      Optional<ImageQuestion> images)
+      Optional<ImageQuestion> images,
+      Optional<UsageReport> usage)
       implements AgentMessage {
     public Heartbeat {
       beside = Copies.of(beside);
@@ -107,17 +110,32 @@ public sealed interface AgentMessage {
         Optional<String> remark,
         Optional<NetworkReport> network) {
       this(
-          sequence, refused, notReady, beside, remark, network, Optional.empty(), Optional.empty());
+          sequence,
+          refused,
+          notReady,
+          beside,
+          remark,
+          network,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     /** The same with what keeps the node from serving. */
     public Heartbeat with(NodeFaults found) {
       Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
-      return new Heartbeat(sequence, refused, notReady, beside, remark, network, any, images);
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, any, images, usage);
     }
 
     public Heartbeat asking(Optional<ImageQuestion> question) {
-      return new Heartbeat(sequence, refused, notReady, beside, remark, network, faults, question);
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, faults, question, usage);
+    }
+
+    public Heartbeat reporting(Optional<UsageReport> sample) {
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, faults, images, sample);
     }
 
     /** One that says nothing of networks. */
