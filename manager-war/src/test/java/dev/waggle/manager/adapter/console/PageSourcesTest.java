@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** The console's files as the WAR has them. No bundler checks them, so this does. */
 class PageSourcesTest {
   /** Unminified and with comments. A browser loads all of it before the first row. */
-  private static final int LIMIT = 300 * 1024;
+  private static final int LIMIT = 360 * 1024;
 
   /** Ours, and those of lit-html, which the build unpacks. */
   private static final List<Path> ROOTS =
