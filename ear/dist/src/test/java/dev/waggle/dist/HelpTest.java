@@ -72,6 +72,8 @@ class HelpTest {
     "stack deploy -c some, somefile something",
     "stack plan --e, --env-file --exit-code",
     "stack deploy --resolve-image n, never",
+    "top web --, --data-dir --json --limit --node --sort --stack --watch",
+    "top --sort m, memory",
     "up --nodes '', ''",
   })
   void bash_completes(String typed, String offered) throws IOException {

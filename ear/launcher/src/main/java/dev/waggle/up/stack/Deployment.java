@@ -10,6 +10,7 @@ import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.up.command.Failure;
+import dev.waggle.up.command.Terminal;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -6,6 +6,7 @@ import dev.waggle.model.meta.Printable;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.up.command.Failure;
+import dev.waggle.up.command.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

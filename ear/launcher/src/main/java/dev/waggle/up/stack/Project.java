@@ -6,6 +6,7 @@ import dev.waggle.compose.Sources;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.up.command.Caller;
 import dev.waggle.up.command.Failure;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;

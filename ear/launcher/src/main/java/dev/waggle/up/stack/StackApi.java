@@ -11,7 +11,9 @@ import dev.waggle.model.stack.StackStatus;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.up.DockerClient;
 import dev.waggle.up.DockerClient.ErrorResponse;
+import dev.waggle.up.command.Connection;
 import dev.waggle.up.command.Failure;
+import dev.waggle.up.command.Terminal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -33,9 +35,6 @@ final class StackApi {
   /** Docker's API has only these words to tell an election from a refusal. */
   private static final Pattern PASSING = Pattern.compile("leader|deadline exceeded|being prepared");
 
-  private static final String CHOOSE =
-      "set DOCKER_HOST or a context to a Waggle manager, like unix:///var/lib/waggle/waggle.sock";
-
   private final Connection connection;
   private final Terminal terminal;
   private final Patience patience;
@@ -45,10 +44,6 @@ final class StackApi {
   private boolean mayHaveWritten;
 
   private record Refusal(List<Note> notes) {}
-
-  private record Platform(String name) {}
-
-  private record Product(Platform platform) {}
 
   StackApi(Connection connection, Terminal terminal, Patience patience, Duration timeout) {
     this.connection = connection;
@@ -108,13 +103,7 @@ final class StackApi {
 
   /** One short attempt, for what only adds to a message. */
   Optional<byte[]> glance(String path) {
-    try {
-      return Optional.of(connection.send("GET", path, "", patience.shortestRequest()))
-          .filter(HttpAnswer::isSuccess)
-          .map(HttpAnswer::body);
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return connection.glance(path, patience.shortestRequest());
   }
 
   private HttpAnswer read(String method, String stack, String route, String json) throws Failure {
@@ -146,12 +135,7 @@ final class StackApi {
         mayHaveWritten |= writes;
         trouble = "no answer from " + swarm() + " (" + e.getMessage() + ")";
         if (!reached) {
-          throw new Failure(
-              trouble
-                  + ": start the node, or "
-                  + (swarm().startsWith("tcp:")
-                      ? "check DOCKER_TLS_VERIFY and DOCKER_CERT_PATH"
-                      : CHOOSE));
+          throw connection.unreachable(e);
         }
       }
       if (!deadline.allowsAnother()) {
@@ -173,11 +157,9 @@ final class StackApi {
       return new String(answer.body(), UTF_8);
     }
     ErrorResponse error = DockerClient.error(answer);
-    if ((error.isUnknownRoute() || !error.isExplained()) && !isWaggle()) {
+    if (connection.isForeign(error, patience.shortestRequest())) {
       throw new Failure(
-          swarm()
-              + " is not Waggle: "
-              + CHOOSE
+          connection.notWaggle()
               + ". For Docker's own swarm use docker stack deploy, or move it with waggle import");
     }
     List<Note> notes =
@@ -194,13 +176,5 @@ final class StackApi {
     if (errors > 0) {
       throw new Failure("refused because of " + Words.count(errors, "error"));
     }
-  }
-
-  private boolean isWaggle() {
-    return glance("/version")
-        .map(
-            json ->
-                EngineJson.api().fromJson(json, Product.class).platform().name().equals("Waggle"))
-        .orElse(true);
   }
 }

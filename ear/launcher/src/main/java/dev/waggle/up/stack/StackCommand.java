@@ -16,15 +16,13 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.StackStatus;
-import dev.waggle.up.Arguments;
+import dev.waggle.up.command.Caller;
+import dev.waggle.up.command.Connection;
 import dev.waggle.up.command.Failure;
-import java.io.PrintStream;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.HashMap;
+import dev.waggle.up.command.Invocation;
+import dev.waggle.up.command.Terminal;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,28 +47,9 @@ public final class StackCommand {
     this.api = api;
   }
 
-  /** Takes the script's settings, then {@code --} and the words that the user typed. */
   public static void main(String[] arguments) {
-    List<String> words = List.of(arguments);
-    int end = words.indexOf("--");
-    Map<String, String> settings = Arguments.settings(Arrays.copyOf(arguments, end));
-    Map<String, String> environment = new HashMap<>(System.getenv());
-    environment.compute("LC_ALL", (name, ours) -> settings.get(name));
-    Terminal terminal =
-        new Terminal(
-            System.in,
-            new PrintStream(System.out, true, UTF_8),
-            new PrintStream(System.err, true, UTF_8),
-            settings.containsKey("attended"),
-            settings.containsKey("coloured"));
-    // As for Docker's tools, the working directory keeps the links by which it was entered.
-    Caller caller =
-        new Caller(
-            Path.of(settings.getOrDefault("directory", "")).toAbsolutePath(),
-            environment,
-            Path.of(settings.getOrDefault("node", "")),
-            "docker");
-    System.exit(run(words.subList(end + 1, words.size()), caller, terminal, Patience.USUAL));
+    Invocation typed = Invocation.of(arguments);
+    System.exit(run(typed.words(), typed.caller(), typed.terminal(), Patience.USUAL));
   }
 
   static int run(List<String> words, Caller caller, Terminal terminal, Patience patience) {

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.testing.FakeNode;
+import dev.waggle.up.command.Caller;
+import dev.waggle.up.command.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

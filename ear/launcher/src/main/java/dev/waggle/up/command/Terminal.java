@@ -1,10 +1,9 @@
-package dev.waggle.up.stack;
+package dev.waggle.up.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.stack.Note;
-import dev.waggle.up.command.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,16 +17,16 @@ import java.util.regex.Pattern;
  *
  * @param attended whether somebody can answer a question
  */
-record Terminal(
+public record Terminal(
     InputStream in, PrintStream out, PrintStream err, boolean attended, boolean coloured) {
   /** A sign at the start of a row, with the two words after it. */
   private static final Pattern SIGN = Pattern.compile("^ {2}[-+~>] \\S+ \\S+|^ {6}[-+~]");
 
-  void print(String line) {
+  public void print(String line) {
     out.println(Printable.line(line));
   }
 
-  void printPlan(List<String> lines) {
+  public void printPlan(List<String> lines) {
     for (String line : lines) {
       out.println(
           SIGN.matcher(Printable.line(line)).replaceFirst(row -> colour(row.group().strip())));
@@ -40,7 +39,7 @@ record Terminal(
   }
 
   /** YAML or JSON: both read an escaped character as the character. */
-  void printDocument(String text) throws Failure {
+  public void printDocument(String text) throws Failure {
     out.print(
         Printable.CONTROL
             .matcher(text.endsWith("\n") ? text : text + "\n")
@@ -54,16 +53,16 @@ record Terminal(
     }
   }
 
-  void say(String line) {
+  public void say(String line) {
     err.println("waggle: " + Printable.line(line));
   }
 
-  void say(List<Note> notes) {
+  public void say(List<Note> notes) {
     notes.forEach(
         note -> err.println(note.level().apiName() + ": " + Printable.line(note.located())));
   }
 
-  boolean confirms(String question) {
+  public boolean confirms(String question) {
     out.print(Printable.line(question) + " [y/N] ");
     out.flush();
     try {

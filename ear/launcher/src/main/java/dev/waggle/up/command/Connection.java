@@ -1,10 +1,11 @@
-package dev.waggle.up.stack;
+package dev.waggle.up.command;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
+import dev.waggle.up.DockerClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The way to the swarm that {@code docker} would reach. */
-interface Connection extends AutoCloseable {
+public interface Connection extends AutoCloseable {
+  String CHOOSE =
+      "set DOCKER_HOST or a context to a Waggle manager, like unix:///var/lib/waggle/waggle.sock";
+
   /** For messages. */
   String name();
 
@@ -20,6 +24,40 @@ interface Connection extends AutoCloseable {
 
   @Override
   default void close() {}
+
+  /** One attempt, for what only adds to a message. */
+  default Optional<byte[]> glance(String path, Duration limit) {
+    try {
+      return Optional.of(send("GET", path, "", limit))
+          .filter(HttpAnswer::isSuccess)
+          .map(HttpAnswer::body);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether the error comes from another product, such as Docker's engine. */
+  default boolean isForeign(DockerClient.ErrorResponse error, Duration limit) {
+    record Platform(String name) {}
+    record Product(Platform platform) {}
+    return (error.isUnknownRoute() || !error.isExplained())
+        && glance("/version", limit)
+            .map(json -> EngineJson.api().fromJson(json, Product.class).platform().name())
+            .filter(product -> !product.equals("Waggle"))
+            .isPresent();
+  }
+
+  default String notWaggle() {
+    return name() + " is not Waggle: " + CHOOSE;
+  }
+
+  default Failure unreachable(IOException cause) {
+    String advice =
+        name().startsWith("tcp:") ? "check DOCKER_TLS_VERIFY and DOCKER_CERT_PATH" : CHOOSE;
+    return new Failure(
+        "no answer from %s (%s): start the node, or %s"
+            .formatted(name(), cause.getMessage(), advice));
+  }
 
   /** A socket on this machine needs no {@code docker}. */
   record Local(Path socket) implements Connection {
@@ -57,7 +95,7 @@ interface Connection extends AutoCloseable {
           : new DialStdio(caller, host.get());
     }
     String context = caller.setting("DOCKER_CONTEXT").orElseGet(() -> currentContext(caller));
-    // The default context is the engine, which has no stacks of Waggle's.
+    // The default context is the engine, which does not know Waggle's swarm.
     return context.equals("default") && Files.exists(node)
         ? new Local(node)
         : new DialStdio(caller, "context " + context);

@@ -1,4 +1,4 @@
-package dev.waggle.up.stack;
+package dev.waggle.up.command;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -10,9 +10,10 @@ import java.util.Optional;
  * @param nodeDirectory of the node on this machine, if there is one
  * @param docker the program of that name
  */
-record Caller(Path directory, Map<String, String> environment, Path nodeDirectory, String docker) {
+public record Caller(
+    Path directory, Map<String, String> environment, Path nodeDirectory, String docker) {
   /** As for {@code docker}, an empty variable is not set. */
-  Optional<String> setting(String name) {
+  public Optional<String> setting(String name) {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
   }
 

@@ -1,4 +1,4 @@
-package dev.waggle.up.stack;
+package dev.waggle.up.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

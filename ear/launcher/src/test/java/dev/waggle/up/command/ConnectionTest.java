@@ -1,4 +1,4 @@
-package dev.waggle.up.stack;
+package dev.waggle.up.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
