@@ -87,6 +87,7 @@ final class NodeMonitor implements Monitor {
             agent.troubles().size()));
     metrics.addAll(ofDisk(parts.dataDir()));
     parts.certificate().ifPresent(own -> metrics.addAll(ofCertificates(own)));
+    metrics.addAll(parts.current().usageMetrics());
     metrics.addAll(parts.requests());
     metrics.add(
         gauge(

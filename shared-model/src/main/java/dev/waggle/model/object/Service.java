@@ -9,6 +9,7 @@ import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.JobIteration;
 import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.PolicyState;
+import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.object.service.ServiceStatus;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
@@ -129,6 +130,19 @@ public record Service(
 
   public List<EndedMove> endedMoves() {
     return bookkeeping.policy().map(PolicyState::moves).orElse(List.of());
+  }
+
+  public List<ScaleStep> scaleSteps() {
+    return bookkeeping.policy().map(PolicyState::scaleSteps).orElse(List.of());
+  }
+
+  /** The autoscaler's step from that version to this one. */
+  public Optional<ScaleStep> stepSince(Service before) {
+    return scaleSteps().stream().findFirst().filter(step -> !before.scaleSteps().contains(step));
+  }
+
+  public boolean isBeyondMax() {
+    return bookkeeping.policy().filter(PolicyState::beyondMax).isPresent();
   }
 
   /** The first call needs {@link dev.waggle.model.meta.Feature#POLICIES}. */

@@ -19,8 +19,10 @@ public enum Label {
   CRON_LATE("cron.late", Owner.SERVICE, "3h"),
   VOLUMES("volumes", Owner.SERVICE, "pinned"),
   CLIENT_ADDRESS("client-address", Owner.SERVICE, "node"),
-  /** Reserved: it has no effect yet. */
   AUTOSCALE("autoscale", Owner.SERVICE, "2-10"),
+  AUTOSCALE_CPU("autoscale.cpu", Owner.SERVICE, "70%"),
+  AUTOSCALE_MEMORY("autoscale.memory", Owner.SERVICE, "70%"),
+  AUTOSCALE_DOWN_AFTER("autoscale.down-after", Owner.SERVICE, "10m"),
   CLEANUP("cleanup", Owner.NODE, "auto"),
   PRIVILEGED("privileged", Owner.NODE, "allow"),
   /** The volume's name follows. */

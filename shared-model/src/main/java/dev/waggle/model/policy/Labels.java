@@ -109,7 +109,7 @@ public final class Labels {
   public static List<String> unknown(Map<String, String> labels) {
     return labels.keySet().stream()
         .filter(key -> key.startsWith(Label.PREFIX) && !key.startsWith(IMPORT))
-        .filter(key -> key.equals(Label.AUTOSCALE.key()) || Label.meantBy(key).isEmpty())
+        .filter(key -> Label.meantBy(key).isEmpty())
         .toList();
   }
 }

@@ -18,10 +18,12 @@ public record Policies(
     List<String> dependsOn,
     Optional<Schedule> cron,
     boolean pinned,
-    Optional<RunOptions> run)
+    Optional<RunOptions> run,
+    Optional<Autoscale> autoscale)
     implements PoliciesBuilder.With {
   public static final Policies NONE =
-      new Policies(Optional.empty(), List.of(), Optional.empty(), false, Optional.empty());
+      new Policies(
+          Optional.empty(), List.of(), Optional.empty(), false, Optional.empty(), Optional.empty());
 
   public Policies {
     dependsOn = Copies.of(dependsOn);

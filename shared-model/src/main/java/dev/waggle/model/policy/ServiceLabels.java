@@ -38,24 +38,22 @@ final class ServiceLabels {
             .read(
                 Label.RUN,
                 value -> RunParser.parse(value, spec.taskTemplateOrEmpty().reservations()))
-            .flatMap(options -> options));
+            .flatMap(options -> options),
+        new AutoscaleLabels(spec, reader).read());
   }
 
   List<LabelFault> faults() {
     read();
     reader.exactly(Label.CLIENT_ADDRESS, "node");
-    if (!spec.isReplicated()) {
-      reader.forbid(Label.AUTOSCALE, needsMode("replicated"));
-    }
     return reader.faults();
   }
 
-  private String needsMode(String modes) {
+  static String needsMode(ServiceSpec spec, String modes) {
     return "it needs the mode " + modes + ", and this service is " + spec.modeOrDefault().apiName();
   }
 
   private boolean rebalance(String value) {
-    BadValue.unless(spec.isReplicated(), needsMode("replicated"));
+    BadValue.unless(spec.isReplicated(), needsMode(spec, "replicated"));
     return LabelReader.oneOf(value, "auto", "never").equals("auto");
   }
 
@@ -110,7 +108,7 @@ final class ServiceLabels {
   }
 
   private String expression(String value) {
-    BadValue.unless(spec.isJob(), needsMode("replicated-job or global-job"));
+    BadValue.unless(spec.isJob(), needsMode(spec, "replicated-job or global-job"));
     BadValue.unless(
         spec.labelsOrEmpty().keySet().stream().noneMatch(key -> key.startsWith("swarm.cronjob.")),
         "with the labels swarm.cronjob.* beside it the job would run twice: remove them");
@@ -152,7 +150,7 @@ final class ServiceLabels {
     String word = LabelReader.oneOf(value, "pinned");
     BadValue.unless(
         spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob,
-        needsMode("replicated or replicated-job"));
+        needsMode(spec, "replicated or replicated-job"));
     LocalVolumes.check(spec);
     return word;
   }

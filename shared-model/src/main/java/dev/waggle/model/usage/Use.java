@@ -1,6 +1,7 @@
 package dev.waggle.model.usage;
 
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * What a task or machine uses, in the units of reservations. Empty is unknown, never 0.
@@ -13,5 +14,9 @@ public record Use(OptionalLong nanoCpus, OptionalLong memoryBytes) {
 
   public static Use of(long nanoCpus, long memoryBytes) {
     return new Use(OptionalLong.of(nanoCpus), OptionalLong.of(memoryBytes));
+  }
+
+  public static Use by(Function<Measure, OptionalLong> amount) {
+    return new Use(amount.apply(Measure.CPU), amount.apply(Measure.MEMORY));
   }
 }

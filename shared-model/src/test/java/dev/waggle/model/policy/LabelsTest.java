@@ -33,6 +33,35 @@ class LabelsTest {
         .withLabels(labels(labels));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          4      | .cpu=70%                      | MIN-MAX
+          0-4    | .cpu=70%                      | from 1 to 1,000
+          1-1001 | .cpu=70%                      | from 1 to 1,000
+          4-2    | .cpu=70%                      | smaller number first
+          1-4    | .down-after=1m                | needs a target
+          1-4    | .cpu=70                       | percentage
+          1-4    | .cpu=0%                       | percentage
+          1-4    | .cpu=91%                      | would never grow
+          1-4    | .memory=70%                   | --reserve-memory
+          1-4    | .cpu=9%;~autoscale.down-after=29s | from 30s
+          1-4    | .cpu=9%;~volumes=pinned       | pinned volumes cannot
+                 | .cpu=70%                      | put a range beside it
+          """)
+  void a_service_autoscales_by_all_its_labels_or_not_at_all(
+      String range, String more, String reason) {
+    ServiceSpec spec =
+        service(
+            "Replicated",
+            "~autoscale" + more + (range == null ? "" : ";~autoscale=" + range),
+            "\"Mounts\":[{\"Type\":\"volume\",\"Source\":\"d\",\"Target\":\"/d\"}]},\"Resources\":{\"Limits\":{\"NanoCPUs\":1000000000}");
+    assertRefused(Labels.faults(spec), reason);
+    assertThat(Labels.policies(spec).autoscale()).isEmpty();
+  }
+
   private static void assertRefused(List<LabelFault> faults, String reason) {
     assertThat(faults)
         .map(LabelFault::text)
@@ -161,10 +190,8 @@ class LabelsTest {
 
   @Test
   void other_names_are_no_fault() {
-    ServiceSpec spec =
-        service("Replicated", "~team=a;~autoscale=1-4;~import.stopped=3;traefik.enable=true;=", "");
+    ServiceSpec spec = service("Replicated", "~team=a;~import.stopped=3;traefik.enable=true;=", "");
     assertThat(Labels.faults(spec)).isEmpty();
-    assertThat(Labels.unknown(spec.labelsOrEmpty()))
-        .containsExactlyInAnyOrder("dev.waggle.team", "dev.waggle.autoscale");
+    assertThat(Labels.unknown(spec.labelsOrEmpty())).containsExactly("dev.waggle.team");
   }
 }

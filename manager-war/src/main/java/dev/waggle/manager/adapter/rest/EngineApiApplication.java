@@ -12,6 +12,7 @@ import dev.waggle.manager.adapter.rest.console.ServiceExplainResource;
 import dev.waggle.manager.adapter.rest.console.ServiceUpdateResource;
 import dev.waggle.manager.adapter.rest.console.SessionChangesResource;
 import dev.waggle.manager.adapter.rest.console.SessionsResource;
+import dev.waggle.manager.adapter.rest.console.UsageResource;
 import dev.waggle.manager.adapter.rest.console.ViewResource;
 import dev.waggle.manager.adapter.rest.console.WhatIfResource;
 import dev.waggle.manager.adapter.rest.monitor.HealthResource;
@@ -80,6 +81,7 @@ public class EngineApiApplication extends Application {
         PastResource.class,
         SettingsResource.class,
         RebalanceResource.class,
+        UsageResource.class,
         ClientsResource.class,
         BackupResource.class,
         ApplyResource.class,

@@ -94,7 +94,7 @@ public class ServicesResource {
     ServiceId id = proposals.submit(write.command());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("ID", id.value());
-    answer.put("Warnings", write.warning(ofStored(id)).warning(rehearsal()).warnings());
+    answer.put("Warnings", write.warning(ofStored(id, write)).warning(rehearsal()).warnings());
     return Response.status(201).entity(answer).build();
   }
 
@@ -114,17 +114,17 @@ public class ServicesResource {
     ServiceId updated = proposals.submit(write.command());
 
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-    answer.put("Warnings", write.warning(ofStored(updated)).warning(rehearsal()).warnings());
+    answer.put("Warnings", write.warning(ofStored(updated, write)).warning(rehearsal()).warnings());
     return answer;
   }
 
-  private List<String> ofStored(ServiceId id) {
+  private List<String> ofStored(ServiceId id, ServiceWrite write) {
     ClusterState state = proposals.stale();
     return state.services().get(id).stream()
         .flatMap(
             service ->
                 Stream.concat(
-                    ServiceWarnings.ofStored(service).stream(),
+                    ServiceWarnings.ofStored(service, write.sent()).stream(),
                     Drift.warning(state, service).stream()))
         .toList();
   }

@@ -26,6 +26,7 @@ import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.Threads;
@@ -77,6 +78,13 @@ final class ControlLoop implements AutoCloseable {
     void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
 
+  private record UnreadBeat(SessionId session, Heartbeat beat) {
+    /** Only one heartbeat carries a sample, so the next one inherits it. */
+    UnreadBeat then(UnreadBeat next) {
+      return new UnreadBeat(next.session, next.beat.reporting(next.beat.usage().or(beat::usage)));
+    }
+  }
+
   private final NodeId self;
   private final ProposalLog log;
   private final Consumer<String> stepDown;
@@ -87,11 +95,12 @@ final class ControlLoop implements AutoCloseable {
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
 
   /** The newest heartbeat of each node that has been answered and not read yet. */
-  private final Map<NodeId, Runnable> unreadBeats = new ConcurrentHashMap<>();
+  private final Map<NodeId, UnreadBeat> unreadBeats = new ConcurrentHashMap<>();
 
   private final Thread thread;
   private long againAtMillis;
   private volatile SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
+  private volatile Figures usage = Figures.NONE;
   private volatile long highestEpoch;
   private volatile long lastTurnMillis;
   private volatile long lastTurnNanos;
@@ -147,6 +156,12 @@ final class ControlLoop implements AutoCloseable {
   /** How nodes are to be shown where that differs from what is written; as of the last turn. */
   SortedMap<NodeId, ShownStatus> shown() {
     return shown;
+  }
+
+  /** As of the last turn. The figures expire also while a turn hangs. */
+  Figures usage() {
+    Figures last = usage;
+    return last.at(last.nowMillis() + sinceLastTurn().toMillis());
   }
 
   /** With the cluster time of the last turn, which an idle log does not tell; for any thread. */
@@ -234,7 +249,7 @@ final class ControlLoop implements AutoCloseable {
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
     if (isLarge) {
-      unreadBeats.put(node, () -> leader.heartbeat(node, session, beat, clock.millis()));
+      unreadBeats.merge(node, new UnreadBeat(session, beat), UnreadBeat::then);
       answer.accept(Dispatcher.Heard.GOES_ON);
     } else {
       post(() -> answer.accept(leader.heartbeat(node, session, beat, clock.millis())));
@@ -272,7 +287,9 @@ final class ControlLoop implements AutoCloseable {
     }
     // All of them: a node whose heartbeat waited for another turn might be late.
     for (NodeId node : unreadBeats.keySet()) {
-      Optional.ofNullable(unreadBeats.remove(node)).ifPresent(Runnable::run);
+      Optional.ofNullable(unreadBeats.remove(node))
+          .ifPresent(
+              unread -> leader.heartbeat(node, unread.session(), unread.beat(), clock.millis()));
     }
   }
 
@@ -287,6 +304,7 @@ final class ControlLoop implements AutoCloseable {
       leader.heardByLog(peers.heardByLog(), processMillis, clock.millis());
     }
     shown = leader.shown();
+    usage = leader.usage(clock.millis());
     isLarge = leader.state().nodes().size() > Pace.FEW_NODES;
     highestEpoch = leader.highestEpoch();
     lastTurnMillis = clock.millis();

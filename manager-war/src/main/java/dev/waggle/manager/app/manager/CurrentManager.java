@@ -30,9 +30,12 @@ import dev.waggle.manager.core.lifecycle.LocalStatus;
 import dev.waggle.manager.core.lifecycle.NodeFacts;
 import dev.waggle.manager.core.lifecycle.OpenLog;
 import dev.waggle.manager.core.monitor.LogCondition;
+import dev.waggle.manager.core.monitor.Metric;
+import dev.waggle.manager.core.monitor.UsageMetrics;
 import dev.waggle.manager.core.raft.NotLeaderException;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.model.id.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -251,6 +254,17 @@ public final class CurrentManager
                 FormerManagers.keptOutOfLog(
                     open.state(), open.log(), open.leader().isPresent(), node))
         .isPresent();
+  }
+
+  Figures usage() {
+    return part.map(open -> open.control().usage()).orElse(Figures.NONE);
+  }
+
+  /** None unless this manager leads. */
+  public List<Metric> usageMetrics() {
+    return part.filter(any -> thisNodeLeads())
+        .map(open -> UsageMetrics.of(open.state(), open.control().usage()))
+        .orElse(List.of());
   }
 
   @Override

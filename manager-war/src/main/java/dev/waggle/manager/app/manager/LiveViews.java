@@ -6,6 +6,7 @@ import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.manager.core.view.ServiceReport;
 import dev.waggle.manager.core.view.ViewAnswer;
 import dev.waggle.manager.core.view.ViewQuery;
@@ -28,6 +29,11 @@ public final class LiveViews implements ViewSource {
   public LiveViews(CurrentManager current, PeerHttp peers) {
     this.current = current;
     this.remarks = new LeaderRemarks(LeaderRemarks.over(peers), System::nanoTime);
+  }
+
+  @Override
+  public Figures usage() {
+    return current.usage();
   }
 
   @Override

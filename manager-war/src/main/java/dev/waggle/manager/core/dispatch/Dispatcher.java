@@ -23,6 +23,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.manager.core.state.Releases;
+import dev.waggle.manager.core.usage.UsageBook;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
@@ -51,6 +52,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private final Sessions sessions = new Sessions();
   private final NodeLiveness liveness = new NodeLiveness();
   private final NodeReports reports = new NodeReports();
+  private final UsageBook usage = new UsageBook();
   private final WriteBudget budget = new WriteBudget();
   private final HalfAlive halfAlive = new HalfAlive(sessions, liveness);
   private final RejoinBarrier barrier = new RejoinBarrier();
@@ -204,6 +206,10 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return sessions.isCurrent(node, session)
         ? budget.admits(state, node, statuses, atMillis)
         : budget.spend(state, node, WriteBudget.Cost.SESSION, atMillis);
+  }
+
+  public UsageBook usage() {
+    return usage;
   }
 
   public WriteBudget budget() {

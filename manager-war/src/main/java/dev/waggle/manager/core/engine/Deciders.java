@@ -10,6 +10,7 @@ import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedJobOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.policy.Autoscaler;
 import dev.waggle.manager.core.policy.CronClock;
 import dev.waggle.manager.core.policy.MoveSupervisor;
 import dev.waggle.manager.core.policy.Rebalancer;
@@ -44,15 +45,15 @@ public final class Deciders {
    */
   public static List<Decider> inOrder(Dispatcher dispatcher, Predicate<ClusterState> isSettled) {
     List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
-    all.add(
-        new RestoreHold(
-            ofTasks(
-                new ConstraintEnforcer(),
-                new CronClock(true),
-                new Allocator(dispatcher.releases()),
-                dispatcher::takesTasks,
-                isSettled),
-            dispatcher::takesTasks));
+    List<Decider> held = new ArrayList<>(List.of(new Autoscaler(dispatcher.usage())));
+    held.addAll(
+        ofTasks(
+            new ConstraintEnforcer(),
+            new CronClock(true),
+            new Allocator(dispatcher.releases()),
+            dispatcher::takesTasks,
+            isSettled));
+    all.add(new RestoreHold(held, dispatcher::takesTasks));
     all.add(new StackKeeper());
     all.add(new PayloadReaper());
     all.add(new SessionExpiry());

@@ -24,6 +24,7 @@ import dev.waggle.manager.core.engine.CommandQueue.Lane;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.model.id.NodeId;
 import java.util.Collection;
 import java.util.List;
@@ -92,6 +93,7 @@ public final class Leader {
   public Turn turn(DecisionContext context, Consumer<Proposal> log) {
     long now = context.clusterMillis();
     plane.step(context).ifPresent(log);
+    dispatcher.usage().tick(plane.state(), now);
     boolean listens = now >= nextListenMillis;
     if (listens) {
       nextListenMillis = now + HeardByLog.EVERY_MILLIS;
@@ -125,6 +127,9 @@ public final class Leader {
   public void applied(Applied entry) {
     plane.applied(entry);
     feeds.applied(entry);
+    if (isLeading()) {
+      dispatcher.usage().applied(entry);
+    }
   }
 
   /** The state came from elsewhere than an entry. */
@@ -238,6 +243,9 @@ public final class Leader {
       return Dispatcher.Heard.NO_SESSION;
     }
     feeds.beside(node, beat.beside());
+    beat.usage()
+        .filter(any -> dispatcher.isCurrent(node, session))
+        .ifPresent(report -> dispatcher.usage().take(state(), node, report, nowMillis));
     beat.images()
         .filter(any -> dispatcher.isCurrent(node, session))
         .ifPresent(question -> answer(node, question, nowMillis));
@@ -301,5 +309,9 @@ public final class Leader {
   /** The highest epoch that an agent has reported to hold; 0 if none is ahead of this swarm. */
   public long highestEpoch() {
     return dispatcher.highestEpoch();
+  }
+
+  public Figures usage(long nowMillis) {
+    return dispatcher.usage().at(nowMillis);
   }
 }

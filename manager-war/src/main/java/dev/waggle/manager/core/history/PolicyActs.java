@@ -32,6 +32,13 @@ final class PolicyActs {
     after.endedMoves().stream()
         .filter(move -> !before.endedMoves().contains(move))
         .forEach(move -> acts.add(move.text()));
+    after.stepSince(before).ifPresent(step -> acts.add(step.text()));
+    if (before.isBeyondMax() != after.isBeyondMax() && before.spec().equals(after.spec())) {
+      acts.add(
+          after.isBeyondMax()
+              ? "it needs more replicas than its maximum"
+              : "its maximum of replicas is enough again");
+    }
     if (before.hold().isPresent()
         && after.hold().isEmpty()
         && before.spec().equals(after.spec())

@@ -63,6 +63,9 @@ public record PolicyReport(
         && (policies.rebalance().isPresent() || Mobility.isOn(state))) {
       reports.add(moves(state, service, takesTasks));
     }
+    policies
+        .autoscale()
+        .ifPresent(policy -> reports.add(AutoscaleReport.of(state, service, policy)));
     policies.run().ifPresent(run -> reports.add(run(state, policies, run)));
     RegistrySecrets.report(state, service).ifPresent(reports::add);
     return reports;

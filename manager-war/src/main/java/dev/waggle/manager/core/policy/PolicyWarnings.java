@@ -154,7 +154,10 @@ public final class PolicyWarnings {
             .map(unready -> "it " + unready.text())
             .stream();
     return Stream.of(
-            missing, waits, service.cron().stream().flatMap(cron -> runs(service, cron, now)))
+            missing,
+            waits,
+            AutoscaleReport.warning(service).stream(),
+            service.cron().stream().flatMap(cron -> runs(service, cron, now)))
         .flatMap(some -> some);
   }
 

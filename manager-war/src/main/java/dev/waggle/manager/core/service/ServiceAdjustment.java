@@ -71,6 +71,7 @@ public record ServiceAdjustment(
         Unchanged.since(draft, service, "service " + service.name(), version)
             .or(() -> SpecChange.justRolledBack(draft, service))
             .or(() -> notReplicated(service))
+            .or(() -> autoscales(service))
             .or(() -> otherRepository(service));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
@@ -90,6 +91,17 @@ public record ServiceAdjustment(
                 + service.name()
                 + " is "
                 + service.spec().modeOrDefault().apiName()));
+  }
+
+  private Optional<Rejection> autoscales(Service service) {
+    long present = service.spec().replicas();
+    return replicas
+        .filter(count -> count != 0 && present != 0 && count != present)
+        .flatMap(any -> service.policies().autoscale())
+        .map(
+            policy ->
+                Rejection.badParameter(
+                    "invalid Replicas: " + policy.whyItHas(service.name(), present)));
   }
 
   private Optional<Rejection> otherRepository(Service service) {

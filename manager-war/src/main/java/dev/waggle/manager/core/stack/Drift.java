@@ -58,7 +58,7 @@ public final class Drift {
   }
 
   private static List<Field> fields(Stack stack, ServiceSpec stored, Service service) {
-    ServiceSpec running = PayloadReferences.withIdsAsIn(stored, stack.withNames(service.spec()));
+    ServiceSpec running = PayloadReferences.withIdsAsIn(stored, stack.declared(service));
     return stored.equals(running) ? List.of() : StackFields.coarse(stored, running);
   }
 

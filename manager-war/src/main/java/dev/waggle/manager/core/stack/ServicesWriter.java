@@ -14,6 +14,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -106,6 +107,7 @@ record ServicesWriter(
         .ifPresent(
             missing ->
                 refuseIf(true, missing.reason() + ". Create what is external before you deploy"));
+    spec = withAutoscaledCount(spec, running);
     if (running.isEmpty()) {
       return new Step(spec, running, StackFields.ofNew(spec));
     }
@@ -128,6 +130,14 @@ record ServicesWriter(
                 .map(task -> task.withForceUpdate(stored.taskTemplateOrEmpty().forceUpdate())));
     Stack now = new Stack(state, before.name());
     return new Step(spec, running, StackFields.of(now.withNames(stored), now.withNames(spec)));
+  }
+
+  private static ServiceSpec withAutoscaledCount(ServiceSpec spec, Optional<Service> running) {
+    long present = running.map(service -> service.spec().replicas()).orElse(0L);
+    return Labels.policies(spec)
+        .autoscale()
+        .map(policy -> policy.written(spec, present))
+        .orElse(spec);
   }
 
   private static Service withoutClaims(Service service) {

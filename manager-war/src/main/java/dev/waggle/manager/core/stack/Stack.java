@@ -111,7 +111,7 @@ public record Stack(ClusterState state, String name) {
             .map(
                 service ->
                     PayloadReferences.withIdsOf(
-                        withNames(service.spec()),
+                        declared(service),
                         called -> own.contains(true + called),
                         called -> own.contains(false + called)))
             .toList(),
@@ -132,6 +132,16 @@ public record Stack(ClusterState state, String name) {
                 new StackContent.Owned(
                     one instanceof Secret, one.name(), one.key(), one.spec().labelsOrEmpty()))
         .sorted(Comparator.comparing(StackContent.Owned::name));
+  }
+
+  /** The spec as a file would say it: the count that the autoscaler has chosen is no part of it. */
+  ServiceSpec declared(Service service) {
+    ServiceSpec spec = withNames(service.spec());
+    return service
+        .policies()
+        .autoscale()
+        .map(policy -> policy.written(spec, policy.min()))
+        .orElse(spec);
   }
 
   /** The spec with its networks by name. */

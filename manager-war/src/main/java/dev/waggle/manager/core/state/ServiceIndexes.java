@@ -2,6 +2,7 @@ package dev.waggle.manager.core.state;
 
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Autoscale;
 import dev.waggle.model.spec.container.ConfigReference;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.SecretReference;
@@ -64,12 +65,20 @@ record ServiceIndexes(
         longText + longText(after) - longText(before));
   }
 
+  /** An autoscaled service counts with its maximum, because no step can be refused. */
+  private static long mostTasks(Service service) {
+    long wanted = service.spec().modeOrDefault().wantedTasks();
+    return service
+        .policies()
+        .autoscale()
+        .filter(any -> wanted > 0)
+        .map(Autoscale::max)
+        .orElse(wanted);
+  }
+
   private static long wanted(Optional<Service> service) {
     return service
-        .map(
-            s ->
-                Math.min(Integer.MAX_VALUE, s.spec().modeOrDefault().wantedTasks())
-                    * weight(s.spec()))
+        .map(s -> Math.min(Integer.MAX_VALUE, mostTasks(s)) * weight(s.spec()))
         .orElse(0L);
   }
 

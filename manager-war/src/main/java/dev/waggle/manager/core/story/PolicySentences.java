@@ -10,7 +10,7 @@ import java.util.Optional;
 final class PolicySentences {
   private PolicySentences() {}
 
-  /** Of a row in which the spec stays. */
+  /** Of a row in which no client changes the spec. */
   static Optional<String> service(PolicyRow act, String name) {
     String message = act.message();
     if (PolicyRow.isWait(message)) {

@@ -76,7 +76,7 @@ record Sentences(NodeNameIndex names) {
     String state = row.facts().state().orElse("");
     PolicyRow act = new PolicyRow(row);
     Optional<String> ofPolicy = PolicySentences.service(act, name);
-    if (parts.isEmpty() && ofPolicy.isPresent()) {
+    if ((parts.isEmpty() || act.isBy(Label.AUTOSCALE)) && ofPolicy.isPresent()) {
       return ofPolicy.get();
     }
     if (parts.isEmpty() && !state.isEmpty()) {

@@ -185,7 +185,9 @@ public final class SpecChange {
   /** Only a client that sends a spec without the label may part a task from its data. */
   private static Service stillPinned(Service before, Service back) {
     return before.policies().pinned()
-        ? back.withPolicyState(kept -> kept.withPolicies(kept.policies().withPinned(true)))
+        ? back.withPolicyState(
+            kept ->
+                kept.withPolicies(kept.policies().withPinned(true).withAutoscale(Optional.empty())))
         : back;
   }
 
@@ -232,19 +234,37 @@ public final class SpecChange {
             .withSpec(spec)
             .withEndpoint(service.endpoint().changedTo(spec))
             .withUpdatedAt(context.wallClock())
-            .withBookkeeping(bookkeeping));
+            .withBookkeeping(bookkeeping),
+        service.spec().replicas());
   }
 
   /** With the policies of the spec that has just been written, if it may have any. */
   public static Service withPolicies(Service service) {
+    return withPolicies(service, service.spec().replicas());
+  }
+
+  /**
+   * @param present the replicas before the write, which an autoscaled service keeps
+   */
+  private static Service withPolicies(Service service, long present) {
     if (service.bookkeeping().policy().isEmpty()) {
       return service;
     }
     Policies policies = Labels.policies(service.spec());
-    return service.withPolicyState(
-        kept ->
-            kept.withPolicies(policies)
-                .withWrittenOver(service.version().index())
-                .withCron(kept.cron().filter(any -> policies.cron().isPresent())));
+    ServiceSpec spec =
+        policies
+            .autoscale()
+            .map(policy -> policy.written(service.spec(), present))
+            .orElse(service.spec());
+    boolean scalesAlike =
+        spec.replicas() > 0 && policies.autoscale().equals(service.policies().autoscale());
+    return service
+        .withSpec(spec)
+        .withPolicyState(
+            kept ->
+                kept.withPolicies(policies)
+                    .withBeyondMax(kept.beyondMax() && scalesAlike)
+                    .withWrittenOver(service.version().index())
+                    .withCron(kept.cron().filter(any -> policies.cron().isPresent())));
   }
 }

@@ -1,12 +1,16 @@
 package dev.waggle.manager.core.view;
 
+import dev.waggle.manager.core.policy.AutoscaleReport;
 import dev.waggle.manager.core.policy.PolicyReport;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.manager.core.view.survey.NodeRefusals;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.SlotChain;
 import dev.waggle.manager.core.view.survey.Survey;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
 import java.util.Comparator;
 import java.util.List;
@@ -64,6 +68,22 @@ public record ServiceReport(
             .toList(),
         Math.max(0, notable.size() - SLOTS),
         PolicyReport.of(survey.state(), service.service(), survey::takesTasks));
+  }
+
+  /** With the figures by which the service autoscales. */
+  public ServiceReport withFigures(ClusterState state, Figures known) {
+    List<PolicyReport> told =
+        state
+            .services()
+            .get(new ServiceId(service.id()))
+            .map(
+                stored ->
+                    policies.stream()
+                        .map(one -> AutoscaleReport.withFigures(one, state, stored, known))
+                        .toList())
+            .orElse(policies);
+    return new ServiceReport(
+        index, service, health, summary, why, help, nodes, moreNodes, slots, moreSlots, told);
   }
 
   private static NodeAnswer answer(Node node, NodeRefusals refusals) {

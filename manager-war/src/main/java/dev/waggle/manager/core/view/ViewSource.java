@@ -2,6 +2,7 @@ package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.policy.RebalanceReport;
+import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.model.id.NodeId;
 import java.util.Map;
 
@@ -19,6 +20,11 @@ public interface ViewSource {
   /** How the leader shows nodes, also on a manager that follows it. May block for a moment. */
   default Map<NodeId, ShownStatus> shown() {
     return Map.of();
+  }
+
+  /** Only the leader has fresh figures. */
+  default Figures usage() {
+    return Figures.NONE;
   }
 
   /** One state with its facts. Safe for several threads. */

@@ -41,13 +41,17 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.model.usage.Use;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +87,23 @@ class ControlLoopTest {
         });
 
     assertThat(leader.streams(W1, session, new Told())).as("has its session").isTrue();
+  }
+
+  @Test
+  void a_sample_outlasts_the_heartbeats_that_follow_it() {
+    SessionId session = leader.session(W1);
+    growLarge();
+    Heartbeat plain = new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
+    Heartbeat sampled =
+        plain.reporting(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of())));
+
+    whileBusy(
+        () ->
+            Stream.of(sampled, plain)
+                .forEach(beat -> leader.control().heartbeat(W1, session, beat, heard -> {})));
+    leader.run((draft, context) -> Verdict.accepted("a turn later"));
+
+    assertThat(leader.control().usage().samples().contains(W1)).isTrue();
   }
 
   private void growLarge() {

@@ -35,7 +35,10 @@ import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.manager.core.usage.Figures;
+import dev.waggle.manager.core.usage.UsageBook;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -45,6 +48,9 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.model.usage.DiskUse;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.model.usage.Use;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +59,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,7 +74,9 @@ public final class PolicyWorld {
   private final List<ClusterEvent> unseen = new ArrayList<>();
   private final List<Task> started = new ArrayList<>();
   private final List<Applied> entries = new ArrayList<>();
-  private List<Decider> deciders = newDeciders();
+  private UsageBook usage = new UsageBook();
+  private Optional<Function<Task, Use>> load = Optional.empty();
+  private List<Decider> deciders = newDeciders(usage);
   private Predicate<Task> hangs = task -> false;
   private Duration skew = Duration.ZERO;
   private long lastRoundMillis;
@@ -104,8 +114,9 @@ public final class PolicyWorld {
     return new Skewed(context, context.wallClock().plus(skew));
   }
 
-  private List<Decider> newDeciders() {
-    return Stream.concat(
+  private List<Decider> newDeciders(UsageBook figures) {
+    return Stream.of(
+            Stream.of(new Autoscaler(figures)),
             Deciders.ofTasks(
                 new ConstraintEnforcer(),
                 new CronClock(true),
@@ -114,6 +125,7 @@ public final class PolicyWorld {
                 any -> true)
                 .stream(),
             Stream.of(new StackKeeper(), new PayloadReaper()))
+        .<Decider>flatMap(some -> some)
         .toList();
   }
 
@@ -132,7 +144,8 @@ public final class PolicyWorld {
   /** A leader that remembers nothing, with a wall clock that is so far ahead of the first. */
   public void newLeader(Duration ahead) {
     skew = ahead;
-    deciders = newDeciders();
+    usage = new UsageBook();
+    deciders = newDeciders(usage);
     change(Draft::markEverything);
   }
 
@@ -153,7 +166,7 @@ public final class PolicyWorld {
       round(draft -> {});
     }
     Draft again = Clusters.draftOf(state);
-    newDeciders().forEach(decider -> decider.decide(again, now()));
+    newDeciders(new UsageBook()).forEach(decider -> decider.decide(again, now()));
     assertThat(again.toTransaction(1, 1).changes())
         .as("second thoughts")
         .allMatch(
@@ -178,6 +191,7 @@ public final class PolicyWorld {
               state, state.appliedIndex() + 1, 1, draft.toTransaction(1, lastRoundMillis));
       state = applied.state();
       entries.add(applied);
+      usage.applied(applied);
       unseen.addAll(applied.events());
       deadlines.applied(applied.events());
     }
@@ -192,6 +206,8 @@ public final class PolicyWorld {
   public void pass(long seconds) {
     for (long second = 0; second < seconds; second++) {
       context.advanceTo(context.clusterMillis() + 1_000);
+      load.filter(any -> context.clusterMillis() % 10_000 == 0).ifPresent(this::measure);
+      usage.tick(state, context.clusterMillis());
       List<Task> reports = state.tasks().stream().flatMap(task -> step(task).stream()).toList();
       reports.stream()
           .filter(task -> task.state() == TaskState.RUNNING)
@@ -199,6 +215,34 @@ public final class PolicyWorld {
           .forEach(started::add);
       if (!reports.isEmpty() || dueMillis() <= context.clusterMillis()) {
         change(draft -> draft.putTasks(reports));
+      }
+    }
+  }
+
+  /** From now on nodes report this of their running tasks. */
+  public void use(Function<Task, Use> use) {
+    load = Optional.of(use);
+  }
+
+  public void stopMeasuring() {
+    load = Optional.empty();
+  }
+
+  public Figures figures() {
+    return usage.at(context.clusterMillis());
+  }
+
+  private void measure(Function<Task, Use> use) {
+    for (Node node : state.nodes()) {
+      if (answers(node.id())) {
+        Map<TaskId, Use> tasks =
+            Figures.running(state, state.tasksOn(node.id())).stream()
+                .collect(Collectors.toMap(Task::id, use));
+        usage.take(
+            state,
+            node.id(),
+            new UsageReport(Use.of(500_000_000, 1 << 30), Optional.of(new DiskUse(1, 4)), tasks),
+            context.clusterMillis());
       }
     }
   }

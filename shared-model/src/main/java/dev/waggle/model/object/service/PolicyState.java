@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param writtenOver the version over which its spec was last written: all later ones have it
  * @param moves those of the rebalancer that have ended, oldest first
  * @param runClosed its stack was rolled back, so the job gets no task until its next run
+ * @param scaleSteps the newest first
+ * @param beyondMax it has long needed more replicas than its range allows
  */
 @RecordBuilder
 public record PolicyState(
@@ -21,14 +23,24 @@ public record PolicyState(
     Optional<Hold> hold,
     Optional<CronState> cron,
     List<EndedMove> moves,
-    boolean runClosed)
+    boolean runClosed,
+    List<ScaleStep> scaleSteps,
+    boolean beyondMax)
     implements PolicyStateBuilder.With {
   public PolicyState {
     moves = Copies.of(moves);
+    scaleSteps = Copies.of(scaleSteps);
   }
 
   public static PolicyState over(long version) {
     return new PolicyState(
-        Policies.NONE, version, Optional.empty(), Optional.empty(), List.of(), false);
+        Policies.NONE,
+        version,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        false,
+        List.of(),
+        false);
   }
 }

@@ -208,6 +208,7 @@ public final class Routes {
               Console.VIEWER),
           new Row(
               "*", Paths.STACKS + "/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("GET", Paths.USAGE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.REBALANCE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("POST", Paths.V1 + "/plan", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest.console;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.ServiceReport;
 import dev.waggle.manager.core.view.ViewSource;
 import jakarta.inject.Inject;
@@ -26,7 +27,7 @@ public class ServiceExplainResource {
   @GET
   public ServiceReport explain(@PathParam("id") String id) {
     // After this read, this manager's state has every write that was acknowledged.
-    proposals.read();
-    return views.now().explain(id);
+    ClusterState state = proposals.read();
+    return views.now().explain(id).withFigures(state, views.usage());
   }
 }

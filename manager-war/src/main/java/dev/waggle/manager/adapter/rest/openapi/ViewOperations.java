@@ -7,6 +7,7 @@ import dev.waggle.manager.core.view.ServiceReport;
 import dev.waggle.manager.core.view.ServiceView;
 import dev.waggle.manager.core.view.ViewKind;
 import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.model.usage.UsageAnswer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -52,6 +53,19 @@ final class ViewOperations {
             "explainRebalance",
             "Lists the next moves, and why other services stay; also while rebalancing is off.")
         .answers(RebalanceReport.class);
+    api.get(
+            Paths.USAGE,
+            "showUsage",
+            "Shows what services, nodes and tasks use. The leader answers. A figure older than 30 s is left out.")
+        .text("service", "Only tasks of these services: up to 100 names or ids, with commas.")
+        .text("node", "Only these nodes, and the tasks on them.")
+        .text("stack", "Only tasks of this stack.")
+        .text(
+            "show",
+            "Any of `services`, `nodes`, `tasks` and `charts`, with commas; by default the first two. The first 20 rows of a list get a chart.")
+        .text("sort", "`cpu` (the default), `memory` or `name`.")
+        .number("limit", "Rows of each list: 100 by default, 500 at most.")
+        .answers(UsageAnswer.class);
   }
 
   private static String keys(ViewKind kind) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.warn;
 
+import dev.waggle.manager.core.policy.AutoscaleReport;
 import dev.waggle.manager.core.policy.PolicyWarnings;
 import dev.waggle.manager.core.schedule.SpreadRanker;
 import dev.waggle.model.object.Service;
@@ -63,11 +64,12 @@ public final class ServiceWarnings {
    * Of the stored service: its labels, and other options for a named volume. Each node tells
    * whether it has that.
    */
-  public static List<String> ofStored(Service updated) {
+  public static List<String> ofStored(Service updated, ServiceSpec sent) {
     Ignored ignored = new Ignored();
     updated
         .previousSpec()
         .ifPresent(previous -> ofVolumes(previous, updated.spec()).forEach(ignored::add));
+    AutoscaleReport.ofIgnoredCount(updated, sent).ifPresent(ignored::add);
     PolicyWarnings.ofLabels(updated).forEach(ignored::add);
     return ignored.warnings();
   }

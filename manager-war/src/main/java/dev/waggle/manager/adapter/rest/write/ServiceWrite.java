@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param warnings for the client; null for none, as in Docker's answers
  */
-public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> warnings) {
+public record ServiceWrite(
+    Command<ServiceId> command, ServiceSpec sent, @Nullable List<String> warnings) {
 
   /** What adds the digest to an image for clients that leave that to the server. */
   public interface Pinning {
@@ -88,6 +89,7 @@ public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> wa
         ? this
         : new ServiceWrite(
             command,
+            sent,
             Stream.concat(Stream.ofNullable(warnings).flatMap(List::stream), more.stream())
                 .toList());
   }
@@ -98,6 +100,7 @@ public record ServiceWrite(Command<ServiceId> command, @Nullable List<String> wa
         sent.amongOthers()
             ? PayloadReferences.byName(pinned.spec(), command)
             : command.apply(pinned.spec()),
+        pinned.spec(),
         pinned.warnings());
   }
 

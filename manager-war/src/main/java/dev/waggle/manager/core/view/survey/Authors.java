@@ -10,6 +10,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
 
@@ -32,6 +33,7 @@ public final class Authors {
     boolean changed = false;
     for (ClusterEvent event : entry.events()) {
       if (event.ref().kind() == ObjectKind.SERVICE
+          && !event.by().equals(Optional.of(Label.AUTOSCALE.key()))
           && !spec(event.before()).equals(spec(event.after()))) {
         ServiceId id = new ServiceId(event.ref().key());
         Optional<String> by =

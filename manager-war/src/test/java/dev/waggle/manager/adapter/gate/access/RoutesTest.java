@@ -43,6 +43,7 @@ class RoutesTest {
       GET    /waggle/v1/tasks/x/explain           administrator L
       GET    /waggle/v1/services/x/explain        viewer        L
       GET    /waggle/v1/settings                  viewer        L
+      GET    /waggle/v1/usage                     viewer        L
       GET    /waggle/v1/rebalance                 viewer        L
       POST   /waggle/v1/plan                      viewer        L
       POST   /waggle/v1/what-if                   viewer        L

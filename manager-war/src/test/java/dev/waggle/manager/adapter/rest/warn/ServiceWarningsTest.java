@@ -78,7 +78,7 @@ class ServiceWarningsTest {
             .build()
             .withPreviousSpec(Optional.of(mounting("data", "old")))
             .withSpec(mounting(name, option));
-    assertThat(ServiceWarnings.ofStored(updated))
+    assertThat(ServiceWarnings.ofStored(updated, updated.spec()))
         .hasSize(warnings)
         .allMatch(text -> text.startsWith("volume data keeps its old options"))
         .noneMatch(text -> text.contains("hush"));

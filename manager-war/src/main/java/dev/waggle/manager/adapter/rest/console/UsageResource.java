@@ -1,0 +1,35 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.view.ViewSource;
+import dev.waggle.manager.core.view.usage.UsageQuery;
+import dev.waggle.manager.core.view.usage.UsageView;
+import dev.waggle.model.usage.UsageAnswer;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.UriInfo;
+import java.time.Instant;
+
+/** What services, nodes and tasks use. */
+@RestResource
+@Path(Paths.USAGE)
+public class UsageResource {
+  private final Proposals proposals;
+  private final ViewSource views;
+
+  @Inject
+  public UsageResource(Proposals proposals, ViewSource views) {
+    this.proposals = proposals;
+    this.views = views;
+  }
+
+  @GET
+  public UsageAnswer usage(@Context UriInfo uri) {
+    UsageQuery query = UsageQuery.of(uri.getQueryParameters());
+    return UsageView.of(proposals.read(), views.usage(), Instant.now(), query);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.waggle.manager.core.policy;
+
+import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.usage.Figures;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Autoscale;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.usage.Measure;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+
+/**
+ * How many replicas the use of a service asks for. What is not known speaks against a step in
+ * either direction.
+ *
+ * @param least the use in tasks at their target, if those without figures are idle
+ * @param most the same if they are fully used
+ * @param figures in words
+ */
+record Need(double least, double most, String figures) {
+  /** Starting is expensive, and says nothing about the load. */
+  private static final long WARM_MILLIS = 30_000;
+
+  static Need of(ClusterState state, Service service, Autoscale policy, Figures known) {
+    List<Task> tasks = state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
+    return policy.measures().stream()
+        .map(
+            measure ->
+                by(measure, measure.of(policy.target()).orElseThrow(), service, tasks, known))
+        .reduce(
+            (one, other) ->
+                new Need(
+                    Math.max(one.least, other.least),
+                    Math.max(one.most, other.most),
+                    one.figures.equals(other.figures)
+                        ? one.figures
+                        : one.figures + "; " + other.figures))
+        .orElseThrow();
+  }
+
+  private static Need by(
+      Measure measure, long target, Service service, List<Task> tasks, Figures known) {
+    DoubleSummaryStatistics used =
+        tasks.stream()
+            .filter(task -> task.state() == TaskState.RUNNING)
+            .flatMapToDouble(
+                task ->
+                    known
+                        .mean(
+                            task, measure, task.bookkeeping().statusAppliedAtMillis() + WARM_MILLIS)
+                        .stream())
+            .summaryStatistics();
+    if (used.getCount() == 0) {
+      return new Need(0, Double.POSITIVE_INFINITY, "no task has figures");
+    }
+    // A task without a node counts as the others do. Else a full swarm would never get its room
+    // back.
+    long unplaced = tasks.stream().filter(Need::isUnplaced).count();
+    long unknown = Math.max(service.spec().replicas(), tasks.size()) - used.getCount() - unplaced;
+    double full =
+        Math.max(
+            used.getMax(),
+            (double) Math.max(target, measure.share(service.spec().taskTemplateOrEmpty())));
+    return new Need(
+        used.getSum() / target,
+        (used.getSum() + unplaced * used.getAverage() + unknown * full) / target,
+        "%s %s, with a target of %s each%s"
+            .formatted(
+                Words.count(used.getCount(), "task", "uses", "use"),
+                measure.text((long) used.getSum()),
+                measure.text(target),
+                unknown == 0 ? "" : " (" + unknown + " more without figures)"));
+  }
+
+  static boolean isUnplaced(Task task) {
+    return DesiredState.isWanted(task) && task.nodeId().isEmpty();
+  }
+
+  boolean exceeds(long replicas) {
+    return least > replicas * Autoscale.TOLERANCE;
+  }
+}

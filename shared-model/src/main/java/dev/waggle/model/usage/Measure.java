@@ -1,0 +1,50 @@
+package dev.waggle.model.usage;
+
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.service.ResourceRequirements;
+import dev.waggle.model.spec.service.TaskSpec;
+import java.util.Locale;
+import java.util.OptionalLong;
+
+/** The two things that are measured, reserved and limited. */
+public enum Measure {
+  CPU,
+  MEMORY;
+
+  public OptionalLong of(Use use) {
+    return this == CPU ? use.nanoCpus() : use.memoryBytes();
+  }
+
+  public long of(Resources resources) {
+    return this == CPU ? resources.nanoCpusOrZero() : resources.memoryBytesOrZero();
+  }
+
+  /** 0 for none. */
+  public long reservation(TaskSpec task) {
+    return of(task.reservations());
+  }
+
+  /** 0 for none. */
+  public long limit(TaskSpec task) {
+    return task.resources()
+        .flatMap(ResourceRequirements::limits)
+        .flatMap(limit -> this == CPU ? limit.nanoCpus() : limit.memoryBytes())
+        .orElse(0L);
+  }
+
+  /** What 100 % is for the task: its reservation, else its limit, else 0. */
+  public long share(TaskSpec task) {
+    return reservation(task) > 0 ? reservation(task) : limit(task);
+  }
+
+  /** As in {@code --limit-cpu}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** "0.25 CPU", "64 MB". */
+  public String text(long amount) {
+    return this == CPU ? Words.cpus(amount) + " CPU" : Words.bytes(amount);
+  }
+}
