@@ -97,6 +97,9 @@ public sealed interface AgentMessage {
       Optional<ImageQuestion> images,
       Optional<UsageReport> usage)
       implements AgentMessage {
+    /** A manager refuses more: it parses on a thread that other connections need. */
+    public static final int MOST_BYTES = 256 << 10;
+
     public Heartbeat {
       beside = Copies.of(beside);
     }

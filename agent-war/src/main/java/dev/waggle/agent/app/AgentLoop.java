@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -192,7 +193,9 @@ final class AgentLoop
     flush();
     engine.tick(nowMillis(), tasks);
     swarm.report(tasks);
-    images.step(tasks.tasks(), engine.facts().flatMap(EngineFacts::dataRoot));
+    Map<TaskId, LocalTask> all = tasks.tasks();
+    ports.meter().measure(all.values(), swarm::measured);
+    images.step(all, engine.facts().flatMap(EngineFacts::dataRoot));
     boolean well = show();
     requireEngineOfStranger();
     turnAtMillis =

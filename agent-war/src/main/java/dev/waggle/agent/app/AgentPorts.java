@@ -23,7 +23,8 @@ record AgentPorts(
     NodeDirectory directory,
     AgentCondition condition,
     NetworkCoordinator networks,
-    ImageStore images) {
+    ImageStore images,
+    UsageMeter meter) {
 
   /** Makes the way to the managers of a swarm. */
   interface Dialer {

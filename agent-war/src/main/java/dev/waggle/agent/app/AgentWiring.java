@@ -27,10 +27,12 @@ import dev.waggle.agent.app.network.NetworkedEngine;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.Tenants;
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogQuestion;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.object.Network;
+import dev.waggle.model.usage.UsageReport;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.BootId;
 import dev.waggle.node.Hosting;
@@ -68,6 +70,7 @@ public class AgentWiring {
   private volatile Optional<AgentKeeper> agent = Optional.empty();
   private volatile Optional<NetworkKeeper> networks = Optional.empty();
   private volatile Optional<LeaseKeeper> leases = Optional.empty();
+  private volatile Optional<UsageMeter> usage = Optional.empty();
   private volatile Optional<GateSocket> socket = Optional.empty();
   private volatile Optional<DockerEngine> clients = Optional.empty();
 
@@ -142,6 +145,9 @@ public class AgentWiring {
     Standby standby = new Standby(Map.of(LogQuestion.PURPOSE, logs, ExecFrame.PURPOSE, containers));
     managers.takeCalls(standby);
     ManagerClient reached = guarded(ManagerClient.class, managers);
+    UsageMeter meter = new UsageMeter(gaugesOf(chosen), UsageReport.PERIOD);
+    usage = Optional.of(meter);
+    meter.start();
     AgentKeeper started =
         new AgentKeeper(
             config,
@@ -157,7 +163,8 @@ public class AgentWiring {
                 new NodeDirectory(config.dataDir()),
                 condition,
                 coordinator,
-                clients.map(DockerEngine::imageStore).orElse(ImageStore.NONE)));
+                clients.map(DockerEngine::imageStore).orElse(ImageStore.NONE),
+                meter));
     agent = Optional.of(started);
     started.start();
   }
@@ -195,6 +202,8 @@ public class AgentWiring {
     Optional<AgentKeeper> running = agent;
     agent = Optional.empty();
     running.ifPresent(AgentKeeper::close);
+    usage.ifPresent(UsageMeter::close);
+    usage = Optional.empty();
     socket.ifPresent(GateSocket::close);
     socket = Optional.empty();
     leases.ifPresent(LeaseKeeper::close);
@@ -221,6 +230,12 @@ public class AgentWiring {
         : new DockerEngine(config.engine(), config.dataDir().resolve("agent"))
             .networked(config.networks())
             .sharing(new SharedSocket(config.dataDir(), Path.of(config.engine().getPath())));
+  }
+
+  private static Gauges gaugesOf(Engine chosen) {
+    return chosen instanceof DockerEngine docker
+        ? docker.gauges()
+        : ((ProcessEngine) chosen).gauges();
   }
 
   private static DataPlane planeOf(AgentConfig config, Engine chosen, NetworkFile file) {

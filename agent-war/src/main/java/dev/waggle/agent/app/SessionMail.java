@@ -71,7 +71,7 @@ final class SessionMail implements SessionEvents, AutoCloseable {
 
   @Override
   public Heartbeat heartbeat() {
-    return last.map(Said::heartbeat).orElseGet(link::heartbeat);
+    return last.map(Said::heartbeat).orElseGet(link::takeHeartbeat);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.session.StatusReporter;
+import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AgentMessage.Statuses;
@@ -19,7 +20,9 @@ import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.usage.UsageReport;
 import dev.waggle.node.Threads;
 import dev.waggle.node.ToldRole;
 import java.io.UncheckedIOException;
@@ -28,10 +31,12 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -53,6 +58,9 @@ final class SwarmLink implements AutoCloseable {
 
   private static final Duration LEAVING = Duration.ofSeconds(30);
 
+  /** The leader dates a sample by its arrival, so one that has waited longer is dropped. */
+  private static final long FRESH_MILLIS = UsageReport.PERIOD.toMillis() / 2;
+
   private static final String MANAGERS = "the list of managers";
   private static final String PROBE = "the probe address";
 
@@ -61,7 +69,8 @@ final class SwarmLink implements AutoCloseable {
   private final Listener listener;
   private final RandomGenerator random;
   private final PendingWrites files = new PendingWrites();
-  private Optional<ManagerSession> session = Optional.empty();
+  private final AtomicReference<Optional<Sample>> unsent = new AtomicReference<>(Optional.empty());
+  private volatile Optional<ManagerSession> session = Optional.empty();
   private Optional<ManagerSession> leaving = Optional.empty();
   private Optional<SessionMail> mail = Optional.empty();
   private Optional<ManagerClient> managers = Optional.empty();
@@ -79,6 +88,8 @@ final class SwarmLink implements AutoCloseable {
   private volatile Optional<Fence> highest = Optional.empty();
   private volatile Optional<ManagerAddress> own = Optional.empty();
 
+  private record Sample(UsageReport report, long atMillis) {}
+
   /** Hears what the managers say; on the loop's thread. */
   interface Listener {
     void sessionOpened();
@@ -93,6 +104,7 @@ final class SwarmLink implements AutoCloseable {
 
     void acknowledged(List<TaskStatusUpdate> statuses);
 
+    /** Any thread. */
     long nowMillis();
 
     /** The network table that the node has; any thread. */
@@ -341,7 +353,32 @@ final class SwarmLink implements AutoCloseable {
     return listener.heldTable();
   }
 
-  /** What the next heartbeat says; any thread. */
+  /** Sends the sample within a second, however long the heartbeat period is; any thread. */
+  void measured(UsageReport report) {
+    unsent.set(Optional.of(new Sample(report, listener.nowMillis())));
+    session.ifPresent(ManagerSession::confirm);
+  }
+
+  /** The heartbeat to send now: no other gets its sample; any thread. */
+  Heartbeat takeHeartbeat() {
+    Heartbeat beat = heartbeat;
+    return beat.reporting(
+        unsent
+            .getAndSet(Optional.empty())
+            .filter(sample -> listener.nowMillis() - sample.atMillis() <= FRESH_MILLIS)
+            .map(sample -> fitting(sample.report(), beat)));
+  }
+
+  /** The rest of a heartbeat grows with the host's containers, and matters more. */
+  private static UsageReport fitting(UsageReport report, Heartbeat beat) {
+    byte[] whole =
+        EngineJson.log().toJsonBytes(beat.reporting(Optional.of(report)), AgentMessage.class);
+    return whole.length <= Heartbeat.MOST_BYTES
+        ? report
+        : new UsageReport(report.machine(), report.disk(), Map.of());
+  }
+
+  /** What each heartbeat says; any thread. */
   Heartbeat heartbeat() {
     return heartbeat;
   }

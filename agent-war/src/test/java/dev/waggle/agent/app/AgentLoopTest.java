@@ -80,6 +80,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The whole agent but for CDI: real processes, real files, HTTP to a manager of the test's. */
 @EnabledOnOs(OS.LINUX)
 class AgentLoopTest {
+  private final UsageMeter meter = new UsageMeter(new PlayedGauges(), Duration.ofMillis(200));
   private final NetworkCoordinator networks = new NetworkCoordinator();
 
   private static final Duration BUDGET = Duration.ofSeconds(60);
@@ -109,6 +110,7 @@ class AgentLoopTest {
     leave();
     await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).isEmpty());
     loop.close();
+    meter.close();
     manager.close();
   }
 
@@ -128,7 +130,8 @@ class AgentLoopTest {
                 new NodeDirectory(data),
                 condition,
                 networks,
-                ImageStore.NONE));
+                ImageStore.NONE,
+                meter));
     started.start();
     return started;
   }
@@ -205,6 +208,23 @@ class AgentLoopTest {
         .atMost(BUDGET)
         .untilAsserted(
             () -> assertThat(reported(task)).get().extracting(TaskStatus::state).isEqualTo(state));
+  }
+
+  @Test
+  void heartbeats_carry_the_usage_of_the_tasks_that_run() throws IOException {
+    meter.start();
+    join();
+    awaitSession(1);
+    say(task(1, TaskState.RUNNING, "sleep 100"), task(2, TaskState.READY, "sleep 100"));
+    awaitReport(id(2), TaskState.READY);
+    manager.heartbeats.clear();
+
+    await()
+        .atMost(BUDGET)
+        .untilAsserted(
+            () ->
+                assertThat(manager.heartbeats.stream().flatMap(beat -> beat.usage().stream()))
+                    .anySatisfy(sample -> assertThat(sample.tasks()).containsOnlyKeys(id(1))));
   }
 
   @Test

@@ -24,11 +24,15 @@ import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.model.usage.Use;
 import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.ToldRole;
 import dev.waggle.testing.NetworkFixtures;
@@ -38,8 +42,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +64,8 @@ class SwarmLinkTest {
 
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
   private final List<String> told = new ArrayList<>();
+
+  private volatile long skippedMillis;
 
   private final SwarmLink.Listener listener =
       new SwarmLink.Listener() {
@@ -88,7 +96,7 @@ class SwarmLinkTest {
 
         @Override
         public long nowMillis() {
-          return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+          return TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) + skippedMillis;
         }
       };
 
@@ -377,6 +385,66 @@ class SwarmLinkTest {
 
     assertThat(following.hasSession()).isFalse();
     assertThat(following.knownManagers()).containsExactly(MANAGER);
+  }
+
+  private static UsageReport sampleOf(int tasks) {
+    Map<TaskId, Use> all = new TreeMap<>();
+    for (int i = 0; i < tasks; i++) {
+      all.put(TestTasks.id(i), Use.of(Long.MAX_VALUE, Long.MAX_VALUE));
+    }
+    return new UsageReport(Use.of(0, 1), Optional.empty(), all);
+  }
+
+  private SwarmLink withoutSession() {
+    return new SwarmLink(new LocalTaskStore(data), loop::add, listener, new SplittableRandom(1));
+  }
+
+  @Test
+  void a_sample_is_sent_once_and_before_a_long_period_is_over() throws InterruptedException {
+    BlockingQueue<Optional<UsageReport>> sent = new LinkedBlockingQueue<>();
+    SwarmLink following =
+        following(
+            new OneSession() {
+              @Override
+              public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
+                return new ManagerMessage.SessionStarted(
+                    1, new SessionId("s".repeat(25)), Duration.ofHours(1), List.of(MANAGER));
+              }
+
+              @Override
+              public void heartbeat(Session session, Heartbeat beat) {
+                sent.add(beat.usage());
+              }
+            });
+    assertThat(sent.take()).isEmpty();
+
+    following.measured(sampleOf(1));
+
+    assertThat(sent.poll(60, TimeUnit.SECONDS)).contains(sampleOf(1));
+    assertThat(following.takeHeartbeat().usage()).isEmpty();
+  }
+
+  @Test
+  void a_sample_that_has_waited_for_a_session_is_dropped() {
+    SwarmLink apart = withoutSession();
+    apart.measured(sampleOf(1));
+    skippedMillis = 6_000;
+    assertThat(apart.takeHeartbeat().usage()).isEmpty();
+  }
+
+  @Test
+  void the_largest_sample_fits_a_heartbeat_unless_that_is_crowded() {
+    SwarmLink apart = withoutSession();
+    UsageReport largest = sampleOf(UsageReport.MOST_TASKS);
+    apart.measured(largest);
+    byte[] sent = EngineJson.log().toJsonBytes(apart.takeHeartbeat());
+    assertThat(EngineJson.log().fromJson(sent, Heartbeat.class).usage()).contains(largest);
+
+    apart.publish(
+        Optional.empty(),
+        new Heartbeat(0, Optional.empty(), Optional.of("x".repeat(200_000)), List.of()));
+    apart.measured(largest);
+    assertThat(apart.takeHeartbeat().usage()).contains(sampleOf(0));
   }
 
   /** Opens, tells a role and goes on for ever. */

@@ -91,7 +91,7 @@ public final class ManagerSession implements AutoCloseable {
     tell(SessionStepper::hurry);
   }
 
-  /** Sends the next heartbeat within a second: it confirms a table. */
+  /** Sends the next heartbeat within a second: it confirms a table, or has a sample. */
   public void confirm() {
     tell(SessionStepper::confirm);
   }

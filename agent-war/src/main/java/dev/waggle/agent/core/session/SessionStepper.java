@@ -145,7 +145,7 @@ public final class SessionStepper {
     newsWaitMillis = HURRIED_MILLIS;
   }
 
-  /** The next heartbeat confirms a table that may wait, though not for a long period. */
+  /** The next heartbeat has a table or sample that may wait, though not for a long period. */
   public void confirm() {
     newsWaitMillis = Math.min(newsWaitMillis, UNHURRIED_MILLIS);
   }

@@ -18,6 +18,7 @@ import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.adapter.engine.host.FirstProcess;
+import dev.waggle.agent.adapter.engine.host.HostGauges;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.Tenants;
@@ -26,6 +27,7 @@ import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
+import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogSelection;
@@ -60,6 +62,9 @@ public final class DockerEngine
   private final EngineClients clients;
   private final DockerHttpClient quick;
   private final EngineQuestions questions;
+
+  /** Its many connections break when the engine restarts: no call for a task must get one. */
+  private final DockerHttpClient measuring;
 
   /** For changes: each takes as long as it takes, and who asked for it may give it up. */
   private final DockerClient patient;
@@ -107,6 +112,7 @@ public final class DockerEngine
     this.clients = clients;
     this.quick = clients.connection(Optional.of(QUICK));
     this.questions = new EngineQuestions(quick);
+    this.measuring = clients.connection(Optional.of(QUICK));
     this.owners = new ContainerOwners(questions);
     this.shutdown = new EngineShutdown(clients, QUICK);
     this.outputs = new ContainerOutputs(questions, clients.address());
@@ -158,6 +164,15 @@ public final class DockerEngine
     EngineImages store = new EngineImages(questions, clients.client(quick));
     images.noteIn(store);
     return store;
+  }
+
+  /** What its containers and its machine use, a new one with each call. */
+  public Gauges gauges() {
+    return new EngineGauges(
+        new EngineQuestions(measuring),
+        () -> described,
+        clients.address(),
+        new HostGauges(Path.of("/")));
   }
 
   /** Its standalone containers on the swarm's networks. */
@@ -399,6 +414,7 @@ public final class DockerEngine
     sockets.ifPresent(SocketMounts::close);
     images.close();
     quick.close();
+    measuring.close();
     patient.close();
   }
 

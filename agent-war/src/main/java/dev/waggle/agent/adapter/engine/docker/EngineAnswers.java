@@ -132,8 +132,12 @@ final class EngineAnswers {
             labels(info.path("Labels")),
             Optional.of(plugins(info.path("Plugins")))),
         info.path("LiveRestoreEnabled").asBoolean(),
-        // Java has no Path for other characters in an ASCII locale.
-        text(info, "DockerRootDir").filter(root -> root.matches("/[ -~]*")).map(Path::of));
+        dataRoot(info));
+  }
+
+  static Optional<Path> dataRoot(JsonNode info) {
+    // Java has no Path for other characters in an ASCII locale.
+    return text(info, "DockerRootDir").filter(root -> root.matches("/[ -~]*")).map(Path::of);
   }
 
   private static Optional<String> text(JsonNode object, String field) {

@@ -101,6 +101,11 @@ final class EngineQuestions {
     return list("containers", "/containers/json", "filters=" + filters);
   }
 
+  /** A container's counters, without the second reading that a rate would need. */
+  Optional<JsonNode> stats(String id) {
+    return ask("/containers/" + id + "/stats", "stream=false&one-shot=true");
+  }
+
   Optional<JsonNode> exec(String id) {
     return ask("/exec/" + id + "/json", "");
   }

@@ -20,9 +20,6 @@ public final class HostFacts {
   private static final Path MEMORY = Path.of("/proc/meminfo");
   private static final Path STATISTICS = Path.of("/proc/stat");
 
-  /** The kernel counts in hundredths of a second, whatever its clock (proc(5)). */
-  private static final long MILLIS_OF_TICK = 10;
-
   /** The JVM's names of processors, in the kernel's words. */
   private static final Map<String, String> KERNEL_NAMES = Map.of("amd64", "x86_64");
 
@@ -57,7 +54,7 @@ public final class HostFacts {
     String[] fields = line.split(" +", -1);
     try {
       long ticks = Long.parseLong(fields[4]) + Long.parseLong(fields[5]);
-      return Optional.of(Duration.ofMillis(ticks * MILLIS_OF_TICK));
+      return Optional.of(Duration.ofNanos(ProcStat.NANOS_OF_TICK).multipliedBy(ticks));
     } catch (ArrayIndexOutOfBoundsException | NumberFormatException e) {
       return Optional.empty();
     }

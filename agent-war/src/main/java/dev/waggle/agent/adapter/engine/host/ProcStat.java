@@ -15,12 +15,26 @@ import java.util.stream.Stream;
  * as long as the machine runs.
  *
  * @param startTicks start time in clock ticks since the machine's start
+ * @param ownTicks its processor time
+ * @param reapedTicks that of the ended children that it has waited for
  */
-public record ProcStat(long pid, char state, long parent, long session, long startTicks) {
+public record ProcStat(
+    long pid,
+    char state,
+    long parent,
+    long session,
+    long startTicks,
+    long ownTicks,
+    long reapedTicks) {
+  /** The kernel counts in hundredths of a second, whatever its clock (proc(5)). */
+  public static final long NANOS_OF_TICK = 10_000_000;
+
   private static final Path PROC = Path.of("/proc");
   private static final int STATE = 0;
   private static final int PARENT = 1;
   private static final int SESSION = 3;
+  private static final int OWN = 11;
+  private static final int REAPED = 13;
   private static final int START = 19;
 
   /** Reads a line of a {@code stat} file; empty if it is none. */
@@ -41,7 +55,9 @@ public record ProcStat(long pid, char state, long parent, long session, long sta
               rest[STATE].charAt(0),
               Long.parseLong(rest[PARENT]),
               Long.parseLong(rest[SESSION]),
-              Long.parseLong(rest[START])));
+              Long.parseLong(rest[START]),
+              Long.parseLong(rest[OWN]) + Long.parseLong(rest[OWN + 1]),
+              Long.parseLong(rest[REAPED]) + Long.parseLong(rest[REAPED + 1])));
     } catch (NumberFormatException e) {
       return Optional.empty();
     }

@@ -13,6 +13,7 @@ import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
+import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
@@ -96,6 +97,11 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     if (ProcStat.of(ProcessHandle.current().pid()).isEmpty()) {
       throw EngineFailure.fatal("the process runtime needs Linux with /proc");
     }
+  }
+
+  /** What its tasks and this machine use, a new one with each call. */
+  public Gauges gauges() {
+    return new ProcessGauges(tasks);
   }
 
   /** The bridges that its tasks join; making them needs root. */

@@ -14,6 +14,7 @@ import dev.waggle.agent.adapter.engine.host.ProcStat;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.agent.core.usage.Counters;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
@@ -21,12 +22,14 @@ import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -51,6 +54,31 @@ class ProcessEngineTest extends EngineContractTest {
 
   private Path directory(AssignedTask task) {
     return data.resolve("tasks").resolve(task.id().value());
+  }
+
+  /** The kernel ends the child after a second of processor time. */
+  @Test
+  void usage_counts_a_child_that_has_ended() {
+    AssignedTask task = running("(ulimit -t 1; while :; do :; done); echo over; sleep 100");
+    await().atMost(BUDGET).until(() -> directory(task).resolve("stdout.log").toFile().length() > 0);
+    assertThat(counters(task).cpuNanos().orElseThrow()).isBetween(500_000_000L, 1_900_000_000L);
+  }
+
+  @Test
+  void usage_counts_a_daemon_that_has_left_parent_and_session_and_no_other_task() {
+    AssignedTask other = running("sleep 100");
+    AssignedTask task =
+        running("setsid --fork sh -c 'dd if=/dev/zero bs=30M | sleep 100'; sleep 100");
+    await().atMost(BUDGET).until(() -> counters(task).memoryBytes().orElseThrow() > 30 << 20);
+    assertThat(counters(other).memoryBytes().orElseThrow()).isLessThan(20 << 20);
+  }
+
+  private Counters counters(AssignedTask task) {
+    return new ProcessGauges(data.resolve("tasks"))
+        .read(Map.of(task.id(), new ContainerStatus("", 0, 0)))
+        .values()
+        .iterator()
+        .next();
   }
 
   @Test

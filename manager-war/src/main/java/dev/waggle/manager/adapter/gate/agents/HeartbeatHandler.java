@@ -24,9 +24,6 @@ import java.util.concurrent.CompletableFuture;
  * names no session, gets the server's answer.
  */
 public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler {
-  /** Far more than any heartbeat: it is parsed on a thread that other connections need. */
-  private static final int MOST_BYTES = 256 << 10;
-
   private static final DockerAnswer TAKEN = new DockerAnswer(204, "");
   static final DockerAnswer OVER = DockerAnswer.error(404, "the session is over: open a new one");
 
@@ -58,8 +55,8 @@ public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler 
   }
 
   private static Heartbeat parse(byte[] body) {
-    if (body.length > MOST_BYTES) {
-      throw new Refusal(413, "heartbeat too large: at most " + MOST_BYTES + " bytes");
+    if (body.length > Heartbeat.MOST_BYTES) {
+      throw new Refusal(413, "heartbeat too large: at most " + Heartbeat.MOST_BYTES + " bytes");
     }
     try {
       if (EngineJson.log().fromJson(body, AgentMessage.class) instanceof Heartbeat beat) {

@@ -1,0 +1,101 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.host.Cgroups;
+import dev.waggle.agent.adapter.engine.host.HostFacts;
+import dev.waggle.agent.adapter.engine.host.HostGauges;
+import dev.waggle.agent.core.usage.Counters;
+import dev.waggle.agent.core.usage.Gauges;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.model.usage.DiskUse;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/** Measures containers by their cgroups, or else by the engine's statistics. */
+final class EngineGauges implements Gauges {
+  private final EngineQuestions questions;
+  private final Supplier<Optional<JsonNode>> info;
+  private final boolean bySocket;
+  private final HostGauges host;
+  private final Cgroups cgroups;
+
+  /**
+   * @param info the engine's last answer to {@code /info}
+   */
+  EngineGauges(
+      EngineQuestions questions, Supplier<Optional<JsonNode>> info, URI address, HostGauges host) {
+    this.questions = questions;
+    this.info = info;
+    this.bySocket = "unix".equals(address.getScheme());
+    this.host = host;
+    this.cgroups = new Cgroups(host);
+  }
+
+  @Override
+  public Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running) {
+    return cgroups.read(running);
+  }
+
+  @Override
+  public Optional<Counters> ask(ContainerStatus container) {
+    // Rootless on cgroup v1: the engine could only tell of the user's whole session.
+    if (info.get()
+        .filter(told -> told.path("CgroupDriver").asText("").equals("none"))
+        .isPresent()) {
+      return Optional.empty();
+    }
+    return questions.stats(container.containerId()).map(EngineGauges::counters);
+  }
+
+  private static Counters counters(JsonNode stats) {
+    JsonNode kinds = stats.at("/memory_stats/stats");
+    return Counters.ofCgroup(
+        System.nanoTime(),
+        known(stats.at("/cpu_stats/cpu_usage/total_usage")),
+        known(stats.at("/memory_stats/usage")),
+        kinds
+            .path(kinds.has("total_inactive_file") ? "total_inactive_file" : "inactive_file")
+            .asLong());
+  }
+
+  /** An engine says 0 for what it does not know, as of a container that has ended. */
+  private static OptionalLong known(JsonNode number) {
+    return number.asLong() > 0 ? OptionalLong.of(number.asLong()) : OptionalLong.empty();
+  }
+
+  @Override
+  public Optional<Counters> machine() {
+    return info.get().filter(this::isHere).map(any -> host.machine());
+  }
+
+  @Override
+  public Optional<DiskUse> disk() {
+    return info.get()
+        .filter(this::isHere)
+        .flatMap(told -> dataRoot(told).or(this::diskOfOwnContainer));
+  }
+
+  /** Under WSL Docker Desktop has our kernel, but other files. */
+  private static Optional<DiskUse> dataRoot(JsonNode told) {
+    return told.path("OperatingSystem").asText("").startsWith("Docker Desktop")
+        ? Optional.empty()
+        : EngineAnswers.dataRoot(told).flatMap(HostGauges::diskOf);
+  }
+
+  /** A container does not see the engine's directory, but has this file from there. */
+  private Optional<DiskUse> diskOfOwnContainer() {
+    return host.ownContainer()
+        .flatMap(questions::container)
+        .flatMap(any -> HostGauges.diskOf(host.root().resolve("etc/hostname")));
+  }
+
+  /** A socket may lead into a virtual machine, and TCP to a twin of this one. */
+  private boolean isHere(JsonNode told) {
+    return host.matches(told.path("KernelVersion").asText(""), told.path("MemTotal").asLong())
+        && (bySocket || told.path("Name").asText("").equals(HostFacts.hostname()));
+  }
+}

@@ -1,0 +1,124 @@
+package dev.waggle.agent.adapter.engine.host;
+
+import dev.waggle.agent.core.usage.Counters;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.task.ContainerStatus;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the counters of containers from their cgroups, v1 or v2. For one thread at a time. */
+public final class Cgroups {
+  /** The list of controllers that v2 has in {@code /proc/PID/cgroup}. */
+  private static final String UNIFIED = "";
+
+  private static final Pattern MOUNT =
+      Pattern.compile("\\S+ \\S+ \\S+ (/[!-~]*) /([!-~]*) .* - cgroup(2?) \\S+ (\\S+)");
+
+  private final HostGauges host;
+  private final List<Hierarchy> mounted;
+  private final Map<TaskId, Group> known = new HashMap<>();
+
+  /**
+   * @param top the cgroup that is seen at {@code point}
+   */
+  private record Hierarchy(List<String> controllers, Path top, Path point) {}
+
+  private record Group(Path cpu, Path memory, boolean unified) {}
+
+  public Cgroups(HostGauges host) {
+    this.host = host;
+    this.mounted =
+        host.proc("self/mountinfo")
+            .lines()
+            .map(MOUNT::matcher)
+            .filter(Matcher::matches)
+            .map(
+                mount ->
+                    new Hierarchy(
+                        mount.group(3).isEmpty()
+                            ? List.of(mount.group(4).split(","))
+                            : List.of(UNIFIED),
+                        Path.of(mount.group(1)),
+                        host.root().resolve(mount.group(2))))
+            .toList();
+  }
+
+  /** Leaves out a container whose cgroup this process cannot see. */
+  public Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running) {
+    Map<TaskId, Counters> read = new HashMap<>();
+    running.forEach(
+        (task, container) ->
+            Optional.ofNullable(known.computeIfAbsent(task, any -> find(container).orElse(null)))
+                .map(Cgroups::counters)
+                .filter(counters -> counters.cpuNanos().isPresent())
+                .ifPresent(counters -> read.put(task, counters)));
+    known.keySet().retainAll(read.keySet());
+    return read;
+  }
+
+  private static Counters counters(Group group) {
+    boolean v2 = group.unified();
+    OptionalLong cpu =
+        v2
+            ? number(group.cpu(), "cpu.stat", "usage_usec ").stream()
+                .map(micros -> micros * 1_000)
+                .findAny()
+            : number(group.cpu(), "cpuacct.usage", "");
+    return Counters.ofCgroup(
+        System.nanoTime(),
+        cpu,
+        number(group.memory(), v2 ? "memory.current" : "memory.usage_in_bytes", ""),
+        number(group.memory(), "memory.stat", v2 ? "inactive_file " : "total_inactive_file ")
+            .orElse(0));
+  }
+
+  private static OptionalLong number(Path directory, String file, String key) {
+    return KernelText.number(KernelText.read(directory.resolve(file)), key);
+  }
+
+  /** A hybrid system has both versions, and its controllers in v1. */
+  private Optional<Group> find(ContainerStatus container) {
+    String listed = host.proc(container.pid() + "/cgroup");
+    String id = container.containerId();
+    return directory(listed, "cpuacct", id)
+        .map(cpu -> new Group(cpu, directory(listed, "memory", id).orElse(cpu), false))
+        .or(() -> directory(listed, UNIFIED, id).map(both -> new Group(both, both, true)));
+  }
+
+  private Optional<Path> directory(String listed, String controller, String id) {
+    return listed
+        .lines()
+        .map(line -> line.split(":", 3))
+        .filter(fields -> fields.length == 3 && List.of(fields[1].split(",")).contains(controller))
+        .flatMap(fields -> ownPart(fields[2], id).stream())
+        .flatMap(
+            cgroup ->
+                mounted.stream()
+                    .filter(
+                        mount ->
+                            mount.controllers().contains(controller)
+                                && cgroup.startsWith(mount.top()))
+                    .map(mount -> mount.point().resolve(mount.top().relativize(cgroup))))
+        .filter(Files::isDirectory)
+        .findFirst();
+  }
+
+  /**
+   * The path up to the container's name: its first process may have moved further down. Without
+   * that name the pid is another process's. With {@code ..} the cgroup is outside our namespace.
+   */
+  private static Optional<Path> ownPart(String cgroup, String id) {
+    Matcher own =
+        Pattern.compile("([ -~]*?[/:-]" + Pattern.quote(id) + "(\\.scope)?)(/|$)").matcher(cgroup);
+    return own.lookingAt() && !cgroup.startsWith("/../")
+        ? Optional.of(Path.of(own.group(1)))
+        : Optional.empty();
+  }
+}

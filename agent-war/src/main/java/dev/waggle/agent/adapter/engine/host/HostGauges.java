@@ -1,0 +1,74 @@
+package dev.waggle.agent.adapter.engine.host;
+
+import dev.waggle.agent.core.usage.Counters;
+import dev.waggle.model.usage.DiskUse;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * What this whole machine uses.
+ *
+ * @param root the directory that holds {@code proc}
+ */
+public record HostGauges(Path root) {
+  /** Of user, nice, system, idle, iowait, irq and softirq. User time includes that of guests. */
+  private static final Pattern BUSY =
+      Pattern.compile("cpu +(\\d+) (\\d+) (\\d+) \\d+ \\d+ (\\d+) (\\d+)");
+
+  /** Memory is what {@code free} calls used: all that is not available. */
+  public Counters machine() {
+    Matcher ticks = BUSY.matcher(proc("stat"));
+    long now = System.nanoTime();
+    OptionalLong busy =
+        ticks.lookingAt()
+            ? OptionalLong.of(
+                ProcStat.NANOS_OF_TICK
+                    * IntStream.rangeClosed(1, ticks.groupCount())
+                        .mapToLong(i -> Long.parseLong(ticks.group(i)))
+                        .sum())
+            : OptionalLong.empty();
+    String memory = proc("meminfo");
+    long total = KernelText.number(memory, "MemTotal:").orElse(0);
+    return new Counters(
+        now,
+        busy,
+        KernelText.number(memory, "MemAvailable:").stream()
+            .map(free -> total - free)
+            .filter(used -> used > 0)
+            .findAny());
+  }
+
+  /** Whether this machine has that kernel and exactly that much memory. */
+  public boolean matches(String kernel, long memoryBytes) {
+    return proc("sys/kernel/osrelease").strip().equals(kernel)
+        && KernelText.number(proc("meminfo"), "MemTotal:").equals(OptionalLong.of(memoryBytes));
+  }
+
+  /** The id of the container that this process runs in, if an engine has mounted its hostname. */
+  public Optional<String> ownContainer() {
+    return Pattern.compile("/containers/([0-9a-f]{64})/hostname /etc/hostname ")
+        .matcher(proc("self/mountinfo"))
+        .results()
+        .map(found -> found.group(1))
+        .findFirst();
+  }
+
+  /** Without the reserved blocks, so that the share is that of {@code df} and of the clean-up. */
+  public static Optional<DiskUse> diskOf(Path path) {
+    File file = path.toFile();
+    long size = file.getTotalSpace(); // 0 for an error
+    long used = size - file.getFreeSpace();
+    return size == 0
+        ? Optional.empty()
+        : Optional.of(new DiskUse(used, used + file.getUsableSpace()));
+  }
+
+  String proc(String file) {
+    return KernelText.read(root.resolve("proc").resolve(file));
+  }
+}

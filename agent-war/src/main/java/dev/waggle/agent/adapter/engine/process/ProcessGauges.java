@@ -1,0 +1,148 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.adapter.engine.host.HostGauges;
+import dev.waggle.agent.adapter.engine.host.KernelText;
+import dev.waggle.agent.adapter.engine.host.Proc;
+import dev.waggle.agent.adapter.engine.host.ProcStat;
+import dev.waggle.agent.core.usage.Counters;
+import dev.waggle.agent.core.usage.FamilyTime;
+import dev.waggle.agent.core.usage.Gauges;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.model.usage.DiskUse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Measures plain processes, all tasks in one pass over {@code /proc}. A process is a task's by its
+ * session, its parent or its mark, and stays so.
+ */
+final class ProcessGauges implements Gauges {
+  private final Path directory;
+  private final Map<TaskId, FamilyTime> times = new HashMap<>();
+
+  /** The mark of each process that was seen last time, so that its variables are read once. */
+  private Map<String, String> marks = Map.of();
+
+  ProcessGauges(Path directory) {
+    this.directory = directory;
+  }
+
+  @Override
+  public Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running) {
+    Map<TaskId, ProcStat> leaders = new HashMap<>();
+    for (TaskId task : running.keySet()) {
+      TaskDirectory.of(directory, task)
+          .process()
+          .filter(ProcStat::isAlive)
+          .ifPresent(first -> leaders.put(task, first));
+    }
+    times.keySet().retainAll(running.keySet());
+    long now = System.nanoTime();
+    Map<String, List<ProcStat>> families = leaders.isEmpty() ? Map.of() : byMark(leaders);
+    Map<TaskId, Counters> read = new HashMap<>();
+    for (TaskId task : leaders.keySet()) {
+      List<ProcStat> family = families.get(task.value());
+      if (family != null) {
+        read.put(task, new Counters(now, OptionalLong.of(cpuNanos(task, family)), memory(family)));
+      }
+    }
+    return read;
+  }
+
+  private Map<String, List<ProcStat>> byMark(Map<TaskId, ProcStat> leaders) {
+    Map<Long, String> byPid = new HashMap<>();
+    leaders.forEach((task, first) -> byPid.put(first.pid(), task.value()));
+    Set<String> wanted = Set.copyOf(byPid.values());
+    long earliest = leaders.values().stream().mapToLong(ProcStat::startTicks).min().orElse(0);
+    List<ProcStat> parentsFirst =
+        ProcStat.all().stream()
+            .filter(process -> process.startTicks() >= earliest)
+            .sorted(Comparator.comparingLong(ProcStat::startTicks).thenComparingLong(ProcStat::pid))
+            .toList();
+    Map<String, String> seen = new HashMap<>();
+    Map<String, List<ProcStat>> families = new HashMap<>();
+    for (ProcStat process : parentsFirst) {
+      String mark =
+          Stream.of(
+                  byPid.get(process.pid()),
+                  byPid.get(process.session()),
+                  byPid.get(process.parent()),
+                  marks.get(name(process)))
+              .filter(Objects::nonNull)
+              .findFirst()
+              .orElseGet(() -> markOf(process));
+      seen.put(name(process), mark);
+      if (wanted.contains(mark)) {
+        byPid.put(process.pid(), mark);
+        families.computeIfAbsent(mark, any -> new ArrayList<>()).add(process);
+      }
+    }
+    marks = seen;
+    return families;
+  }
+
+  private static String markOf(ProcStat process) {
+    String prefix = ProcessLaunch.MARK + "=";
+    return Stream.of(Proc.HOST.read(process.pid(), "environ").orElse("").split("\0"))
+        .filter(variable -> variable.startsWith(prefix))
+        .map(variable -> variable.substring(prefix.length()))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static String name(ProcStat process) {
+    return process.pid() + "@" + process.startTicks();
+  }
+
+  private long cpuNanos(TaskId task, List<ProcStat> family) {
+    Set<Long> pids = family.stream().map(ProcStat::pid).collect(Collectors.toSet());
+    Map<String, FamilyTime.Spent> living = new HashMap<>();
+    for (ProcStat one : family) {
+      living.put(
+          name(one),
+          new FamilyTime.Spent(one.ownTicks(), one.reapedTicks(), !pids.contains(one.parent())));
+    }
+    return times.computeIfAbsent(task, any -> new FamilyTime()).next(living)
+        * ProcStat.NANOS_OF_TICK;
+  }
+
+  /** Workers map the same files, so those count once. Exact shares cost a walk over all pages. */
+  private static OptionalLong memory(List<ProcStat> family) {
+    long own = 0;
+    long shared = 0;
+    for (ProcStat process : family) {
+      String status = Proc.HOST.read(process.pid(), "status").orElse("");
+      long resident = KernelText.number(status, "VmRSS:").orElse(0);
+      long anonymous = KernelText.number(status, "RssAnon:").orElse(resident);
+      own += anonymous;
+      shared = Math.max(shared, resident - anonymous);
+    }
+    return own + shared == 0 ? OptionalLong.empty() : OptionalLong.of(own + shared);
+  }
+
+  @Override
+  public Optional<Counters> ask(ContainerStatus container) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Counters> machine() {
+    return Optional.of(new HostGauges(Path.of("/")).machine());
+  }
+
+  @Override
+  public Optional<DiskUse> disk() {
+    return HostGauges.diskOf(directory);
+  }
+}

@@ -1,0 +1,164 @@
+package dev.waggle.agent.app;
+
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.agent.core.usage.Counters;
+import dev.waggle.agent.core.usage.Gauges;
+import dev.waggle.agent.core.usage.UsageRates;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.model.usage.DiskUse;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Takes a sample each period, on threads of its own. A call that hangs costs its own figures and
+ * one thread of a fixed number. The tasks' {@link Breaker} never learns of it.
+ */
+final class UsageMeter implements AutoCloseable {
+  /** Engine 20.10 takes a second for an answer, however many it is asked for. */
+  static final int AT_ONCE = 64;
+
+  private static final Logger LOG = System.getLogger(UsageMeter.class.getName());
+
+  private final Gauges gauges;
+  private final long periodNanos;
+  private final UsageRates rates = new UsageRates();
+  private final Thread thread = Threads.daemon("waggle-usage", this::run);
+  private final ThreadPoolExecutor kernel = pool("waggle-usage-kernel", 1);
+  private final ThreadPoolExecutor disk = pool("waggle-usage-disk", 1);
+  private final ThreadPoolExecutor engine = pool("waggle-usage-engine", AT_ONCE);
+
+  /** When the engine was last asked about a task. If time runs out, the others are next. */
+  private final Map<TaskId, Long> askedAt = new ConcurrentHashMap<>();
+
+  private volatile Optional<Order> order = Optional.empty();
+
+  private record Order(Collection<LocalTask> tasks, Consumer<UsageReport> sink) {}
+
+  UsageMeter(Gauges gauges, Duration period) {
+    this.gauges = gauges;
+    this.periodNanos = period.toNanos();
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /**
+   * From now on.
+   *
+   * @param tasks a copy that does not change
+   * @param sink called on the meter's thread
+   */
+  void measure(Collection<LocalTask> tasks, Consumer<UsageReport> sink) {
+    order = Optional.of(new Order(tasks, sink));
+  }
+
+  @Override
+  public void close() {
+    Threads.end(Duration.ofSeconds(1), thread);
+    List.of(kernel, disk, engine).forEach(ThreadPoolExecutor::shutdownNow);
+  }
+
+  private void run() {
+    try {
+      long due = System.nanoTime() + periodNanos / 5;
+      while (true) {
+        TimeUnit.NANOSECONDS.sleep(Math.max(1, due - System.nanoTime()));
+        due = System.nanoTime() + periodNanos;
+        Optional<Order> now = order;
+        try {
+          if (now.isPresent()) {
+            now.get().sink().accept(sample(UsageRates.running(now.get().tasks())));
+          }
+        } catch (RuntimeException | Error e) {
+          LOG.log(Level.WARNING, "cannot measure usage; trying again: {0}", e.toString());
+        }
+      }
+    } catch (InterruptedException e) {
+      LOG.log(Level.DEBUG, "the agent stops measuring");
+    }
+  }
+
+  /** Returns within the period, with the figures that have come by then. */
+  UsageReport sample(Map<TaskId, ContainerStatus> running) throws InterruptedException {
+    long half = System.nanoTime() + periodNanos / 2;
+    long end = half + periodNanos * 3 / 10;
+    Future<Optional<DiskUse>> space = disk.submit(gauges::disk);
+    Optional<Counters> machine = gauges.machine();
+    Map<TaskId, Counters> read = new HashMap<>();
+    awaited(kernel.submit(() -> Optional.of(gauges.read(running))), half).ifPresent(read::putAll);
+    for (var asked : askForOthers(running, read.keySet()).entrySet()) {
+      awaited(asked.getValue(), end).ifPresent(counters -> read.put(asked.getKey(), counters));
+    }
+    UsageReport report = rates.next(machine, awaited(space, half), running.keySet(), read);
+    List.of(kernel, disk, engine).forEach(ThreadPoolExecutor::purge);
+    return report;
+  }
+
+  /** The last in the queue comes first, so that giving one up starts no other. */
+  private Map<TaskId, Future<Optional<Counters>>> askForOthers(
+      Map<TaskId, ContainerStatus> running, Set<TaskId> read) {
+    askedAt.keySet().retainAll(running.keySet());
+    Map<TaskId, Long> before = Map.copyOf(askedAt);
+    Comparator<TaskId> turn =
+        Comparator.comparing((TaskId task) -> before.getOrDefault(task, Long.MIN_VALUE))
+            .thenComparing(Comparator.naturalOrder());
+    Map<TaskId, Future<Optional<Counters>>> asked = new TreeMap<>(turn.reversed());
+    running.entrySet().stream()
+        .filter(task -> !read.contains(task.getKey()))
+        .sorted(Map.Entry.comparingByKey(turn))
+        .forEachOrdered(
+            task ->
+                asked.put(task.getKey(), engine.submit(() -> ask(task.getKey(), task.getValue()))));
+    return asked;
+  }
+
+  private Optional<Counters> ask(TaskId task, ContainerStatus container) {
+    askedAt.put(task, System.nanoTime());
+    return gauges.ask(container);
+  }
+
+  private static <T> Optional<T> awaited(Future<Optional<T>> call, long untilNanos)
+      throws InterruptedException {
+    try {
+      return call.get(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      call.cancel(true); // the interrupt closes a connection to the engine
+      LOG.log(Level.DEBUG, "a figure of usage is missing: {0}", e.toString());
+      return Optional.empty();
+    }
+  }
+
+  private static ThreadPoolExecutor pool(String name, int threads) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            30,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            work -> Threads.daemon(name, work));
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+}

@@ -1,0 +1,47 @@
+package dev.waggle.agent.core.usage;
+
+import java.util.Map;
+
+/**
+ * The processor time of a task's processes, as a counter that never goes back. A plain sum would:
+ * the time of an ended process passes to its parent only if that waits for it.
+ */
+public final class FamilyTime {
+  private Map<String, Spent> last = Map.of();
+  private long total;
+
+  /** Counted already, of processes that ended just after their parent was read. */
+  private long expected;
+
+  /**
+   * The time of one process.
+   *
+   * @param reaped of the ended children that it has waited for
+   * @param orphan whether its parent is no process of the task
+   */
+  public record Spent(long own, long reaped, boolean orphan) {}
+
+  /**
+   * The counter now.
+   *
+   * @param living by a name that no later process gets
+   */
+  public long next(Map<String, Spent> living) {
+    long reaped = 0;
+    for (Map.Entry<String, Spent> now : living.entrySet()) {
+      Spent before = last.getOrDefault(now.getKey(), new Spent(0, 0, false));
+      total += Math.max(0, now.getValue().own() - before.own());
+      reaped += now.getValue().reaped() - before.reaped();
+    }
+    long counted =
+        last.entrySet().stream()
+            .filter(was -> !living.containsKey(was.getKey()) && !was.getValue().orphan())
+            .mapToLong(was -> was.getValue().own() + was.getValue().reaped())
+            .sum();
+    long fresh = Math.max(0, reaped - expected) - counted;
+    total += Math.max(0, fresh);
+    expected = Math.max(0, -fresh);
+    last = Map.copyOf(living);
+    return total;
+  }
+}
