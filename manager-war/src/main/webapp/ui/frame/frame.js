@@ -3,7 +3,7 @@ import { html, keyed, nothing } from "../lit.js";
 import { connection, pause, shownFrame } from "../live.js";
 import { button } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
-import { number, text, visible } from "../parts/text.js";
+import { number, titled, visible } from "../parts/text.js";
 import { toasts } from "../parts/toast.js";
 import { redraw, redrawAndFocus } from "../redraw.js";
 import { PAGES } from "../registry.js";
@@ -76,14 +76,13 @@ export function frame(page, who) {
       ${navigation()}
       <div id="who">
         <span class="avatar" aria-hidden="true">${visible([...who.Name][0])}</span>
-        <p><strong>${text(who.Name)}</strong> <span class="muted small">${who.Role}</span></p>
-        ${button("Keyboard shortcuts", showKeys, { ...quietIcon, icon: "keyboard" })}
+        <p><strong>${titled(who.Name)}</strong> <span class="muted small">${who.Role}</span></p>
         ${button("Sign out", signOut, { ...quietIcon, icon: "log-out" })}
       </div>
     </header>
     <div class="panel">
       <section class="top" aria-label="Search and time">
-        ${search()}
+        ${search()} ${button("Keyboard shortcuts", showKeys, { ...quietIcon, icon: "keyboard" })}
         <span id="connection" class=${tone} title="Served by ${visible(who.Hostname)}"
           >${word}</span
         >

@@ -69,7 +69,7 @@ const PORTS = [
     wide: true,
     cell: ({ Mode }) => (Mode === "host" ? "Host" : "Routing mesh"),
   },
-  { title: "Open", cell: ({ Text }) => titled(Text) },
+  { title: "Open", cell: ({ Text }) => html`<span class="reason">${titled(Text)}</span>` },
 ];
 
 /** @type {Columns<Member>} */

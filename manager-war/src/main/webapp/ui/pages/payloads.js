@@ -31,7 +31,7 @@ const labels = ({ Labels }) => Labels.filter((label) => label !== STACK_LABEL);
 function name(kind, row) {
   const { Name } = row;
   return html`${kind === "config" && may(role) ? html`<a href=${href(["configs", Name])}>${titled(Name)}</a>` : html`<span class="object-name">${titled(Name)}</span>`}
-  ${labels(row).map((label) => html`<span class="tag label">${text(label)}</span>`)}`;
+  ${labels(row).map((label) => html`<span class="tag label">${titled(label)}</span>`)}`;
 }
 
 /** @param {Kind} kind @returns {import("../parts/table.js").Column<Payload>[]} */

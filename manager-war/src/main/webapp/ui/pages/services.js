@@ -31,13 +31,16 @@ function actions(service) {
 }
 
 /** @param {Service} service */
-function status({ Why, Update, NextRun, Ports }) {
+function status({ Why, Update, NextRun }) {
   const news = Why ?? Update?.Text;
   if (news) return html`<span class="reason">${titled(news)}</span>`;
-  if (NextRun) return html`<span class="reason muted">Next run ${until(NextRun)}</span>`;
-  return Ports.length
-    ? html`<span class="reason muted">${titled(`Publishes ${Ports.join(", ")}`)}</span>`
-    : nothing;
+  return NextRun ? html`<span class="reason muted">Next run ${until(NextRun)}</span>` : nothing;
+}
+
+/** @param {Service} service */
+function ports({ Ports }) {
+  const all = Ports.join(", ").replaceAll("/tcp", "");
+  return all && html`<span class="reason">${titled(all)}</span>`;
 }
 
 /** @type {import("../parts/table.js").Column<Service>[]} */
@@ -53,9 +56,10 @@ const COLUMNS = [
     title: "Running",
     sort: "running",
     size: "s",
-    cell: ({ Count }) => html`<span class="count">${titled(Count)}</span>`,
+    cell: ({ Count }) => html`<span class="count">${Count}</span>`,
   },
   { title: "Status", sort: "state", cell: status },
+  { title: "Ports", size: "s", cell: ports },
   {
     title: "Image",
     sort: "image",

@@ -18,11 +18,15 @@ const COLUMNS = [
   {
     title: "Name",
     sort: "name",
-    size: "m",
+    size: "l",
     cell: ({ ID, Name, Health }) =>
       mark(Health, html`<a href=${href(["stacks", ID])}>${titled(Name)}</a>`),
   },
-  { title: "Status", sort: "state", cell: ({ Text }) => titled(Text) },
+  {
+    title: "Status",
+    sort: "state",
+    cell: ({ Text }) => html`<span class="reason">${titled(Text)}</span>`,
+  },
   {
     title: "Tasks",
     size: "s",

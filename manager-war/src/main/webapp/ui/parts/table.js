@@ -10,7 +10,8 @@ import { steady } from "./steady.js";
 import { number } from "./text.js";
 
 /**
- * A column without a `size` shares what the others leave. A `wide` one needs a wide window.
+ * A column keeps its `size` while values change, unless they need more or the window has less. One
+ * without a size shares what the others leave. A `wide` one needs a wide window.
  * @template R
  * @typedef {{title: string, cell: (row: R) => unknown, sort?: string,
  *   size?: "xxs" | "xs" | "s" | "m" | "l" | "xl", actions?: boolean, number?: boolean, wide?: boolean}} Column
@@ -51,7 +52,7 @@ function heading(column) {
     : html`<span class=${column.actions ? "sr-only" : ""}>${title}</span>`;
   return html`<th
     scope="col"
-    class="${column.size ?? ""} ${classes(column)}"
+    class="${column.size ?? "rest"} ${classes(column)}"
     aria-sort=${order || nothing}
   >
     ${content}
@@ -148,7 +149,7 @@ export function table({
 }
 
 /** A span over a hidden column would add an empty one. @param {Column<any>} column */
-const fits = (column) => !column.wide || !matchMedia("(700px <= width < 1100px)").matches;
+const fits = (column) => !column.wide || !matchMedia("(700px <= width < 1240px)").matches;
 
 /** @param {Listing<unknown>} source */
 export function pager({ data }) {
