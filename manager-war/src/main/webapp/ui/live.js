@@ -14,7 +14,7 @@ const HIDDEN_MS = 10_000;
  * The newest answer, or why there is none. While `earlier` is set, `data` is still the answer to
  * the previous filter or page, so that a list does not blink.
  * @template T
- * @typedef {{data?: T, error?: import("./api.js").Refusal, earlier?: boolean}} Source
+ * @typedef {{data?: T, error?: import("./api.js").Refusal, earlier?: boolean, takenAt?: number}} Source
  */
 /** @typedef {import("./router.js").Query} Query */
 
@@ -37,6 +37,7 @@ class Feed {
   /** @type {unknown} What came during a pause. */ held;
   /** @type {Source<unknown>["error"]} */ error;
   earlier = false;
+  takenAt = 0;
   failures = 0;
   running = new AbortController();
   wake = () => {};
@@ -53,11 +54,15 @@ class Feed {
     const { signal } = (this.running = new AbortController());
     while (!signal.aborted && !signIn.needed) {
       let wait = Number(this.every);
+      // Polling goes on when the tab is shown.
+      if (wait && document.hidden) return this.running.abort();
       try {
         if (this.every === "stream")
           await follow(this.address, signal, (answer) => this.take(answer));
         const headers = connection.frame?.Leaderless && { "X-Waggle-Read": "stale" };
-        this.take(await request("GET", this.address, undefined, { signal, headers }));
+        const answer = await request("GET", this.address, undefined, { signal, headers });
+        this.takenAt = Date.now();
+        this.take(answer);
       } catch (error) {
         if (signal.aborted) return;
         wait = this.fail(asRefusal(error));
@@ -117,8 +122,8 @@ function ask(path, query, every) {
   let feed = asked.get(key) ?? feeds.get(key);
   if (!feed) {
     const family = `${route().page}/${route().id} ${path} ${every} ${asked.size}`;
-    const before = [...feeds.values()].find((other) => other.family === family)?.data;
-    feed = Object.assign(new Feed(address, family, every), { data: before, earlier: !!before });
+    const { data, takenAt = 0 } = [...feeds.values()].find((old) => old.family === family) ?? {};
+    feed = Object.assign(new Feed(address, family, every), { data, takenAt, earlier: !!data });
     feed.run();
   }
   asked.set(key, feed);

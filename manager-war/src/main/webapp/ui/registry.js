@@ -7,6 +7,7 @@ import { configsPage, secretsPage } from "./pages/payloads.js";
 import { servicesPage } from "./pages/services.js";
 import { settingsPage } from "./pages/settings.js";
 import { stacksPage } from "./pages/stacks.js";
+import { usagePage } from "./usage/ranking.js";
 
 /** @typedef {import("./router.js").Route} Route */
 /** @typedef {import("./session.js").Role} Role */
@@ -24,6 +25,7 @@ export const PAGES = [
   { path: "networks", title: "Networks", icon: "network", count: "Networks", draw: networksPage },
   { path: "secrets", title: "Secrets", icon: "key-round", count: "Secrets", draw: secretsPage },
   { path: "configs", title: "Configs", icon: "file-text", count: "Configs", draw: configsPage },
+  { path: "usage", title: "Usage", icon: "chart-line", draw: usagePage },
   { path: "history", title: "History", icon: "history", draw: historyPage },
   { path: "settings", title: "Settings", icon: "settings", draw: settingsPage },
 ];

@@ -2,6 +2,7 @@
 import { asRefusal, readView } from "../api.js";
 import { html, live, nothing } from "../lit.js";
 import { icon } from "../parts/icons.js";
+import { nodeHref } from "../parts/names.js";
 import { text } from "../parts/text.js";
 import { toast } from "../parts/toast.js";
 import { redraw } from "../redraw.js";
@@ -57,14 +58,16 @@ async function find(input) {
   );
   const objects = (await matches("search", name)).Rows;
   return [
-    ...objects.map(({ Kind, Name, Text }) => ({
+    ...objects.map(({ ID, Kind, Name, Text }) => ({
       icon: iconOf(`${Kind}s`),
       label: Name,
       hint: Text || Kind,
       run: () =>
-        ["service", "stack"].includes(Kind)
-          ? go([`${Kind}s`, Name])
-          : go([`${Kind}s`], { q: Name }),
+        Kind === "node"
+          ? location.assign(nodeHref({ ID, Name }))
+          : ["service", "stack"].includes(Kind)
+            ? go([`${Kind}s`, Name])
+            : go([`${Kind}s`], { q: Name }),
     })),
     ...pages.map((page) => ({
       icon: page.icon,

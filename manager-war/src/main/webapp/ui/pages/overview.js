@@ -3,13 +3,15 @@ import { html, nothing, repeat } from "../lit.js";
 import { view } from "../live.js";
 import { choice } from "../parts/controls.js";
 import { icon } from "../parts/icons.js";
-import { load } from "../parts/load.js";
 import { mark, toneClass } from "../parts/mark.js";
+import { nodeHref } from "../parts/names.js";
 import { emptyState, loaded } from "../parts/states.js";
 import { pager } from "../parts/table.js";
 import { count, number, sentence, text, visible } from "../parts/text.js";
 import { since } from "../parts/time.js";
 import { href, listQuery, route, setQuery } from "../router.js";
+import { gaugeLegend, nodeGauges } from "../usage/node.js";
+import { usageOf } from "../usage/source.js";
 
 /** @typedef {import("../types.js").View<"overview">} Overview */
 /** @typedef {Overview["Problems"][0]} Problem */
@@ -86,25 +88,19 @@ function chip({ Name, Count, Health, Chosen = false }) {
   </button>`;
 }
 
-/** @param {Overview["Rows"][0]} node */
-function box({ Name, Health, Role, State, Cpu, Memory, Tasks, Chips, MoreChips }) {
+/** @param {Overview["Rows"][0]} node @param {import("../usage/source.js").Reading} used */
+function box(node, used) {
+  const { Name, Health, Role, State, Tasks, Chips, MoreChips } = node;
   // The manager puts the chosen service first, which would move it away under the pointer.
   const byName = Chips.toSorted((a, b) => a.Name.localeCompare(b.Name));
   return html`<li class="node card">
     <div class="node-head">
-      <h3>
-        ${mark(Health, html`<a class="name" href=${href(["nodes"], { q: Name })}>${text(Name)}</a>`)}
-      </h3>
+      <h3>${mark(Health, html`<a class="name" href=${nodeHref(node)}>${text(Name)}</a>`)}</h3>
       <span class="tag">${Role}</span>
       ${State === "Ready" ? nothing : html`<span class="tag ${toneClass(Health)}">${State}</span>`}
       <span class="muted small">${count(Tasks, "task")}</span>
     </div>
-    <dl class="facts small">
-      <dt>CPU</dt>
-      <dd>${load("CPU", Cpu)}</dd>
-      <dt>Memory</dt>
-      <dd>${load("Memory", Memory)}</dd>
-    </dl>
+    ${nodeGauges(node, used)}
     <div class="chips">
       ${Chips.length ? repeat(byName, (service) => service.Name, chip) : html`<span class="muted small">No tasks</span>`}
       ${MoreChips ? html`<a class="chip" href=${href(["services"], { node: Name })}>${number(MoreChips)} more</a>` : nothing}
@@ -115,6 +111,7 @@ function box({ Name, Health, Role, State, Cpu, Memory, Tasks, Chips, MoreChips }
 /** @param {import("../router.js").Route} now */
 export function overviewPage(now) {
   const source = view("overview", listQuery(now, "service"));
+  const used = usageOf("node", source.data?.Rows);
   const content = (/** @type {Overview} */ overview) =>
     html`${headline(overview.Frame)} ${problems(overview)}
       <section id="map" class="section">
@@ -125,9 +122,13 @@ export function overviewPage(now) {
           ${now.query.service ? html`<a class="button" href=${href(["services", now.query.service])}>Open service</a>` : nothing}
         </div>
         <ul class="nodes">
-          ${repeat(overview.Rows, (node) => node.ID, box)}
+          ${repeat(
+            overview.Rows,
+            (node) => node.ID,
+            (node) => box(node, used),
+          )}
         </ul>
-        <p class="more muted small">The bars show what tasks have reserved, not what they use.</p>
+        <p class="more muted small">${gaugeLegend(used)}</p>
       </section>`;
   return html`<h1 class="sr-only">Overview</h1>
     ${loaded(source, content)}`;

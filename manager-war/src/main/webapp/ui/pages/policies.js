@@ -8,6 +8,7 @@ import { ago, until } from "../parts/time.js";
 
 /** @type {Record<string, string>} */
 const TITLES = {
+  autoscale: "Autoscaling",
   cron: "Schedule",
   "depends-on": "Start order",
   rebalance: "Rebalancing",

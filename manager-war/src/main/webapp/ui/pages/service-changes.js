@@ -2,6 +2,7 @@
 import { Invalid } from "../parts/form.js";
 import { planDialog } from "../parts/plan.js";
 import { go } from "../router.js";
+import { scaleNote } from "../usage/service.js";
 
 /** @typedef {import("../types.js").Service} Service */
 
@@ -25,6 +26,7 @@ export function scale(service, replicas) {
         value: replicas ?? service.Replicas,
       },
     ],
+    below: () => scaleNote(service),
     fieldOf: (message) => (/replica/i.test(message) ? "Replicas" : undefined),
     requests: ({ Replicas }) => {
       if (!Number.isSafeInteger(Number(Replicas)))

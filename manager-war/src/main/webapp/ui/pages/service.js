@@ -8,6 +8,7 @@ import { refused, skeleton } from "../parts/states.js";
 import { text, titled } from "../parts/text.js";
 import { href, listQuery } from "../router.js";
 import { may } from "../session.js";
+import { rangeTag, usageTab } from "../usage/service.js";
 import { definitionTab } from "./definition.js";
 import { historyTab } from "./history.js";
 import { logsTab } from "./logs.js";
@@ -30,6 +31,7 @@ import { tasksTab } from "./tasks.js";
  *   draw: (route: import("../router.js").Route, service: Service) => unknown}[]}
  */
 const TABS = [
+  { path: "usage", title: "Usage", draw: usageTab },
   { path: "logs", title: "Logs", draw: logsTab },
   { path: "history", title: "History", draw: historyTab },
   { path: "definition", title: "Definition", role: "administrator", draw: definitionTab },
@@ -51,14 +53,15 @@ function actions(service) {
 }
 
 /** One line of fixed height, so that nothing below moves. @param {Service} service @param {string} summary */
-function status({ Health, Update, Why }, summary) {
+function status(service, summary) {
+  const { Health, Update, Why } = service;
   return html`<p id="status" class="status">
     ${keyed(
       `${summary} ${Update?.Text}`,
       html`${mark(Health, html`<strong>${text(summary)}</strong>`)}
       ${Update ? html`<span class="load busy"><meter aria-label="Update" max=${Update.Total} value=${Update.Done}></meter><span>${text(Update.Text)}</span></span>` : nothing}
       ${Why && !(Update && Why.endsWith(`${Update.Text}.`)) ? html`<span class="muted clip">${titled(Why)}</span>` : nothing}`,
-    )}
+    )}${rangeTag(service)}
   </p>`;
 }
 

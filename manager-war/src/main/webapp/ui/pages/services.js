@@ -7,6 +7,8 @@ import { pager, table } from "../parts/table.js";
 import { text, titled, visible } from "../parts/text.js";
 import { ago, until } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
+import { usageLine } from "../usage/service.js";
+import { usageOf } from "../usage/source.js";
 import { restart, restartLabel, rollBack, scale } from "./service-changes.js";
 import { createService } from "./service-create.js";
 import { servicePage } from "./service.js";
@@ -30,11 +32,14 @@ function actions(service) {
     >`;
 }
 
-/** @param {Service} service */
-function status({ Why, Update, NextRun }) {
+/** @param {Service} service @param {import("../usage/source.js").Reading} used */
+function status(service, used) {
+  const { Why, Update, NextRun } = service;
   const news = Why ?? Update?.Text;
   if (news) return html`<span class="reason">${titled(news)}</span>`;
-  return NextRun ? html`<span class="reason muted">Next run ${until(NextRun)}</span>` : nothing;
+  return NextRun
+    ? html`<span class="reason muted">Next run ${until(NextRun)}</span>`
+    : usageLine(service, used);
 }
 
 /** @param {Service} service */
@@ -43,8 +48,8 @@ function ports({ Ports }) {
   return all && html`<span class="reason">${titled(all)}</span>`;
 }
 
-/** @type {import("../parts/table.js").Column<Service>[]} */
-const COLUMNS = [
+/** @param {import("../usage/source.js").Reading} used @returns {import("../parts/table.js").Column<Service>[]} */
+const columns = (used) => [
   {
     title: "Name",
     sort: "name",
@@ -58,7 +63,7 @@ const COLUMNS = [
     size: "s",
     cell: ({ Count }) => html`<span class="count">${Count}</span>`,
   },
-  { title: "Status", sort: "state", cell: status },
+  { title: "Status", sort: "state", cell: (service) => status(service, used) },
   { title: "Ports", size: "s", cell: ports },
   {
     title: "Image",
@@ -101,7 +106,7 @@ export function servicesPage(route) {
     ${table({
       label: "Services",
       source,
-      columns: COLUMNS,
+      columns: columns(usageOf("service", source.data?.Rows)),
       empty: {
         icon: "boxes",
         title: "No services yet",

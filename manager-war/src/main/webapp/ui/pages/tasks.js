@@ -10,6 +10,7 @@ import { capital, count, sentence, text, titled, visible } from "../parts/text.j
 import { ago, since } from "../parts/time.js";
 import { redraw } from "../redraw.js";
 import { href } from "../router.js";
+import { usageCard } from "../usage/service.js";
 import { whatIfAnother } from "./node-changes.js";
 import { policy } from "./policies.js";
 
@@ -101,7 +102,7 @@ const columns = (image) => [
     size: "s",
     cell: ({ Node }) =>
       Node
-        ? html`<a href=${href(["nodes"], { q: Node })}>${titled(Node)}</a>`
+        ? html`<a href=${href(["nodes", Node])}>${titled(Node)}</a>`
         : html`<span class="muted">–</span>`,
   },
   {
@@ -218,6 +219,8 @@ export function tasksTab(source, { Service, Detail, Rows }) {
       ${table({ label: "Tasks", source, columns: columns(Service.Image), key, detail: tries, empty: { icon: "boxes", title: "No tasks", text: "This service wants none at the moment." } })}
       ${Detail.Policies.map(policy)}
     </div>
-    <div class="beside">${diagnosis(Service, Detail)} ${facts(Service, Detail)}</div>
+    <div class="beside">
+      ${diagnosis(Service, Detail)} ${usageCard(Service)} ${facts(Service, Detail)}
+    </div>
   </div>`;
 }

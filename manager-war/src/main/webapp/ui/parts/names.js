@@ -18,6 +18,9 @@ export function serviceLinks({ Total, Names }, none) {
   </span>`;
 }
 
+/** A machine that has joined again shares its name with its old node. @param {{ID?: string, Name: string}} node */
+export const nodeHref = ({ ID, Name }) => href(["nodes", Name], { id: ID?.slice(0, 12) });
+
 /** The head of an object's page, below its list. @param {string} path @param {string} list @param {string} name @param {unknown} [actions] */
 export const objectHead = (path, list, name, actions) =>
   html`<div class="service-head object-head">

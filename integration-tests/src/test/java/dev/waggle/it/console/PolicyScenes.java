@@ -68,8 +68,8 @@ abstract class PolicyScenes {
         "/nodes/waggle-2/update?version=" + node.at("/Version/Index"),
         node.path("Spec").toString());
     shop.signIn("anna", "administrator");
-    browser.visit("nodes?q=waggle-2");
-    browser.shows(".facts", "Pinned volumes", "shop_data");
+    browser.visit("nodes/waggle-2");
+    browser.shows(".figures", "Pinned volumes", "shop_data");
     browser.assertAccessible("policy-pins");
 
     browser.visit("settings");

@@ -1,0 +1,42 @@
+// What tasks and machines use. Only the leader knows it, so every page must do without.
+import { connection, read } from "../live.js";
+import { route } from "../router.js";
+
+/** @typedef {import("../types.js").Answer<"GET", "/waggle/v1/usage">} Usage */
+/** @typedef {Usage["Services"][number]} ServiceUsage */
+/** @typedef {Usage["Nodes"][number]} NodeUsage */
+/** @typedef {ServiceUsage["Cpu"]} Figure */
+/** An answer, or why there is none; neither while it loads. @typedef {{data?: Usage, earlier?: boolean, why?: string}} Reading */
+
+const EVERY_MS = 5000;
+const STALE_MS = 20_000;
+
+/** Other answers stay on the page through an outage. Old figures would pass for new ones. @param {import("../router.js").Query} query @returns {Reading} */
+export function usage(query) {
+  if (route().query.at) return { why: "The history keeps no usage." };
+  if (connection.frame?.Leaderless)
+    return { why: "Usage is missing until the swarm has a leader." };
+  const {
+    data,
+    error,
+    earlier,
+    takenAt = 0,
+  } = read("/waggle/v1/usage", query, { everyMs: EVERY_MS });
+  if (error?.status === 404)
+    return { why: "The leader reports no usage. Upgrade it if it runs an older Waggle." };
+  if (error) return { why: `Usage is missing: ${error.message}` };
+  const stale = data && !connection.paused && Date.now() - takenAt > STALE_MS;
+  return stale ? { why: "Waiting for new figures from the leader." } : { data, earlier };
+}
+
+/** For the rows of a list. Their order does not change the request. @param {"service" | "node"} kind @param {{ID: string}[]} [rows] @returns {Reading} */
+export function usageOf(kind, rows = []) {
+  const ids = rows.map(({ ID }) => ID).sort();
+  return ids.length ? usage({ [kind]: ids.join(","), show: `${kind}s` }) : {};
+}
+
+/** @param {Reading} reading @param {{ID: string}} node */
+export const nodeIn = ({ data }, node) => data?.Nodes.find(({ ID }) => ID === node.ID);
+
+/** @param {Reading} reading @param {{ID: string}} service */
+export const serviceIn = ({ data }, service) => data?.Services.find(({ ID }) => ID === service.ID);
