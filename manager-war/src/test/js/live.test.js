@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import "./browser.js";
-import { closeUnasked, followSwarm, view } from "#ui/live.js";
+import { virtualTime } from "./browser.js";
+import { closeUnasked, connection, followSwarm, view } from "#ui/live.js";
 import { drawWith } from "#ui/redraw.js";
 
 /** @type {{name: string, signal?: AbortSignal | null, respond: (response: Response) => void}[]} */
@@ -88,4 +88,40 @@ test("another object's page inherits no answer", async () => {
   await twoAnswered();
   location.hash = "#/services/db?at=1";
   assert.equal(draw(() => view("tasks", { q: "x" })).data, undefined);
+});
+
+/** Answers the newest request with a stream and its first event. Returns its heartbeat. */
+function answerStream() {
+  const { respond, signal } = requests[requests.length - 1];
+  let write = (/** @type {string} */ text) => void text;
+  const body = new ReadableStream({
+    start(stream) {
+      write = (text) => void stream.enqueue(new TextEncoder().encode(text));
+      signal?.addEventListener("abort", () => stream.error(signal.reason));
+    },
+  });
+  respond(new Response(body));
+  write("event: all\ndata: {}\n\n");
+  return () => write(": alive\n\n");
+}
+
+test("a silent manager is lost, unless a new connection gets an answer", async () => {
+  const pass = virtualTime();
+  draw(() => view("nodes"));
+  await pass(10);
+  const beat = answerStream();
+  for (let beats = 0; beats < 5; beats++) await pass(2).then(beat);
+  assert.deepEqual([requests.length, connection.lostAt], [1, ""]);
+
+  await pass(5);
+  assert.deepEqual([requests.length, connection.lostAt], [2, ""]);
+  answerStream();
+  await pass(5);
+  assert.equal(connection.lostAt, "");
+
+  await pass(1);
+  assert.ok(connection.lostAt);
+  answerStream();
+  await pass(1);
+  assert.equal(connection.lostAt, "");
 });

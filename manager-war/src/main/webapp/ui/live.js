@@ -8,6 +8,8 @@ import { signIn } from "./session.js";
 import { follow } from "./stream.js";
 
 const RETRY_MS = 1000;
+/** So long a broken stream may take to come back before the page says so. */
+const RECONNECT_MS = 2000;
 const HIDDEN_MS = 10_000;
 
 /**
@@ -39,6 +41,7 @@ class Feed {
   earlier = false;
   takenAt = 0;
   failures = 0;
+  overdue = 0;
   running = new AbortController();
   wake = () => {};
 
@@ -65,7 +68,11 @@ class Feed {
         this.take(answer);
       } catch (error) {
         if (signal.aborted) return;
-        wait = this.fail(asRefusal(error));
+        const refusal = asRefusal(error);
+        wait = this.fail(refusal);
+        // A frozen manager accepts the next connection, too, and then says nothing.
+        if (this.every === "stream" && !refusal.status && this.failures === 1)
+          this.overdue = setTimeout(() => signal.aborted || this.fail(refusal), RECONNECT_MS);
       }
       await new Promise((resolve) => {
         this.wake = () => resolve(0);
@@ -77,6 +84,7 @@ class Feed {
   /** @param {unknown} answer */
   take(answer) {
     this.failures = 0;
+    clearTimeout(this.overdue);
     if (this.every === "stream") {
       Object.assign(connection, { lostAt: "", frame: frameOf(answer) });
       for (const feed of feeds.values()) if (feed.address.includes("/view/")) feed.wake();
@@ -92,6 +100,7 @@ class Feed {
    * @returns {number} when to ask again; 0 for never
    */
   fail(refusal) {
+    clearTimeout(this.overdue);
     const passing = refusal.status === 0 || refusal.status >= 500;
     // A stream is also cut when its session ends: only the second failure is an outage.
     if (refusal.status === 401 || (passing && ++this.failures === 1)) return RETRY_MS / 5;

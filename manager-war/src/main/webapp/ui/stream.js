@@ -1,8 +1,10 @@
 // Server-sent events by fetch: EventSource can neither send a header nor tell 401 from 503.
 import { open, Refusal } from "./api.js";
 
-/** A manager writes at least every 10 s. */
-const SILENCE_MS = 15_000;
+const TICK_MS = 500;
+/** A manager may compute its first answer for a while. After that it writes each second. */
+const FIRST_TICKS = 30;
+const SILENT_TICKS = 7;
 
 /**
  * Passes on each answer until the stream breaks or is aborted, and then throws.
@@ -10,8 +12,9 @@ const SILENCE_MS = 15_000;
  */
 export async function follow(address, signal, take) {
   const silent = new AbortController();
-  const watch = () => setTimeout(() => silent.abort(), SILENCE_MS);
-  let timer = watch();
+  // Counted in ticks: the time in which this tab was busy or asleep is no silence of the manager.
+  let left = FIRST_TICKS;
+  const timer = setInterval(() => --left || silent.abort(), TICK_MS);
   try {
     const { body } = await open("GET", address, undefined, {
       signal: AbortSignal.any([signal, silent.signal]),
@@ -20,8 +23,7 @@ export async function follow(address, signal, take) {
     const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
     let rest = "";
     for (let part; (part = await reader?.read()) && !part.done;) {
-      clearTimeout(timer);
-      timer = watch();
+      left = SILENT_TICKS;
       const events = (rest + part.value).split("\n\n");
       rest = events.pop() ?? "";
       for (const event of events) {
@@ -35,7 +37,7 @@ export async function follow(address, signal, take) {
     }
     throw new Error("the stream has ended");
   } finally {
-    clearTimeout(timer);
+    clearInterval(timer);
     silent.abort();
   }
 }

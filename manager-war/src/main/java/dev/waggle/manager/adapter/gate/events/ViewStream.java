@@ -11,6 +11,8 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * event loop writes it. At most one event is on its way.
  */
 final class ViewStream implements Responder {
-  /** In periods: 8 s and 30 s at two rounds a second. */
-  private static final int SILENCE = 16;
+  /** In periods: 1 s and 30 s at two rounds a second. */
+  private static final int HEARTBEAT = 2;
 
   private static final int STALL = 60;
   private static final byte[] COMMENT = ": alive\n\n".getBytes(StandardCharsets.UTF_8);
@@ -51,14 +53,17 @@ final class ViewStream implements Responder {
   private final Caller origin;
   private final long periodNanos;
   private volatile boolean writing;
+  private volatile long servedNanos = System.nanoTime();
 
   // Confined to the thread of the streams.
   private ViewSource.@Nullable Moment seen;
   private @Nullable Event sent;
   private long wroteNanos;
 
-  /** Confined to the event loop. */
+  // Confined to the event loop.
   private boolean stopped;
+  private boolean beating;
+  private @Nullable Future<?> heartbeat;
 
   ViewStream(ViewStreams all, ViewQuery query, EventOutlet out, Duration period) {
     this.all = all;
@@ -80,6 +85,9 @@ final class ViewStream implements Responder {
   @Override
   public void stop() {
     stopped = true;
+    if (heartbeat != null) {
+      heartbeat.cancel(false);
+    }
     all.remove(this);
   }
 
@@ -97,10 +105,11 @@ final class ViewStream implements Responder {
 
   /** Whether the client has taken the last event. One that stalls for long loses its place. */
   boolean takesMore() {
+    servedNanos = System.nanoTime();
     if (writing) {
       // It would keep an old state in memory.
       seen = null;
-      if (hasWaited(STALL)) {
+      if (hasStalledSince(wroteNanos)) {
         all.remove(this);
         onLoop(out.client()::close);
       }
@@ -115,17 +124,20 @@ final class ViewStream implements Responder {
 
   void offer(ViewSource.Moment moment, Event event) {
     seen = moment;
-    if (sent != null && sent.showsTheSameAs(event)) {
-      keepAlive();
-    } else {
+    if (sent == null || !sent.showsTheSameAs(event)) {
       sent = event;
       write(event.bytes);
     }
   }
 
-  void keepAlive() {
-    if (hasWaited(SILENCE)) {
-      write(COMMENT);
+  /** On the event loop, so that a slow round does not look like an outage. A stuck one does. */
+  private void beat() {
+    if (!beating && !hasStalledSince(servedNanos)) {
+      beating = true;
+      out.client()
+          .write(Unpooled.wrappedBuffer(COMMENT))
+          .addListener(done -> beating = !done.isSuccess());
+      out.client().flush();
     }
   }
 
@@ -134,6 +146,7 @@ final class ViewStream implements Responder {
     all.remove(this);
     onLoop(
         () -> {
+          stop();
           if (out.client().hasAnswerStarted()) {
             String members = DockerAnswer.error(status, message).body().substring(1);
             out.line("event: error\ndata: {\"Status\":" + status + "," + members);
@@ -144,8 +157,8 @@ final class ViewStream implements Responder {
         });
   }
 
-  private boolean hasWaited(int periods) {
-    return System.nanoTime() - wroteNanos >= periods * periodNanos;
+  private boolean hasStalledSince(long nanos) {
+    return System.nanoTime() - nanos >= STALL * periodNanos;
   }
 
   private void write(byte[] bytes) {
@@ -155,6 +168,11 @@ final class ViewStream implements Responder {
         () -> {
           if (!out.client().hasAnswerStarted()) {
             out.begin(ViewStreams.EVENT_STREAM);
+            long every = HEARTBEAT * periodNanos;
+            heartbeat =
+                out.client()
+                    .loop()
+                    .scheduleWithFixedDelay(this::beat, every, every, TimeUnit.NANOSECONDS);
           }
           out.client()
               .write(Unpooled.wrappedBuffer(bytes))

@@ -137,9 +137,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
     }
     Map<ViewQuery, List<ViewStream>> behind = new HashMap<>();
     for (ViewStream stream : ready) {
-      if (stream.hasSeen(moment)) {
-        stream.keepAlive();
-      } else {
+      if (!stream.hasSeen(moment)) {
         behind.computeIfAbsent(stream.query(), first -> new ArrayList<>()).add(stream);
       }
     }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -102,8 +103,27 @@ class ViewStreamsTest {
       now.set(moment(3, "api", "web"));
       assertThat(event(one)).contains("\"Index\":3,", "\"Name\":\"api\"");
       assertThat(event(other)).contains("\"Index\":3,");
-      // A stream that is writing a comment in that round asks again in the next.
+      // A stream that is still writing in that round asks again in the next.
       assertThat(computed.stream().filter("3 services"::equals).count()).isBetween(1L, 2L);
+    }
+  }
+
+  @Test
+  void the_heartbeat_goes_on_during_a_slow_round() throws IOException {
+    Semaphore rounds = new Semaphore(1);
+    ViewSource.Moment moment = moment(1, "web");
+    ViewSource slow =
+        () -> {
+          rounds.acquireUninterruptibly();
+          return moment;
+        };
+    try (TestNode node = node(slow);
+        Wire client = follow(node, "services")) {
+      event(client);
+
+      assertThat(List.of(chunk(client), chunk(client))).containsOnly(": alive\n\n");
+    } finally {
+      rounds.release(1_000);
     }
   }
 
