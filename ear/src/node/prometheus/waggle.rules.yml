@@ -192,21 +192,25 @@ groups:
             and waggle_service_updating == 0
             and on (job, instance) (waggle_manager_has_leader == 1)
             unless waggle_service_update_paused == 1
+            unless waggle_service_repeated_failures > 0
           )
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.service }} does not run as wanted"
           description: "See docker service ps --no-trunc {{ $labels.service }}."
-      # Such a service runs between its failures, so the two rules above would miss it.
+      # Such a service runs between its failures, so the first rule may miss it.
       - alert: WaggleServiceKeepsFailing
         expr: |
-          max by (job, service) (changes(waggle_service_last_failure_timestamp_seconds[15m])) >= 3
-        for: 1m
+          max by (job, service) (
+            waggle_service_repeated_failures > 0
+            and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 2m
         labels: {severity: warning}
         annotations:
           summary: "Tasks of {{ $labels.service }} fail again and again"
-          description: "See docker service ps --no-trunc {{ $labels.service }}, and its logs."
+          description: "See waggle explain {{ $labels.service }}, and its logs."
       - alert: WaggleUpdateTakesLong
         expr: |
           max by (job, service) (

@@ -139,12 +139,14 @@ tests:
       - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
         values: 1x40
       - series: 'waggle_service_as_wanted{job="waggle",instance="a",service="web"}'
-        values: 1x40
-      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="web"}'
-        values: 100+60x40
+        values: 0x40
+      - series: 'waggle_service_updating{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_repeated_failures{job="waggle",instance="a",service="web"}'
+        values: 2+1x40
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 10m
+        eval_time: 20m
         exp_samples:
           - {labels: '{alertname="WaggleServiceKeepsFailing"}', value: 1}
 

@@ -6,6 +6,7 @@ import { icon } from "../parts/icons.js";
 import { mark } from "../parts/mark.js";
 import { refused, skeleton } from "../parts/states.js";
 import { text, titled } from "../parts/text.js";
+import { failingSince } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
 import { may } from "../session.js";
 import { rangeTag, usageTab } from "../usage/service.js";
@@ -54,13 +55,13 @@ function actions(service) {
 
 /** One line of fixed height, so that nothing below moves. @param {Service} service @param {string} summary */
 function status(service, summary) {
-  const { Health, Update, Why } = service;
+  const { Health, Update, Why, Failing } = service;
   return html`<p id="status" class="status">
     ${keyed(
       `${summary} ${Update?.Text}`,
       html`${mark(Health, html`<strong>${text(summary)}</strong>`)}
       ${Update ? html`<span class="load busy"><meter aria-label="Update" max=${Update.Total} value=${Update.Done}></meter><span>${text(Update.Text)}</span></span>` : nothing}
-      ${Why && !(Update && Why.endsWith(`${Update.Text}.`)) ? html`<span class="muted clip">${titled(Why)}</span>` : nothing}`,
+      ${Why && !(Update && Why.endsWith(`${Update.Text}.`)) ? html`<span class="muted clip">${titled(failingSince(Failing) + Why)}</span>` : nothing}`,
     )}${rangeTag(service)}
   </p>`;
 }

@@ -5,7 +5,7 @@ import { action, choice, filterBox, pageHead } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
 import { pager, table } from "../parts/table.js";
 import { text, titled, visible } from "../parts/text.js";
-import { ago, until } from "../parts/time.js";
+import { ago, failingSince, until } from "../parts/time.js";
 import { href, listQuery } from "../router.js";
 import { usageLine } from "../usage/service.js";
 import { usageOf } from "../usage/source.js";
@@ -34,9 +34,9 @@ function actions(service) {
 
 /** @param {Service} service @param {import("../usage/source.js").Reading} used */
 function status(service, used) {
-  const { Why, Update, NextRun } = service;
+  const { Why, Failing, Update, NextRun } = service;
   const news = Why ?? Update?.Text;
-  if (news) return html`<span class="reason">${titled(news)}</span>`;
+  if (news) return html`<span class="reason">${titled(failingSince(Failing) + news)}</span>`;
   return NextRun
     ? html`<span class="reason muted">Next run ${until(NextRun)}</span>`
     : usageLine(service, used);

@@ -7,10 +7,11 @@ import { mark } from "../parts/mark.js";
 import { loaded } from "../parts/states.js";
 import { pager, table } from "../parts/table.js";
 import { capital, count, sentence, text, titled, visible } from "../parts/text.js";
-import { ago, since } from "../parts/time.js";
+import { ago, failingSince, since } from "../parts/time.js";
 import { redraw } from "../redraw.js";
 import { href } from "../router.js";
 import { usageCard } from "../usage/service.js";
+import { lastLines } from "./last-lines.js";
 import { whatIfAnother } from "./node-changes.js";
 import { policy } from "./policies.js";
 
@@ -122,11 +123,11 @@ const columns = (image) => [
 ];
 
 /** @param {import("../types.js").Service} service @param {ServiceView["Detail"]} detail */
-function diagnosis({ Health, Why }, { Help, Refusals, MoreRefusals }) {
+function diagnosis({ Health, Why, Failing }, { Help, Refusals, MoreRefusals }) {
   if (Health !== "bad" && Health !== "warn") return nothing;
   const reason = html`<div>
     <h2>${mark(Health, "What is wrong")}</h2>
-    <p>${text(Why)}</p>
+    <p>${text(failingSince(Failing) + Why)}</p>
   </div>`;
   const like = Refusals.find(({ Node }) =>
     Help.some((help) => help.endsWith(`like ${Node.Name}.`)),
@@ -213,6 +214,7 @@ export function tasksTab(source, { Service, Detail, Rows }) {
   nameRows(Rows);
   return html`<div class="split">
     <div>
+      ${lastLines(Service, Detail.FailedTask)}
       <div class="toolbar">
         ${filterBox("Filter tasks")} ${choice("State", "state", STATES)} ${pager(source)}
       </div>

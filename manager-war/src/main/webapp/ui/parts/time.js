@@ -40,3 +40,10 @@ export const since = (iso) => age(iso, duration);
 
 /** "in 3 min" @param {string} iso */
 export const until = (iso) => age(iso, (ms) => `in ${duration(-ms)}`);
+
+/** "Since 14:07:31: ", before a service's line. @param {{Since: string}} [failing] */
+export function failingSince(failing) {
+  if (!failing) return "";
+  const today = new Date(failing.Since).toDateString() === new Date().toDateString();
+  return `Since ${(today ? clockTime : dateTime)(failing.Since)}: `;
+}

@@ -150,7 +150,7 @@ class PoliciesIT {
     Command.Answer failed = user.tryDeploy("start-order", "RELEASE=9 FAIL=1", false);
     assertThat(failed.exitCode()).isEqualTo(1);
     assertThat(failed.errors()).contains("waits for s_migrate", "non-zero exit");
-    assertThat(user.waggle("explain s_app")).contains("s_migrate", "non-zero exit");
+    assertThat(user.waggle("explain s_app")).contains("s_migrate", "exit status");
     user.awaitAnswer(8124, "release 6");
   }
 

@@ -44,7 +44,7 @@ class StacksIT {
     try {
       stack.run(0, "PASSWORD=squeamish", "deploy" + APP);
       assertThat(stack.run(3, "PASSWORD=ossifrage READY=false", "deploy" + APP))
-          .contains("s_password", "non-zero exit (7)", "no database")
+          .contains("s_password", "exit status 7", "no database")
           .doesNotContain("squeamish", "ossifrage");
       stack.run(0, "", "rollback s");
       assertThat(stack.inApp(PASSWORD)).isEqualTo("squeamish");
@@ -109,7 +109,7 @@ class StacksIT {
     assertExportChangesNothing("--resolve-image never");
 
     assertThat(stack.run(3, "READY=false", "deploy --resolve-image never s"))
-        .contains("s_migrate", "non-zero exit");
+        .contains("s_migrate", "exit status");
   }
 
   @Test

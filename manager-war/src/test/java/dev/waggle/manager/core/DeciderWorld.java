@@ -12,6 +12,7 @@ import dev.waggle.manager.core.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedJobOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.reap.TaskReaper;
+import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.schedule.CheckedScheduler;
@@ -74,6 +75,7 @@ final class DeciderWorld {
         new RollingUpdater(),
         new Orphaning(),
         new DelayedStart(),
+        new CrashLoop(),
         scheduler,
         new TaskReaper());
   }

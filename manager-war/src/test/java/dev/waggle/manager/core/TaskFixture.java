@@ -130,6 +130,7 @@ public final class TaskFixture implements Clusters.Part {
             awaitUntil,
             toldToStopAt,
             trial,
+            Optional.empty(),
             Optional.empty());
     return new Task(
         Clusters.taskId(name),

@@ -113,4 +113,11 @@ public final class Words {
     return String.format(Locale.ROOT, "%.3f", rounding.applyAsDouble(number * parts) / parts)
         .replaceFirst("\\.?0*$", "");
   }
+
+  /** Who made a change, with the one user whose name is the same on every machine. */
+  public static String actor(String by) {
+    return by.equals("uid 0") || by.startsWith("uid 0 ")
+        ? "root" + by.substring("uid 0".length())
+        : by;
+  }
 }

@@ -11,6 +11,7 @@ import dev.waggle.model.object.service.Trial;
 import dev.waggle.model.object.volume.VolumeAttachment;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -81,6 +82,7 @@ public record Task(
    * @param desiredShutdownAtMillis when it was first desired to stop
    * @param trial its part in the rolling update that made it; empty if none did
    * @param move present if a move made it
+   * @param failures of the tasks right before it in its slot
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -92,7 +94,8 @@ public record Task(
       OptionalLong awaitUntilMillis,
       OptionalLong desiredShutdownAtMillis,
       Optional<Trial> trial,
-      Optional<TaskMove> move)
+      Optional<TaskMove> move,
+      Optional<Failures> failures)
       implements TaskBookkeepingBuilder.With {
     /** Of a task that was made now and waits for nothing. */
     public static Bookkeeping of(long specVersion, long nowMillis) {
@@ -104,6 +107,7 @@ public record Task(
           Optional.empty(),
           OptionalLong.empty(),
           OptionalLong.empty(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty());
     }

@@ -12,6 +12,7 @@ record ServiceAnswer(
     Named service,
     String summary,
     Optional<String> why,
+    Optional<Failing> failing,
     List<String> help,
     List<NodeRow> nodes,
     int moreNodes,
@@ -19,6 +20,8 @@ record ServiceAnswer(
     int moreSlots,
     Optional<List<Policy>> policies) {
   record Named(String name) {}
+
+  record Failing(Instant since) {}
 
   record NodeRow(Named node, String text) {}
 
@@ -33,7 +36,7 @@ record ServiceAnswer(
           name
               + node.map(at -> " on " + at).orElse("")
               + ": "
-              + state
+              + (state.equals("waiting") ? "pending" : state)
               + why.map(text -> " (" + text + ")").orElse("");
       return Stream.concat(Stream.of(first), chain.map(tries -> "  " + tries).stream());
     }
@@ -52,6 +55,8 @@ record ServiceAnswer(
   List<String> lines() {
     Page page = new Page(service.name() + ": " + summary);
     why.ifPresent(page::row);
+    failing.ifPresent(
+        loop -> page.row("Failing since " + loop.since().truncatedTo(ChronoUnit.SECONDS) + "."));
     page.section("What would help", help.stream());
     for (Policy one : policies.orElse(List.of())) {
       page.paragraph(one.policy() + ": " + one.summary());

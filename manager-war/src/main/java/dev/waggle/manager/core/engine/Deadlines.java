@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.engine;
 
+import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.session.SessionExpiry;
@@ -15,6 +16,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +43,10 @@ public final class Deadlines {
     due.clear();
     instants.clear();
     changed.clear();
-    state.delayedTasks().forEach(task -> put(task, DelayedStart.instants(task)));
+    state.delayedTasks().forEach(task -> put(task, instantsOf(task)));
+    state.tasks().stream()
+        .filter(task -> task.bookkeeping().failures().isPresent())
+        .forEach(task -> put(task, instantsOf(task)));
     state.nodes().forEach(node -> put(node, Orphaning.instants(node)));
     state.consoleSessions().forEach(session -> put(session, SessionExpiry.instants(session)));
     changed.addAll(state.updatingServices());
@@ -56,7 +61,7 @@ public final class Deadlines {
     StoredObject object = event.after().or(event::before).orElseThrow();
     boolean exists = event.after().isPresent();
     if (object instanceof Task task) {
-      put(task, exists ? DelayedStart.instants(task) : LongStream.empty());
+      put(task, exists ? instantsOf(task) : LongStream.empty());
       task.serviceId().ifPresent(changed::add);
     } else if (object instanceof Node node) {
       put(node, exists ? Orphaning.instants(node) : LongStream.empty());
@@ -65,6 +70,12 @@ public final class Deadlines {
     } else if (object instanceof ConsoleSession session) {
       put(session, exists ? SessionExpiry.instants(session) : LongStream.empty());
     }
+  }
+
+  private static LongStream instantsOf(Task task) {
+    return task.desiredState() == TaskState.READY
+        ? DelayedStart.instants(task)
+        : CrashLoop.instants(task);
   }
 
   private void put(StoredObject subject, LongStream at) {

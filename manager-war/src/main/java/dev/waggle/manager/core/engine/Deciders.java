@@ -19,6 +19,7 @@ import dev.waggle.manager.core.policy.StartOrder;
 import dev.waggle.manager.core.policy.VolumePinner;
 import dev.waggle.manager.core.reap.PayloadReaper;
 import dev.waggle.manager.core.reap.TaskReaper;
+import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.schedule.Scheduler;
@@ -79,6 +80,7 @@ public final class Deciders {
         new ReplicatedJobOrchestrator(),
         new RollingUpdater(),
         new DelayedStart(),
+        new CrashLoop(),
         new Rebalancer(takesTasks),
         allocator,
         new StartGate(takesTasks),

@@ -196,7 +196,7 @@ public final class Effects {
                         .map(place -> service.name() + "." + place)
                         .toList(),
                     group.getKey(),
-                    "%s of %s would wait: %s."
+                    "%s of %s would be pending: %s."
                         .formatted(
                             Words.count(group.getValue().size(), "task"),
                             service.name(),

@@ -81,12 +81,12 @@ final class Summary {
               .anyMatch(Scheduler::isHeld);
       sentences.add(
           Words.count(effects.waiting(), "task")
-              + (held ? " would wait." : " would wait for a node."));
+              + (held ? " would be pending." : " would be pending, without a node."));
     }
     long still = stillWaiting();
     if (still > 0) {
       sentences.add(
-          Words.count(still, "task", "that waits", "that wait") + " now would still wait.");
+          Words.count(still, "task", "that is", "that are") + " pending now would stay so.");
     }
   }
 

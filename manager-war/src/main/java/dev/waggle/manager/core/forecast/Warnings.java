@@ -46,7 +46,7 @@ final class Warnings {
       case OUT_OF_BUDGET ->
           Optional.of(
               "The plan is incomplete: there was time for the first steps only. More tasks may"
-                  + " start, stop or wait than it says.");
+                  + " start, stop or be pending than it says.");
       case SETTLED ->
           effects.asked().determinism().leaveCountsAlone()
               ? Optional.empty()
@@ -108,7 +108,7 @@ final class Warnings {
                   .updateStatus()
                   .filter(any -> service.hold().isPresent())
                   .map(status -> " would not begin: it " + status.message() + ".")
-                  .orElse(" would not finish while its new tasks wait for a node."));
+                  .orElse(" would not finish while its new tasks are pending."));
     }
     if (hasLocalData(service) && effect.moves().stream().anyMatch(Moves::changeNode)) {
       all.add(

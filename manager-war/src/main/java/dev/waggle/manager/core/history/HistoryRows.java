@@ -211,6 +211,7 @@ public final class HistoryRows {
         .withState(task.state().apiName())
         .withDesiredState(task.desiredState().apiName())
         .withImage(spec.flatMap(s -> image(s.taskTemplate())))
+        .withChanged(TaskRow.failuresOf(task))
         .withMessage(message(task, spec));
   }
 

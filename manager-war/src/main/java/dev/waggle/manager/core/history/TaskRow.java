@@ -1,13 +1,55 @@
 package dev.waggle.manager.core.history;
 
 import dev.waggle.manager.core.schedule.Scheduler;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A row of a task, with its texts read back. */
 public record TaskRow(HistoryRow row) {
   private static final Pattern EXIT_CODE = Pattern.compile("(^|: )exit code -?\\d+$");
+
+  private static final Pattern FAILURES =
+      Pattern.compile("after (\\d{1,18}) failures? since (\\S+)");
+  private static final String RECOVERED = "recovered";
+
+  /** What a row notes of the failures before a task, so that the past is judged as it was then. */
+  static String failuresOf(Task task) {
+    return task.bookkeeping()
+        .failures()
+        .filter(any -> task.desiredState().isBefore(TaskState.SHUTDOWN))
+        .map(
+            row ->
+                row.recovered()
+                    ? RECOVERED
+                    : "after " + Words.count(row.count(), "failure") + " since " + row.since())
+        .orElse("");
+  }
+
+  /** The same read back. No time ends these failures: a later row does. */
+  public Optional<Failures> failures() {
+    return row.facts()
+        .changed()
+        .map(FAILURES::matcher)
+        .filter(Matcher::matches)
+        .map(
+            found ->
+                new Failures(
+                    Long.parseLong(found.group(1)),
+                    Instant.parse(found.group(2)),
+                    "",
+                    Long.MAX_VALUE / 2,
+                    false));
+  }
+
+  public boolean hasRecovered() {
+    return row.facts().changed().equals(Optional.of(RECOVERED));
+  }
 
   public TaskState state() {
     return row.facts().state().flatMap(TaskState::fromApi).orElse(TaskState.NEW);

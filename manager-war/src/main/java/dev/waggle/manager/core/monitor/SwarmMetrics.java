@@ -11,6 +11,7 @@ import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.manager.core.view.survey.Attempt;
 import dev.waggle.manager.core.view.survey.Authors;
 import dev.waggle.manager.core.view.survey.Facts;
+import dev.waggle.manager.core.view.survey.Failing;
 import dev.waggle.manager.core.view.survey.NetworkUse;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Survey;
@@ -139,6 +140,10 @@ final class SwarmMetrics {
             "waggle_service_as_wanted",
             "1 while the service runs as its spec says.",
             each(named, one -> one.isAsWanted() ? 1 : 0)),
+        gauge(
+            "waggle_service_repeated_failures",
+            "Failures in a row of the slots that keep failing; 0 once their tasks have run for a while.",
+            each(named, one -> one.service().failing().map(Failing::failures).orElse(0L))),
         gauge(
             "waggle_service_updating",
             "1 during a rolling update or a rollback.",

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.orchestrator;
 
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
+import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.restart.StartCondition;
 import dev.waggle.manager.core.slot.DesiredState;
@@ -12,6 +13,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
@@ -72,8 +74,16 @@ final class Replacement {
 
     Task created =
         factory.after(old, factory.create(draft, context, service, place, TaskState.READY));
-    Task.Bookkeeping onTrial = created.bookkeeping().withTrial(inherited(old));
-    draft.put(condition.applyTo(created.withBookkeeping(onTrial)));
+    // Another spec may be the cure, so it begins without failures.
+    Optional<Failures> failures =
+        CrashLoop.after(draft.state(), old, context.wallClock())
+            .filter(
+                any ->
+                    TaskDirt.isSameButForPlacement(
+                        draft.state(), TaskFactory.inForce(service), old));
+    Task.Bookkeeping handed =
+        created.bookkeeping().withTrial(inherited(old)).withFailures(failures);
+    draft.put(condition.applyTo(created.withBookkeeping(handed)));
   }
 
   /** Puts a task into a place that has no wanted one. */

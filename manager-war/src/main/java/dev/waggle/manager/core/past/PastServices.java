@@ -183,7 +183,8 @@ final class PastServices {
         .withStatus(
             TaskStatus.of(since, then.state(), then.isHeld() ? Scheduler.HELD : "")
                 .withErr(then.error()))
-        .withBookkeeping(task.bookkeeping().withMove(Optional.empty()))
+        .withBookkeeping(
+            task.bookkeeping().withMove(Optional.empty()).withFailures(then.failures()))
         .withJobIteration(
             task.jobIteration()
                 .filter(any -> !PastPolicies.isOfEarlierRun(service, then))

@@ -13,6 +13,7 @@ import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.task.ExitWords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,10 @@ public record PolicyReport(
    * @param trouble whether it is not as wanted
    */
   public record PolicyFact(String text, Optional<Instant> at, boolean trouble) {
+    public PolicyFact {
+      text = ExitWords.plain(text);
+    }
+
     static PolicyFact of(String text, boolean trouble) {
       return new PolicyFact(text, Optional.empty(), trouble);
     }

@@ -125,7 +125,7 @@ public final class TaskReaper implements Decider {
   }
 
   /** A stack's rollout counts the failures of each slot. */
-  private static boolean isInRollout(ClusterState state, Task task) {
+  public static boolean isInRollout(ClusterState state, Task task) {
     return task.serviceId()
         .flatMap(state.services()::get)
         .flatMap(Service::stack)

@@ -132,7 +132,11 @@ public final class RestartRule {
     if (nodeIsToBlame) {
       return 0;
     }
-    return specOf(state, old).restartOrDefault().delayOrDefault().toMillis();
+    return delayOf(state, old).toMillis();
+  }
+
+  static Duration delayOf(ClusterState state, Task task) {
+    return specOf(state, task).restartOrDefault().delayOrDefault();
   }
 
   /** Whether the task has exited with 0 by itself, and its policy wants no other after that. */

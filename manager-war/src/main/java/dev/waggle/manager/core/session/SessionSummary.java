@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
@@ -45,7 +46,7 @@ public record SessionSummary(
 
   /** With the host's name where the link's creator is {@code uid 0 @ NODE}. */
   public static SessionSummary of(ConsoleSession session, ClusterState state, String hostname) {
-    String by = session.createdBy();
+    String by = Words.actor(session.createdBy());
     int place = by.lastIndexOf(' ') + 1;
     String host =
         Optional.of(by.substring(place))

@@ -3,6 +3,8 @@ package dev.waggle.manager.core.stack;
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.orchestrator.JobProgress;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.reap.TaskReaper;
+import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
@@ -11,6 +13,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.manager.core.update.UpdateRetry;
 import dev.waggle.manager.core.update.UpdateRules;
+import dev.waggle.manager.core.view.survey.Failing;
+import dev.waggle.manager.core.view.survey.Texts;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
@@ -20,9 +24,11 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus.Part;
+import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
-import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +41,6 @@ import java.util.Set;
  * @param sinceMillis only failures from then on count against a slot that is still tried
  */
 record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
-  /** With a longer restart delay, a task that exits with 0 is periodic work and no crash loop. */
-  private static final Duration PERIODIC = Duration.ofSeconds(30);
 
   /** A task from before the revision may be in a crash loop, too. It is watched only briefly. */
   private static final long OLD_TASK_MILLIS = 10_000;
@@ -70,6 +74,11 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
     if (wanted == 0 && Place.isOnNodes(service)) {
       return withoutNodes();
     }
+    Optional<Part> looping =
+        service.spec().isJob() ? Optional.empty() : looping(slots, ready, wanted);
+    if (looping.isPresent()) {
+      return looping.get();
+    }
     if (ready == wanted) {
       return part(Rollout.CONVERGED, ready, wanted, "");
     }
@@ -88,6 +97,37 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
                             ? ""
                             : " was stopped, and its restart policy allows no other")))
         .orElseGet(() -> part(Rollout.PROGRESSING, ready, wanted, waiting(slots).orElse("")));
+  }
+
+  /** A service that keeps failing has not converged in the moments in which its tasks run. */
+  private Optional<Part> looping(Collection<List<Task>> slots, long ready, long wanted) {
+    List<Task> tasks =
+        slots.stream()
+            .flatMap(List::stream)
+            .filter(task -> CrashLoop.of(state, task).isPresent())
+            .toList();
+    List<Failures> loops =
+        tasks.stream().flatMap(task -> CrashLoop.of(state, task).stream()).toList();
+    return Failing.of(loops)
+        .map(
+            failing -> {
+              // A rollout counts only its own failures, and the reaper keeps those for it.
+              boolean failed =
+                  (!TaskReaper.isInRollout(state, tasks.get(0))
+                          && loops.stream().anyMatch(loop -> loop.count() >= Rollout.ATTEMPTS))
+                      || slots.stream()
+                          .filter(
+                              slot ->
+                                  !isReady(slot)
+                                      || CrashLoop.of(state, slot.get(slot.size() - 1)).isPresent())
+                          .anyMatch(slot -> failure(slot).isPresent());
+              return part(
+                  failed ? Rollout.FAILED : Rollout.PROGRESSING,
+                  ready,
+                  wanted,
+                  failing.text(
+                      wanted, Texts.inheritedError(state, Collections.max(tasks, BY_AGE))));
+            });
   }
 
   /** Whether no task has failed since the revision, and no dependency is awaited. */
@@ -136,7 +176,7 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
         rollout,
         ready,
         wanted,
-        text,
+        ExitWords.plain(text),
         rollout == Rollout.FAILED && service.hold().isEmpty()
             ? lastFailed().map(Task::key)
             : Optional.empty());
@@ -211,7 +251,7 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
                     .taskTemplateOrEmpty()
                     .restartOrDefault()
                     .delayOrDefault()
-                    .compareTo(PERIODIC)
+                    .compareTo(CrashLoop.PERIODIC)
                 >= 0);
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.story;
 
 import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.history.TaskRow;
+import dev.waggle.model.task.ExitWords;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.HashSet;
@@ -13,11 +14,12 @@ final class Move {
   /** In the order in which they are listed: what needs attention comes first. */
   enum Outcome {
     FAILED("failed"),
-    WAITED("had to wait"),
+    WAITED("stayed pending"),
     HELD("waited for another service"),
     MOVED("moved to another node"),
     REPLACED("started again"),
     STARTED("started"),
+    RECOVERED("recovered"),
     ASSIGNED("got a node"),
     COMPLETED("completed"),
     STOPPED("stopped"),
@@ -104,6 +106,9 @@ final class Move {
     if (state != TaskState.RUNNING) {
       return node(last).isEmpty() || last.error().isPresent() ? Outcome.WAITED : Outcome.ASSIGNED;
     }
+    if (last.hasRecovered()) {
+      return Outcome.RECOVERED;
+    }
     return former
         .flatMap(Move::node)
         .map(from -> node(last).equals(Optional.of(from)) ? Outcome.REPLACED : Outcome.MOVED)
@@ -117,11 +122,12 @@ final class Move {
         + " "
         + switch (outcome()) {
           case FAILED, WAITED -> outcome().words + on + Sentences.because(last.error());
-          case HELD -> last.error().orElse(outcome().words);
+          case HELD -> last.error().map(ExitWords::plain).orElse(outcome().words);
           case MOVED ->
               "moved from " + former.flatMap(Move::node).map(names::of).orElse("") + " to " + node;
           case ASSIGNED -> "was assigned to " + node;
-          case REPLACED, STARTED, COMPLETED, STOPPED, TOLD_TO_STOP -> outcome().words + on;
+          case REPLACED, STARTED, RECOVERED, COMPLETED, STOPPED, TOLD_TO_STOP ->
+              outcome().words + on;
         };
   }
 

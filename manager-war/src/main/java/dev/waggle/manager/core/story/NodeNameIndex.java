@@ -4,6 +4,7 @@ import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class NodeNameIndex {
   /** As "anna @ host1". */
   Optional<String> who(HistoryRow row) {
     return row.by()
+        .map(Words::actor)
         .map(
             by -> {
               int last = by.lastIndexOf(' ') + 1;

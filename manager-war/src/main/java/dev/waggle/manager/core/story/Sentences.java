@@ -6,6 +6,7 @@ import dev.waggle.manager.core.history.HistoryRows;
 import dev.waggle.manager.core.history.PolicyRow;
 import dev.waggle.manager.core.history.TaskRow;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.task.ExitWords;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -77,7 +78,7 @@ record Sentences(NodeNameIndex names) {
     PolicyRow act = new PolicyRow(row);
     Optional<String> ofPolicy = PolicySentences.service(act, name);
     if ((parts.isEmpty() || act.isBy(Label.AUTOSCALE)) && ofPolicy.isPresent()) {
-      return ofPolicy.get();
+      return ExitWords.plain(ofPolicy.get());
     }
     if (parts.isEmpty() && !state.isEmpty()) {
       return progress(row, name, state);
@@ -197,7 +198,7 @@ record Sentences(NodeNameIndex names) {
   }
 
   static String because(Optional<String> why) {
-    return why.filter(text -> !text.isEmpty()).map(text -> ": " + text).orElse("");
+    return why.filter(text -> !text.isEmpty()).map(text -> ": " + ExitWords.plain(text)).orElse("");
   }
 
   private static String capital(String text) {

@@ -18,6 +18,7 @@ import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.service.UpdateConfig;
+import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 /**
  * What a viewer may know of a service's definition, and why its tasks wait.
  *
+ * @param failedTask whose log says most about its trouble; a rejected task has no log
  * @param environment the names of its variables
  * @param labels their names
  * @param rollBackChanges what a rollback would change
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
 public record ServiceDetail(
     String summary,
     List<String> help,
+    Optional<Ref> failedTask,
     List<NodeRefusal> refusals,
     int moreRefusals,
     String image,
@@ -73,6 +76,10 @@ public record ServiceDetail(
     return new ServiceDetail(
         judged.summary(),
         judged.help(),
+        judged
+            .lastFailed()
+            .filter(task -> task.state() != TaskState.REJECTED)
+            .map(task -> new Ref(task.key(), TasksView.name(survey, judged, task))),
         refusals,
         waiting.map(why -> why.refusals().size()).orElse(0) - refusals.size(),
         Texts.cut(container.imageOrEmpty()),

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.policy.PolicyReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.manager.core.view.survey.Attempt;
+import dev.waggle.manager.core.view.survey.Failing;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.manager.core.view.survey.NodeRefusals;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
@@ -28,6 +29,7 @@ public record ServiceReport(
     Health health,
     String summary,
     Optional<String> why,
+    Optional<Failing> failing,
     List<String> help,
     List<NodeAnswer> nodes,
     int moreNodes,
@@ -59,6 +61,7 @@ public record ServiceReport(
         service.health(),
         service.summary(),
         service.why(),
+        service.failing(),
         service.help(),
         nodes,
         survey.nodes().size() - nodes.size(),

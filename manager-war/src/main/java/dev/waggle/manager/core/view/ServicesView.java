@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.view.survey.Failing;
 import dev.waggle.manager.core.view.survey.Frame;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
@@ -48,6 +49,7 @@ public record ServicesView(
       String count,
       String image,
       Optional<String> why,
+      Optional<Failing> failing,
       Optional<UpdateProgress> update,
       Optional<Instant> nextRun,
       Optional<String> rollBackTo,
@@ -102,6 +104,7 @@ public record ServicesView(
         judged.count(),
         judged.image(),
         judged.why(),
+        judged.failing(),
         UpdateProgress.of(survey.state(), judged),
         service.cron().flatMap(CronState::next),
         service.previousSpec().map(previous -> rollBackTo(spec, previous)),

@@ -40,7 +40,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
       String image,
       Instant since,
       Optional<String> why,
-      int tries,
+      long tries,
       Optional<String> chain) {}
 
   static TasksView of(Survey survey, ViewQuery query) {
@@ -125,7 +125,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
         survey.state().specOf(task).map(spec -> Texts.image(spec.taskTemplate())).orElse(""),
         attempt.since(),
         why(survey, service, attempt),
-        mishaps.size() + 1,
+        SlotChain.tries(attempt, mishaps),
         SlotChain.of(survey, attempt, mishaps));
   }
 
@@ -157,9 +157,13 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
   private static Optional<String> why(Survey survey, ServiceHealth service, Attempt attempt) {
     Task task = attempt.task();
     return switch (attempt.phase()) {
-      case RUNS -> move(survey, task);
+      case RUNS ->
+          attempt
+              .loop()
+              .map(loop -> "runs again after " + loop.count() + " failures")
+              .or(() -> move(survey, task));
       case WAITS -> Optional.of(service.waiting(task).of(task));
-      case RETRIES -> Texts.error(survey.state(), attempt.before().get(0));
+      case RETRIES -> attempt.lastError(survey.state());
       case STARTS ->
           task.status()
               .message()

@@ -177,8 +177,8 @@ class EndedSessionsTest {
             one ->
                 one.name() + " " + one.made().size() + " " + one.createdBy().replaceAll(" @.*", ""))
         .containsExactlyInAnyOrder(
-            "anna 3 uid 0",
-            "ben 0 uid 0",
+            "anna 3 root",
+            "ben 0 root",
             "bob 2 anna",
             "carl 1 bob (by anna)",
             "unopened 0 carl (by anna via bob)");
@@ -203,7 +203,7 @@ class EndedSessionsTest {
     assertThatThrownBy(() -> link("more", deepest)).hasMessageContaining("chain of 16");
     assertThat(manager.logins(ROOT).list())
         .extracting(SessionSummary::createdBy)
-        .allMatch(by -> by.length() <= 200 && by.matches("uid 0.*|anna @.*|.*\\(by anna.*"));
+        .allMatch(by -> by.length() <= 200 && by.matches("root.*|anna @.*|.*\\(by anna.*"));
   }
 
   @Test

@@ -157,7 +157,7 @@ class ReceptionTest {
             "__Host-waggle-"
                 + Clusters.id("leader")
                 + "=[0-9a-f]{64}; Max-Age=86401; Path=/; HttpOnly; SameSite=Strict; Secure");
-    assertThat(opened.session().createdBy()).isEqualTo("uid 0 @ leader");
+    assertThat(opened.session().createdBy()).isEqualTo("root @ leader");
     for (String code : List.of(link.code(), "guess", "")) {
       assertThatThrownBy(() -> manager.logins(ROOT).open(new SignIn(code, false, false)))
           .hasMessageContaining("has been used");

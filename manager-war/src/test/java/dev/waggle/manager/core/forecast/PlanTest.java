@@ -148,11 +148,11 @@ class PlanTest {
     assertThat(plan.destructive()).isTrue();
     assertThat(plan.waiting().get(0).text())
         .isEqualTo(
-            "1 task of web would wait: no suitable node (insufficient resources on 3 nodes).");
+            "1 task of web would be pending: no suitable node (insufficient resources on 3 nodes).");
     assertThat(plan.warnings())
         .contains(
             "Only 4 tasks of web run afterwards, instead of 5.",
-            "The update of web would not finish while its new tasks wait for a node.");
+            "The update of web would not finish while its new tasks are pending.");
   }
 
   @Test
@@ -172,7 +172,9 @@ class PlanTest {
     assertThat(nodes(plan)).containsExactly("n1 4>0", "n2 3>4", "n3 2>3");
     assertThat(plan.summary())
         .startsWith(
-            "2 tasks move to other nodes.", "2 more tasks stop.", "1 task would wait for a node.");
+            "2 tasks move to other nodes.",
+            "2 more tasks stop.",
+            "1 task would be pending, without a node.");
     assertThat(plan.waiting().get(0).tasks()).containsExactly("db.1");
     assertThat(plan.services().get(0).name()).as("the worst off").isEqualTo("db");
     assertThat(plan.warnings()).containsExactly("No task of db runs afterwards.");

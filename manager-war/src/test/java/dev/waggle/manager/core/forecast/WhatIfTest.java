@@ -94,10 +94,10 @@ class WhatIfTest {
 
     assertThat(nodes(helps)).containsExactly("new-1 0>1");
     assertThat(helps.summary())
-        .startsWith("1 task starts.", "1 task that waits now would still wait.");
+        .startsWith("1 task starts.", "1 task that is pending now would stay so.");
     assertThat(inVain.title()).isEqualTo("With 2 more nodes like n2");
     assertThat(inVain.summary())
-        .containsExactly("No task starts or stops.", "2 tasks that wait now would still wait.");
+        .containsExactly("No task starts or stops.", "2 tasks that are pending now would stay so.");
   }
 
   @Test

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.network.IngressExtensions;
+import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.service.UpdateState;
@@ -125,5 +126,21 @@ class SwarmMetricsTest {
     assertThat(lines(swarm.state()))
         .contains("waggle_network_addresses_free{network=\"ingress\"} 253")
         .noneMatch(line -> line.contains("ingress-2"));
+  }
+
+  @Test
+  void a_service_that_keeps_failing_is_not_as_wanted_while_its_task_runs() {
+    PolicyWorld world = new PolicyWorld();
+    world.deploy(service("web").replicas(1).build().spec());
+    for (int i = 0; i < 2; i++) {
+      world.pass(8);
+      world.end(world.running("web"), TaskState.FAILED);
+    }
+    world.pass(8);
+    assertThat(Exposition.of(SwarmMetrics.details(world.state(), Map.of())))
+        .contains(
+            "replicas_running{service=\"web\"} 1",
+            "as_wanted{service=\"web\"} 0",
+            "repeated_failures{service=\"web\"} 2");
   }
 }

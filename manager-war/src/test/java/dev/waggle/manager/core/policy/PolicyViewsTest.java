@@ -6,11 +6,6 @@ import static dev.waggle.manager.core.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.history.HistoryRow;
-import dev.waggle.manager.core.history.HistoryRows;
-import dev.waggle.manager.core.history.Recording;
-import dev.waggle.manager.core.past.Past;
-import dev.waggle.manager.core.past.Traces;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.story.Stories;
 import dev.waggle.manager.core.view.NodesView;
@@ -26,10 +21,7 @@ import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
-import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,24 +58,10 @@ class PolicyViewsTest {
     return new Views(world.state(), Facts.NONE).explain(name);
   }
 
-  private Iterator<HistoryRow> newestFirst() {
-    ArrayDeque<HistoryRow> rows = new ArrayDeque<>();
-    world
-        .entries()
-        .forEach(
-            entry ->
-                rows.addAll(
-                    HistoryRows.of(
-                        Recording.LINE,
-                        entry,
-                        Instant.ofEpochSecond(entry.state().appliedIndex()))));
-    return rows.descendingIterator();
-  }
-
   /** Newest first; trouble is marked. */
   private List<String> stories() {
     return new Stories(world.state(), Optional.empty(), Optional.empty(), Optional.empty(), 100)
-        .folded(newestFirst()).rows().stream()
+        .folded(world.newestFirst()).rows().stream()
             .map(
                 story ->
                     (story.trouble() ? "! " : "")
@@ -95,10 +73,8 @@ class PolicyViewsTest {
   @AfterEach
   void the_past_shows_what_was_seen_then() {
     for (Seen then : seen) {
-      Past past =
-          Past.of(Traces.read(world.state(), Instant.ofEpochSecond(then.index()), newestFirst()))
-              .orThrow();
-      assertThat(line(past.state(), then.service()))
+
+      assertThat(line(world.past(then.index()), then.service()))
           .as("at %d", then.index())
           .isEqualTo(then.line());
     }
@@ -114,7 +90,7 @@ class PolicyViewsTest {
     world.pass(125);
     assertThat(line("report")).isEqualTo("OK 0 of 1 done");
     world.end(world.running("report"), TaskState.FAILED);
-    assertThat(line("report")).startsWith("BAD – The last run failed").endsWith("exit (1).");
+    assertThat(line("report")).startsWith("BAD – The last run failed").endsWith("exit status 1.");
     assertThat(explain("report").help())
         .contains("Run it again: docker service update --force report");
     assertThat(new Survey(world.state(), Facts.NONE).service("report").isUpdatePaused()).isFalse();
@@ -127,7 +103,7 @@ class PolicyViewsTest {
             "report: the run of 07:02 UTC completed",
             "anna started a run of report [report completed on n1]")
         .contains(
-            "! report: the run of 07:01 UTC failed: task: non-zero exit (1)",
+            "! report: the run of 07:01 UTC failed: exit status 1",
             "! report: the run of 07:02 UTC was skipped: the last run was still under way");
 
     for (int run = 0; run < 12; run++) {
@@ -155,7 +131,10 @@ class PolicyViewsTest {
     assertThat(line("app")).startsWith("BAD 0 of 1 It waits for migrate: the run failed");
     assertThat(explain("app").help())
         .containsExactly("Get migrate to complete: then app goes on by itself.");
-    assertThat(line("migrate")).startsWith("BAD").contains("exit (1)").doesNotContain("update");
+    assertThat(line("migrate"))
+        .startsWith("BAD")
+        .contains("exit status 1")
+        .doesNotContain("update");
     world.force("migrate");
     world.pass(2);
     world.end(world.running("migrate"), TaskState.COMPLETE);
@@ -247,5 +226,17 @@ class PolicyViewsTest {
 
     assertThat(view(world.state(), "report").detail().facts())
         .contains(new ServiceDetail.Fact("Restarts", "on failure, after 5 s, at most 3 times"));
+  }
+
+  @Test
+  void the_history_tells_of_a_recovery() {
+    world.deploy(spec(service("web").replicas(1)));
+    for (int i = 0; i < 2; i++) {
+      world.pass(8);
+      world.end(world.running("web"), TaskState.FAILED);
+    }
+    world.pass(40);
+    assertThat(stories().get(0))
+        .contains("2 tasks of web failed", ": exit status 1", "web.1 recovered on");
   }
 }

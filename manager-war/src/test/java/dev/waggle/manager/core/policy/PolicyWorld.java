@@ -18,8 +18,13 @@ import dev.waggle.manager.core.engine.ControlLimits;
 import dev.waggle.manager.core.engine.Deadlines;
 import dev.waggle.manager.core.engine.Deciders;
 import dev.waggle.manager.core.engine.Forecast;
+import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.history.HistoryRows;
+import dev.waggle.manager.core.history.Recording;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
+import dev.waggle.manager.core.past.Past;
+import dev.waggle.manager.core.past.Traces;
 import dev.waggle.manager.core.query.TaskAnswers;
 import dev.waggle.manager.core.reap.PayloadReaper;
 import dev.waggle.manager.core.service.ServiceAdjustment;
@@ -53,7 +58,9 @@ import dev.waggle.model.usage.UsageReport;
 import dev.waggle.model.usage.Use;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -406,5 +413,22 @@ public final class PolicyWorld {
             change -> 1,
             EngineJson::fieldName,
             () -> 0));
+  }
+
+  /** The history, with a second for each entry. */
+  Iterator<HistoryRow> newestFirst() {
+    ArrayDeque<HistoryRow> rows = new ArrayDeque<>();
+    entries.forEach(
+        entry ->
+            rows.addAll(
+                HistoryRows.of(
+                    Recording.LINE, entry, Instant.ofEpochSecond(entry.state().appliedIndex()))));
+    return rows.descendingIterator();
+  }
+
+  ClusterState past(long index) {
+    return Past.of(Traces.read(state, Instant.ofEpochSecond(index), newestFirst()))
+        .orThrow()
+        .state();
   }
 }

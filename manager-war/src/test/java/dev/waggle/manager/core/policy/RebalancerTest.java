@@ -138,7 +138,7 @@ class RebalancerTest {
     assertThat(world.tasks("web")).hasSize(3);
     assertThat(world.starts()).hasSize(4);
     assertThat(world.explain("web").toString())
-        .contains("n3 gets none of its tasks", "called off", "non-zero exit");
+        .contains("n3 gets none of its tasks", "called off", "exit status");
     world.pass(90);
     assertThat(loads()).containsExactly(1, 1, 1);
   }

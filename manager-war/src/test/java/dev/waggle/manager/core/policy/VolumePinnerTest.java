@@ -51,7 +51,7 @@ class VolumePinnerTest {
                 .forecast()
                 .plan(NodeCommands.setAvailability("n1", Availability.DRAIN, Optional.empty()))
                 .toString())
-        .contains("would wait: n1 has volume data and is drained");
+        .contains("would be pending: n1 has volume data and is drained");
 
     world.set("n1", NodeState.DOWN);
     assertThat(world.waits("db")).containsExactly("n1 has volume data and is Down");

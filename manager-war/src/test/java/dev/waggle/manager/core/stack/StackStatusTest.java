@@ -61,7 +61,7 @@ class StackStatusTest {
     shop.crash("shop_web");
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
     shop.crash("shop_web");
-    hasFailed("non-zero exit (1)");
+    hasFailed("exit status 1");
     assertThat(shop.status().services().get(0).failedTask()).isPresent();
   }
 
@@ -100,7 +100,7 @@ class StackStatusTest {
     String file = ONE.formatted("restart_policy: {condition: none}");
     shop.deploy(file);
     shop.crash("shop_web");
-    hasFailed("non-zero exit");
+    hasFailed("exit status");
 
     shop.deploy(file);
     world.pass(2);
@@ -260,7 +260,7 @@ class StackStatusTest {
       world.pass(10);
       shop.crash("shop_web");
     }
-    hasFailed("non-zero exit");
+    hasFailed("exit status");
   }
 
   @Test
@@ -271,5 +271,20 @@ class StackStatusTest {
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
     world.set("n1", NodeState.READY);
     shop.converge();
+  }
+
+  @Test
+  void a_service_that_keeps_failing_has_not_converged_while_its_task_runs() {
+    shop.rollOut(ONE.formatted(""));
+    shop.crash("shop_web");
+    shop.crash("shop_web");
+    world.pass(8);
+    assertThat(world.running("shop_web")).hasSize(1);
+    assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+    shop.crash("shop_web");
+    world.pass(8);
+    hasFailed("keeps failing (3 times): exit status 1");
+    world.pass(60);
+    assertThat(shop.status().state()).isEqualTo(Rollout.CONVERGED);
   }
 }

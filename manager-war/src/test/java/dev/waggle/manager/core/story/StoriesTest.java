@@ -74,7 +74,7 @@ class StoriesTest {
         .extracting(Story::text)
         .containsExactly(
             "anna scaled web 2 → 4",
-            "uid 0 created service web",
+            "root created service web",
             "n2 joined the swarm",
             "n1 joined the swarm");
     assertThat(newest().who()).contains("anna @ n1");
@@ -110,7 +110,7 @@ class StoriesTest {
 
     assertThat(all())
         .extracting(Story::text)
-        .startsWith("3 tasks of web failed, last web.2 on n2: exit 3", "uid 0 created service web");
+        .startsWith("3 tasks of web failed, last web.2 on n2: exit 3", "root created service web");
     assertThat(newest().trouble()).isTrue();
     assertThat(newest().tasks().orElseThrow().text()).isEqualTo("3 tasks failed, 1 started");
   }
@@ -156,7 +156,7 @@ class StoriesTest {
             "The rollback of web completed",
             "anna rolled back web: image web:2 → alpine, placement",
             "anna updated web: image alpine → web:2, placement");
-    assertThat(all().get(5).who()).contains("uid 0 @ n2");
+    assertThat(all().get(5).who()).contains("root @ n2");
   }
 
   @Test
@@ -166,7 +166,7 @@ class StoriesTest {
 
     assertThat(all())
         .extracting(Story::text)
-        .startsWith("Secret db was replaced", "Secret db was created", "uid 0 created service web");
+        .startsWith("Secret db was replaced", "Secret db was created", "root created service web");
   }
 
   @Test
@@ -178,7 +178,7 @@ class StoriesTest {
         .containsExactly("anna scaled web 2 → 3");
     assertThat(stories("", "web.2 Started", 100).folded(log.newestFirst()).rows())
         .extracting(Story::text)
-        .containsExactly("uid 0 created service web");
+        .containsExactly("root created service web");
     assertThat(stories("", "scaled", 100).rows(log.newestFirst()).rows())
         .extracting(row -> row.facts().changed())
         .containsExactly(Optional.of("replicas 2 to 3"));

@@ -70,7 +70,7 @@ class ServiceViewsTest {
 
     assertThat(web.service().health()).isEqualTo(Health.WARN);
     assertThat(web.service().why())
-        .hasValue("1 of 2 tasks failed and starts again: task: non-zero exit (1).");
+        .hasValue("1 of 2 tasks failed and starts again: exit status 1.");
     assertThat(web.rows().get(1).state()).isEqualTo("waiting");
   }
 

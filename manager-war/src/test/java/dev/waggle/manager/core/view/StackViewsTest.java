@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view;
 
+
 import static dev.waggle.manager.core.view.Viewing.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,7 +106,7 @@ class StackViewsTest {
         .satisfiesExactly(
             text ->
                 assertThat(text)
-                    .startsWith("3 of 12 tasks wait: network shop_net: no free address"),
+                    .startsWith("3 of 12 tasks are pending: network shop_net: no free address"),
             text -> assertThat(text).startsWith("13 of 13 addresses used"));
   }
 

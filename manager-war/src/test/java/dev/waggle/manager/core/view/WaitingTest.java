@@ -33,7 +33,7 @@ class WaitingTest {
     assertThat(web.service().health()).isEqualTo(Health.WARN);
     assertThat(web.service().why())
         .hasValue(
-            "2 of 4 tasks wait: no node has 512 MB of memory free; the most is 310 MB on host2.");
+            "2 of 4 tasks are pending: no node has 512 MB of memory free; the most is 310 MB on host2.");
     assertThat(web.detail().help())
         .containsExactly(
             "Reserve 202 MB less memory for web: then host2 has room for a task.",
@@ -86,7 +86,8 @@ class WaitingTest {
                 service("web").reserve(2 * CPU, 512 * MB)));
 
     assertThat(web.service().why())
-        .hasValue("1 of 1 task waits: no node has room; b: 400 MB of memory free, 512 MB needed.");
+        .hasValue(
+            "1 of 1 task is pending: no node has room; b: 400 MB of memory free, 512 MB needed.");
   }
 
   @Test
@@ -112,7 +113,7 @@ class WaitingTest {
                 node("a"), node("b").drained(), service("web").constraints("node.hostname==b")));
 
     assertThat(web.service().why())
-        .hasValue("1 of 1 task waits: only b is eligible, and it is Drained.");
+        .hasValue("1 of 1 task is pending: only b is eligible, and it is Drained.");
     assertThat(web.detail().help()).containsExactly("Set b to active.");
   }
 

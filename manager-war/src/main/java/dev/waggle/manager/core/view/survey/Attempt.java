@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.slot.DesiredState;
@@ -8,19 +9,23 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.TaskMove;
+import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A task in the light of its slot.
  *
  * @param before the slot's earlier tasks, newest first
+ * @param loop present while its slot keeps failing, also if it runs at the moment
  */
-public record Attempt(Task task, Phase phase, List<Task> before) {
+public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failures> loop) {
   /** What the task is at, as far as a person cares. */
   public enum Phase {
     RUNS(Health.OK),
@@ -87,7 +92,9 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
                       && DesiredState.isOfThisRun(service, task)
                       && !isWithdrawn(service, task, before)
                       && needed.getAsBoolean());
-      attempts.add(new Attempt(task, phase, before));
+      boolean isTried = phase == Phase.RUNS || phase == Phase.RETRIES;
+      attempts.add(
+          new Attempt(task, phase, before, isTried ? CrashLoop.of(state, task) : Optional.empty()));
     }
     return attempts;
   }
@@ -99,6 +106,11 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
   }
 
   private static Phase wanted(ClusterState state, Task task, List<Task> before, boolean blocked) {
+    boolean followsFailure =
+        task.bookkeeping().failures().filter(row -> !row.recovered()).isPresent();
+    if (followsFailure && task.state().isTerminal() && task.desiredState() == TaskState.READY) {
+      return Phase.RETRIES; // it was rejected early, and rests until its delay is over
+    }
     if (task.state().isTerminal()) {
       return isDone(state, task) ? Phase.DONE : Phase.GAVE_UP;
     }
@@ -122,7 +134,7 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
         !before.isEmpty()
             && hasFailed(before.get(0))
             && before.get(0).bookkeeping().specVersion() == task.bookkeeping().specVersion();
-    return failedBefore && !takesOver(task) ? Phase.RETRIES : Phase.STARTS;
+    return (followsFailure || failedBefore) && !takesOver(task) ? Phase.RETRIES : Phase.STARTS;
   }
 
   private static Phase unwanted(ClusterState state, Task task, boolean last) {
@@ -174,7 +186,28 @@ public record Attempt(Task task, Phase phase, List<Task> before) {
   }
 
   public Health health() {
-    return phase.health;
+    return loop.isPresent() ? Health.WARN : phase.health;
+  }
+
+  /** The task whose failure is this one's trouble, unless it has been reaped. */
+  Optional<Task> lastFailed() {
+    if (loop.isEmpty() && phase != Phase.RETRIES && phase != Phase.GAVE_UP) {
+      return Optional.empty();
+    }
+    return Stream.concat(Stream.of(task), before.stream())
+        .filter(one -> hasFailed(one) || RestartRule.hasEndedByItself(one))
+        .findFirst();
+  }
+
+  /** Why that task failed. */
+  public Optional<String> lastError(ClusterState state) {
+    return lastFailed()
+        .flatMap(
+            failed ->
+                failed.state() == TaskState.COMPLETE
+                    ? Optional.of(CrashLoop.EXITED)
+                    : Texts.error(state, failed))
+        .or(() -> Texts.inheritedError(state, task));
   }
 
   /** Whether a node that answers has it, and it has not ended. */

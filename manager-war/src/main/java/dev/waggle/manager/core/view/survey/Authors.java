@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.policy.Label;
@@ -54,7 +55,8 @@ public final class Authors {
     return byService.get(service).map(by -> Texts.cut(withHostname(state, by)));
   }
 
-  public static String withHostname(ClusterState state, String by) {
+  public static String withHostname(ClusterState state, String actor) {
+    String by = Words.actor(actor);
     int last = by.lastIndexOf(' ') + 1;
     return Optional.of(by.substring(last))
         .filter(Ids::isWellFormed)

@@ -16,6 +16,8 @@ import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.task.Failures;
+import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** How one service is doing, from one pass over its tasks. Its reasons are worded when asked. */
@@ -37,6 +40,7 @@ public final class ServiceHealth {
   private final Set<Place> runningIn = new HashSet<>();
   private final Map<Map.Entry<Long, List<String>>, Waiting> waiting = new HashMap<>();
   private final Optional<DependencyWait> dependency;
+  private final Optional<Failing> failing;
   private final long wanted;
   private final Health health;
 
@@ -64,6 +68,13 @@ public final class ServiceHealth {
       places += counted ? 1 : 0;
     }
     this.wanted = wanted(service, places);
+    this.failing =
+        Failing.of(
+            attempts.stream()
+                .map(Attempt::loop)
+                .filter(Optional::isPresent)
+                .map(Optional::get)
+                .toList());
     this.health = judge();
   }
 
@@ -87,6 +98,12 @@ public final class ServiceHealth {
     }
     if (isBetweenRuns()) {
       return Health.IDLE;
+    }
+    if (failing.isPresent()) {
+      // A task that runs between two failures must not make the colour flicker.
+      return attempts.stream().anyMatch(one -> one.isRunning() && one.loop().isEmpty())
+          ? Health.WARN
+          : Health.BAD;
     }
     if (isBlocked()
         || byPhase.values().stream().anyMatch(some -> some.get(0).health().isProblem())) {
@@ -125,6 +142,21 @@ public final class ServiceHealth {
 
   public Health health() {
     return health;
+  }
+
+  public Optional<Failing> failing() {
+    return failing;
+  }
+
+  /** The task whose log says most about its trouble. */
+  public Optional<Task> lastFailed() {
+    Stream<Task> failed =
+        runFailure().isPresent()
+            ? attempts.stream().map(Attempt::task).filter(Attempt::hasFailed)
+            : attempts.stream().flatMap(one -> one.lastFailed().stream());
+    return failed
+        .filter(any -> health.isProblem())
+        .max(Comparator.comparingLong(task -> task.bookkeeping().statusAppliedAtMillis()));
   }
 
   /** All its tasks: by slot, and in each the newest first. */
@@ -266,7 +298,7 @@ public final class ServiceHealth {
   Optional<Instant> troubledSince() {
     return attempts.stream()
         .filter(attempt -> attempt.health().isProblem())
-        .map(Attempt::since)
+        .map(attempt -> attempt.loop().map(Failures::since).orElseGet(attempt::since))
         .min(Comparator.naturalOrder())
         .or(() -> failedRun().map(CronState.Past::endedAt));
   }
@@ -278,10 +310,22 @@ public final class ServiceHealth {
           "Look for the cause: docker service logs " + name(),
           "Run it again: docker service update --force " + name());
     }
-    return Stream.concat(
+    return Stream.of(
+            failing.flatMap(any -> whereToLook()).stream(),
             dependency.flatMap(DependencyWait::remedy).stream(),
             waiting().stream().flatMap(why -> why.help().stream()))
+        .flatMap(Function.identity())
         .toList();
+  }
+
+  private Optional<String> whereToLook() {
+    if (lastFailed().isEmpty()) {
+      return Optional.of(
+          "Keep failed tasks and their logs: docker swarm update --task-history-limit 5");
+    }
+    return lastFailed()
+        .filter(task -> task.state() != TaskState.REJECTED)
+        .map(any -> "Look for the cause: docker service logs " + name());
   }
 
   /** Empty if there is nothing to explain. */

@@ -4,7 +4,8 @@ import dev.waggle.manager.core.history.PolicyRow;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
-import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.ExitWords;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ final class ServiceReasons {
     ServiceReasons reasons = new ServiceReasons(survey, service);
     Optional<String> failed = service.runFailure();
     if (failed.isPresent()) {
-      return Optional.of(Texts.sentence("The last run failed: " + failed.get()));
+      return Optional.of(Texts.sentence("The last run failed: " + ExitWords.plain(failed.get())));
     }
     if (!service.health().isProblem()) {
       return Stream.of(reasons.rolledBack(), reasons.held().or(reasons::harmless))
@@ -37,6 +38,7 @@ final class ServiceReasons {
     return Optional.of(
         Stream.of(
                 reasons.paused(),
+                reasons.failing(),
                 reasons.held(),
                 reasons.tasks(
                     Attempt.Phase.GAVE_UP,
@@ -46,7 +48,7 @@ final class ServiceReasons {
                     Attempt.Phase.STOPPED,
                     "was stopped, and its restart policy allows no other",
                     "were stopped, and their restart policy allows no others"),
-                reasons.tasks(Attempt.Phase.WAITS, "waits", "wait"),
+                reasons.tasks(Attempt.Phase.WAITS, "is pending", "are pending"),
                 reasons.tasks(
                     Attempt.Phase.RETRIES, "failed and starts again", "failed and start again"),
                 reasons.tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
@@ -59,9 +61,26 @@ final class ServiceReasons {
             .collect(Collectors.joining(" ")));
   }
 
+  private Optional<String> failing() {
+    return service
+        .failing()
+        .map(
+            failing ->
+                failing.text(
+                    service.wanted(),
+                    service.attempts().stream()
+                        .filter(one -> one.loop().isPresent())
+                        .max(
+                            Comparator.comparingLong(
+                                one -> one.task().bookkeeping().createdAtMillis()))
+                        .flatMap(newest -> newest.lastError(survey.state()))));
+  }
+
   private Optional<String> held() {
     boolean ofTasks = service.attempts().stream().anyMatch(Attempt::isWaiting);
-    return service.dependency().map(wait -> (ofTasks ? "It " : "The update ") + wait.text());
+    return service
+        .dependency()
+        .map(wait -> (ofTasks ? "It " : "The update ") + ExitWords.plain(wait.text()));
   }
 
   private Optional<String> moving() {
@@ -83,7 +102,10 @@ final class ServiceReasons {
   }
 
   private String becauseOfTask(String what) {
-    String reason = UpdateFailure.reasonOf(service.service()).map(text -> ": " + text).orElse("");
+    String reason =
+        UpdateFailure.reasonOf(service.service())
+            .map(text -> ": " + ExitWords.plain(text))
+            .orElse("");
     return Texts.sentence(what + " because a task failed" + reason);
   }
 
@@ -99,7 +121,8 @@ final class ServiceReasons {
   }
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
-    List<Attempt> those = service.in(phase);
+    List<Attempt> those =
+        service.in(phase).stream().filter(attempt -> attempt.loop().isEmpty()).toList();
     return those.stream()
         .findFirst()
         .map(
@@ -111,12 +134,9 @@ final class ServiceReasons {
   private Optional<String> cause(Attempt attempt) {
     return switch (attempt.phase()) {
       case WAITS -> Optional.of(service.waiting(attempt.task()).summary());
-      case RETRIES -> Texts.error(survey.state(), attempt.before().get(0));
+      case RETRIES, GAVE_UP -> attempt.lastError(survey.state());
       case LOST -> attempt.task().nodeId().map(survey::nameOf);
-      default ->
-          attempt.phase() == Attempt.Phase.GAVE_UP && attempt.task().state() == TaskState.COMPLETE
-              ? Optional.of("it exited with 0")
-              : Texts.error(survey.state(), attempt.task());
+      default -> Texts.error(survey.state(), attempt.task());
     };
   }
 

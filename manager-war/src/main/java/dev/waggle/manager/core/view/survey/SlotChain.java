@@ -3,6 +3,7 @@ package dev.waggle.manager.core.view.survey;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,11 @@ public final class SlotChain {
         .toList();
   }
 
+  /** Which try it is. A slot that keeps failing has had more than the task history keeps. */
+  public static long tries(Attempt attempt, List<Task> mishaps) {
+    return 1 + Math.max(mishaps.size(), attempt.loop().map(Failures::count).orElse(0L));
+  }
+
   private static boolean lostItsNode(ClusterState state, Task task) {
     return task.state() == TaskState.ORPHANED
         || (!task.state().isTerminal() && Attempt.isLost(state, task));
@@ -34,11 +40,11 @@ public final class SlotChain {
     }
     List<String> steps = new ArrayList<>();
     mishaps.stream().limit(STEPS).forEach(task -> steps.add(0, step(survey, task)));
-    if (mishaps.size() > STEPS) {
+    if (tries(attempt, mishaps) - 1 > steps.size()) {
       steps.add(0, "…");
     }
     steps.add(attempt.task().nodeId().map(survey::nameOf).orElse("no node yet"));
-    return Optional.of("Try " + (mishaps.size() + 1) + ": " + String.join(" → ", steps));
+    return Optional.of("Try " + tries(attempt, mishaps) + ": " + String.join(" → ", steps));
   }
 
   private static String step(Survey survey, Task task) {

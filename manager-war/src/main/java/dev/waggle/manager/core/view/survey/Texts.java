@@ -7,6 +7,8 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.CheckOutput;
+import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.Failures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,16 +56,24 @@ public final class Texts {
 
   /** A task's error, without what it quotes of the spec. */
   public static Optional<String> error(ClusterState state, Task task) {
-    return task.status()
-        .err()
+    return shown(state, task, task.status().err());
+  }
+
+  /** The error of the task before it. That one's labels may have had other values. */
+  public static Optional<String> inheritedError(ClusterState state, Task task) {
+    return shown(state, task, task.bookkeeping().failures().map(Failures::error))
+        .map(TaskErrors::unquoted);
+  }
+
+  private static Optional<String> shown(ClusterState state, Task task, Optional<String> error) {
+    return error
         .filter(text -> !text.isEmpty())
         .map(
             text ->
-                Printable.cut(
-                    state
-                        .specWithDefaultsOf(task)
-                        .map(spec -> TaskErrors.hidden(task, text, spec))
-                        .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))),
-                    LONGEST_ERROR));
+                state
+                    .specWithDefaultsOf(task)
+                    .map(spec -> TaskErrors.hidden(task, text, spec))
+                    .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))))
+        .map(text -> Printable.cut(ExitWords.plain(text), LONGEST_ERROR));
   }
 }

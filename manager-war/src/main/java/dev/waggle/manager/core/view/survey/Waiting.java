@@ -105,7 +105,7 @@ public final class Waiting {
         + (more > 0 ? " · " + Words.count(more, "more node") : "");
   }
 
-  /** The end of "2 of 5 tasks wait: …". */
+  /** The end of "2 of 5 tasks are pending: …". */
   String summary() {
     if (refusals.isEmpty() || pin.isPresent() || task.nodeId().isPresent()) {
       return of(task);

@@ -1,0 +1,67 @@
+// The last lines of a service's failed task. They come from the log's own route, with its rights.
+import { asRefusal, open, url } from "../api.js";
+import { html, nothing } from "../lit.js";
+import { pieces } from "../logs/ansi.js";
+import { LogParser } from "../logs/parse.js";
+import { readable } from "../logs/reader.js";
+import { text } from "../parts/text.js";
+import { redraw } from "../redraw.js";
+import { href } from "../router.js";
+
+const LINES = 10;
+const TIMEOUT_MS = 10_000;
+const RETRY_MS = 5000;
+
+/**
+ * `again` is when to ask again for the same task.
+ * @typedef {{lines: string[], note: string, again: number}} Tail
+ * @type {Tail & {service: string, task: import("../types.js").Ref} | undefined}
+ */
+let shown;
+let reading = false;
+
+/** @param {string} task @returns {Promise<Tail>} */
+async function tail(task) {
+  const query = { stdout: true, stderr: true, timestamps: true, details: true, tail: LINES };
+  try {
+    const response = await open("GET", url(`/tasks/${task}/logs`, query), undefined, {
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+      headers: { "X-Waggle-Read": "stale" },
+    });
+    const parser = new LogParser(!!response.headers.get("Content-Type")?.includes("multiplexed"));
+    const body = response.body?.getReader();
+    const all = [];
+    for (let part; (part = await body?.read()) && !part.done;) all.push(...parser.take(part.value));
+    const warning = all.find((line) => line.warning)?.text;
+    if (warning) return { lines: [], note: warning, again: Date.now() + RETRY_MS };
+    const lines = all.slice(-LINES).map((line) => {
+      const plain = pieces(line.text).map((piece) => piece.text);
+      return readable(plain.join("")) + (line.cut ? " …" : "");
+    });
+    return { lines, note: "It printed nothing.", again: Infinity };
+  } catch (thrown) {
+    const { status, message } = asRefusal(thrown);
+    if (status === 404) return { lines: [], note: "Its log is no longer kept.", again: Infinity };
+    return { lines: [], note: message, again: Date.now() + RETRY_MS };
+  }
+}
+
+/** @param {import("../types.js").Service} service @param {import("../types.js").Ref} [task] */
+export function lastLines({ ID, Name }, task) {
+  if (!task) return nothing;
+  if (!reading && (shown?.task.ID !== task.ID || shown.again < Date.now())) {
+    reading = true;
+    tail(task.ID).then((read) => {
+      shown = { ...read, service: ID, task };
+      reading = false;
+      redraw();
+    });
+  }
+  // The lines of the failure before stay until the next have come, so that nothing flickers.
+  const own = shown?.service === ID ? shown : undefined;
+  return html`<section id="last-lines" class="card stack" aria-label="Last lines">
+    <h2>Last lines of ${text((own?.task ?? task).Name)} before it failed</h2>
+    ${own?.lines.length ? html`<pre tabindex="0">${own.lines.join("\n")}</pre>` : html`<p class="muted">${text(own?.note ?? "Reading…")}</p>`}
+    <p class="small"><a href=${href(["services", Name, "logs"])}>The whole log</a></p>
+  </section>`;
+}

@@ -1,0 +1,32 @@
+package dev.waggle.model.task;
+
+import java.util.regex.Pattern;
+
+/** Why a container ended: as a task's error has it for Docker's API, and as people read it. */
+public final class ExitWords {
+  public static final String UNHEALTHY = "dockerexec: unhealthy container";
+  public static final String SHUT_DOWN = "the engine or its machine was shut down";
+
+  private static final String EXIT = "task: non-zero exit \\((-?\\d+)\\)";
+
+  /** The status of a killed container only names the signal. */
+  private static final Pattern KILLED =
+      Pattern.compile(EXIT + ": (?=out of memory|" + UNHEALTHY + ")");
+
+  private static final Pattern EXITED = Pattern.compile(EXIT);
+
+  private ExitWords() {}
+
+  public static String exit(long status) {
+    return "task: non-zero exit (" + status + ")";
+  }
+
+  /** A text that may hold a task's error, with the cause first and without Docker's prefixes. */
+  public static String plain(String text) {
+    return EXITED
+        .matcher(KILLED.matcher(text).replaceFirst(""))
+        .replaceFirst("exit status $1")
+        .replace(UNHEALTHY + ": the health check", "the health check failed: it")
+        .replace(UNHEALTHY, "the health check failed");
+  }
+}
