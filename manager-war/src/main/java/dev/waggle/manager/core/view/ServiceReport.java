@@ -86,7 +86,8 @@ public record ServiceReport(
                         .toList())
             .orElse(policies);
     return new ServiceReport(
-        index, service, health, summary, why, help, nodes, moreNodes, slots, moreSlots, told);
+        index, service, health, summary, why, failing, help, nodes, moreNodes, slots, moreSlots,
+        told);
   }
 
   private static NodeAnswer answer(Node node, NodeRefusals refusals) {
