@@ -1,73 +1,60 @@
-// A service's whole spec as the API has it. It holds passwords, so it is for administrators.
-import { request } from "../api.js";
+// A service's whole spec, as Compose or as JSON. It holds passwords, so it is for administrators.
 import { html } from "../lit.js";
 import { read } from "../live.js";
-import { action } from "../parts/controls.js";
-import { Invalid } from "../parts/form.js";
-import { planDialog } from "../parts/plan.js";
+import { action, choice, notice } from "../parts/controls.js";
 import { emptyState, loaded } from "../parts/states.js";
-import { visible } from "../parts/text.js";
-import { merge } from "./merge.js";
+import { text, visible } from "../parts/text.js";
+import { withoutNulls } from "./merge.js";
+import { edit, editJson } from "./service-edit.js";
 
-/** @typedef {import("../types.js").Service} Service */
+const FORMATS = [
+  ["", "Compose"],
+  ["json", "JSON"],
+];
 
-/** @param {string} json */
-function parsed(json) {
-  try {
-    return JSON.parse(json);
-  } catch (error) {
-    throw new Invalid("Spec", `This is not valid JSON: ${/** @type {Error} */ (error).message}`);
-  }
+/** Comments and keys step back, so that the values stand out. @param {string} content */
+function listing(content) {
+  const lines = content
+    .trimEnd()
+    .split("\n")
+    .map(visible)
+    .map((line) => {
+      const [key = ""] = /^#.*|^[ -]*(?:[\w./-]+|"[^"\\]*"):(?= |$)/.exec(line) ?? [];
+      return html`<span class="muted">${key}</span>${`${line.slice(key.length)}\n`}`;
+    });
+  return html`<pre id="definition" class="code">${lines}</pre>`;
 }
 
-/** @param {Service} service @param {object} base */
-function edit({ ID, Name }, base) {
-  const hint = "Only the fields that you change are changed.";
-  planDialog({
-    title: `Edit ${Name}`,
-    confirm: "Update",
-    wide: true,
-    fields: [
-      {
-        name: "Spec",
-        label: "Definition",
-        type: "textarea",
-        rows: 16,
-        mono: true,
-        required: true,
-        value: JSON.stringify(base, null, 2),
-        hint,
-      },
-    ],
-    fieldOf: () => "Spec",
-    requests: async ({ Spec = "" }) => {
-      const edited = parsed(Spec);
-      const newest = await request("GET", `/services/${ID}`);
-      const Body = /** @type {Record<string, unknown>} */ (merge(base, edited, newest.Spec));
-      return [
-        { Method: "POST", Path: `/services/${ID}/update?version=${newest.Version.Index}`, Body },
-      ];
-    },
-  });
+/** @param {import("../types.js").Answer<"GET", "/services/{id}">} service */
+function asCompose({ ID, Version, Spec }) {
+  // The manager ignores the version. It makes the page read again after a change, and only then.
+  const source = read(
+    `/waggle/v1/services/${ID}/compose`,
+    { version: String(Version.Index) },
+    { everyMs: 0 },
+  );
+  if (!source.error) return loaded(source, ({ Yaml }) => listing(Yaml));
+  const { status, message } = source.error;
+  const why = status === 404 ? "the leader runs an older version." : message;
+  return html`<div class="stack">
+    ${notice("warn", text(`Shown as JSON: ${why}`))} ${listing(withoutNulls(Spec))}
+  </div>`;
 }
 
-/** @param {import("../router.js").Route} route @param {Service} service */
-export function definitionTab(route, service) {
-  if (route.query.at) {
+/** @param {import("../router.js").Route} route @param {import("../types.js").Service} service */
+export function definitionTab({ query }, service) {
+  if (query.at) {
     return emptyState({
       icon: "history",
       title: "The history keeps no definitions",
       text: "They may hold passwords. Go back to now to read this one.",
     });
   }
-  return loaded(
-    read(`/services/${service.ID}`),
-    ({ Spec }) =>
-      html`<div class="toolbar">
-          <p class="muted grow">The whole spec, as <code>docker service inspect</code> shows it.</p>
-          ${action("Edit", () => edit(service, Spec), { role: "administrator", icon: "pencil" })}
-        </div>
-        <pre id="definition" class="code">
-${JSON.stringify(Spec, null, 2).split("\n").map(visible).join("\n")}</pre>`,
-  );
+  const role = "administrator";
+  return html`<div class="toolbar">
+      <div class="grow">${choice("Format", "format", FORMATS)}</div>
+      ${action("Edit JSON", () => editJson(service), { role })}
+      ${action("Edit", () => edit(service), { role, icon: "pencil" })}
+    </div>
+    ${loaded(read(`/services/${service.ID}`), (stored) => (query.format === "json" ? listing(withoutNulls(stored.Spec)) : asCompose(stored)))}`;
 }

@@ -1,15 +1,47 @@
-/** @param {unknown} value @returns {value is Record<string, unknown>} */
-const isObject = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+// Joins an edit of a spec with what others have changed since it began.
+
+/** The lists whose entries have names. Any other is one value. @type {Map<unknown, (entry: any) => string>} */
+const NAMED = new Map([
+  ["Env", (/** @type {any} */ entry) => `the variable ${String(entry).split("=")[0]}`],
+  ["Constraints", (entry) => `the constraint on ${String(entry).split(/\s*[=!]=/)[0]}`],
+  ["Ports", (entry) => `port ${entry?.TargetPort}/${entry?.Protocol}`],
+]);
+
+/** The API treats null as absent. @param {unknown} value */
+export const withoutNulls = (value) => JSON.stringify(value, (_, one) => one ?? undefined, 2);
+
+/** @param {unknown} a @param {unknown} b */
+const same = (a, b) => withoutNulls(a) === withoutNulls(b);
+
+/** @param {unknown[]} list @param {(entry: unknown) => string} nameOf */
+function byName(list, nameOf) {
+  const groups = new Map();
+  for (const entry of list)
+    groups.set(nameOf(entry), [...(groups.get(nameOf(entry)) ?? []), entry]);
+  return groups;
+}
 
 /**
- * Applies what somebody changed from `base` to `edited` to the `newest` version, field by field.
- * So an edit does not undo what others changed meanwhile. A list counts as one field.
- * @param {unknown} base @param {unknown} edited @param {unknown} newest @returns {unknown}
+ * Applies what changed from `base` to `edited` to the `newest` version. Throws if both sides
+ * changed the same thing in different ways.
+ * @param {any} base @param {any} edited @param {any} newest @returns {any}
  */
-export function merge(base, edited, newest) {
-  if (JSON.stringify(base) === JSON.stringify(edited)) return newest;
-  if (!isObject(base) || !isObject(edited) || !isObject(newest)) return edited;
-  const names = new Set([...Object.keys(newest), ...Object.keys(edited)]);
-  const fields = [...names].map((name) => [name, merge(base[name], edited[name], newest[name])]);
-  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
+export function merge(base, edited, newest, called = "the spec") {
+  if (same(base, edited) || same(edited, newest)) return newest;
+  if (same(base, newest)) return edited;
+  const members = (/** @type {(side: any) => Map<string, unknown>} */ split) => {
+    const [before, ours, theirs] = [split(base), split(edited), split(newest)];
+    return [...new Set([...theirs.keys(), ...ours.keys()])]
+      .map((name) => [name, merge(before.get(name), ours.get(name), theirs.get(name), name)])
+      .filter(([, value]) => value !== undefined);
+  };
+  const sides = [base, edited, newest].filter((side) => side !== undefined && side !== null);
+  const nameOf = NAMED.get(called);
+  if (nameOf && sides.every(Array.isArray))
+    return members((side) => byName(side ?? [], nameOf)).flatMap(([, entries]) => entries);
+  if (sides.every((side) => Object.getPrototypeOf(side) === Object.prototype))
+    return Object.fromEntries(members((side) => new Map(Object.entries(side ?? {}))));
+  throw new Error(
+    `Somebody else changed ${called} while you edited. Nothing was overwritten. Undo your change of it, or cancel and edit again.`,
+  );
 }

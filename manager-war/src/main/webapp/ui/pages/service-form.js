@@ -1,8 +1,140 @@
-// The short form of a service, as a spec and as the `docker` command that does the same.
+// The form of a service: its fields, the spec that they make, and the `docker` command for it.
 import { quoted } from "../parts/command.js";
 import { Invalid } from "../parts/form.js";
+import { merge } from "./merge.js";
+import { CONSTRAINTS, CPUS, LABELS, MEMORY, NAME, PORTS, VARIABLES } from "./spec-text.js";
 
 /** @typedef {import("../parts/form.js").Values} Values */
+/** @typedef {import("../parts/form.js").Field} Field */
+/** @typedef {Record<string, any>} Spec */
+/** A field, its place in the spec and docker's flag. @typedef {Field & {path: string, flag?: string, notation: import("./spec-text.js").Notation<any>}} Part */
+
+/** @param {string} name @param {string} label @param {string} path @param {string} flag @returns {Part} */
+const resource = (name, label, path, flag) => ({
+  name,
+  label,
+  flag,
+  path: `TaskTemplate.Resources.${path}`,
+  notation: path.endsWith("CPUs") ? CPUS : MEMORY,
+  placeholder: "none",
+  width: "quarter",
+});
+
+/** What creating and editing share. @type {Part[]} */
+const PARTS = [
+  {
+    name: "Image",
+    label: "Image",
+    path: "TaskTemplate.ContainerSpec.Image",
+    notation: NAME,
+    required: true,
+    placeholder: "nginx:1.27",
+  },
+  {
+    name: "Environment",
+    label: "Environment",
+    path: "TaskTemplate.ContainerSpec.Env",
+    flag: "env",
+    notation: VARIABLES,
+    type: "textarea",
+    width: "half",
+    hint: 'One a line: NAME=value or "NAME=two\\nlines"',
+  },
+  {
+    name: "Labels",
+    label: "Labels",
+    path: "Labels",
+    flag: "label",
+    notation: LABELS,
+    type: "textarea",
+    width: "half",
+    hint: "One a line: name=value",
+  },
+  resource("CpuReservation", "CPUs reserved", "Reservations.NanoCPUs", "reserve-cpu"),
+  resource("CpuLimit", "CPU limit", "Limits.NanoCPUs", "limit-cpu"),
+  resource("MemoryReservation", "Memory reserved", "Reservations.MemoryBytes", "reserve-memory"),
+  resource("MemoryLimit", "Memory limit", "Limits.MemoryBytes", "limit-memory"),
+  {
+    name: "Ports",
+    label: "Published ports",
+    path: "EndpointSpec.Ports",
+    flag: "publish",
+    notation: PORTS,
+    type: "textarea",
+    width: "half",
+    hint: "One a line: 8080:80 or 53:53/udp host",
+  },
+  {
+    name: "Constraints",
+    label: "Constraints",
+    path: "TaskTemplate.Placement.Constraints",
+    flag: "constraint",
+    notation: CONSTRAINTS,
+    type: "textarea",
+    width: "half",
+    hint: "One a line: node.labels.zone==a",
+  },
+];
+
+/** Docker's messages name no field. The first that fits counts: later words may be a user's. @type {[RegExp, string][]} */
+const MESSAGES = [
+  [/^name /, "Name"],
+  [/^(ContainerSpec: .*(image|repository)|invalid reference)/, "Image"],
+  [/^expanding env/, "Environment"],
+  [/^invalid label/, "Labels"],
+  [/^memory swap/, "MemoryLimit"],
+  [/^(constraint |key '|value ')/, "Constraints"],
+  [/^number of replicas/i, "Replicas"],
+  [/^(EndpointSpec|port )|ingress network/, "Ports"],
+  [/\bnetwork\b/i, "Network"],
+];
+
+/** @param {string} message a manager's refusal */
+export const fieldOf = (message) => MESSAGES.find(([about]) => about.test(message))?.[1];
+
+/** @param {Spec} spec @param {string} path @returns {any} */
+const at = (spec, path) =>
+  path.split(".").reduce((parent, name) => parent?.[name] ?? undefined, spec);
+
+/** @param {any} parent @param {string[]} path @param {unknown} value @returns {any} */
+const withValue = (parent, [name, ...rest], value) =>
+  name ? { ...parent, [name]: withValue(parent?.[name], rest, value) } : value;
+
+/** The shared fields, filled in. The image is the first. @param {Spec} spec @returns {Field[]} */
+export function fieldsOf(spec) {
+  return PARTS.map((part) => {
+    const value = part.notation.show(at(spec, part.path));
+    const rows = Math.min(8, value.split("\n").length + 1);
+    const pinned = part.name === "Image" && value.includes("@");
+    const hint = pinned
+      ? "The digest decides what runs. For another tag, remove it from @ on."
+      : part.hint;
+    return { ...part, value, rows, hint, mono: true };
+  });
+}
+
+/**
+ * The newest spec with what was changed in the form of `base`, and nothing else.
+ * @param {Spec} base @param {Values} values @param {Spec} newest @returns {Spec}
+ */
+export function edited(base, values, newest = base) {
+  return PARTS.reduce((spec, { name, label, path, notation }) => {
+    const before = at(base, path);
+    const shown = notation.show(before);
+    const typed = values[name] ?? shown;
+    if (typed === shown) return spec;
+    try {
+      const after = notation.read(typed, before);
+      // An empty line must not add an empty object: that would replace the tasks.
+      if (!before && !notation.show(after) && !Object.keys(after ?? {}).length) return spec;
+      const steps = path.split(".");
+      const called = Array.isArray(after) ? steps.at(-1) : `"${label}"`;
+      return withValue(spec, steps, merge(before, after, at(newest, path), called));
+    } catch (/** @type {any} */ error) {
+      throw new Invalid(name, error.message);
+    }
+  }, newest);
+}
 
 /** A word as a shell reads it: quotes and backslashes count, nothing is expanded. */
 const WORD = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\])+/g;
@@ -20,60 +152,48 @@ export function words(line = "") {
   );
 }
 
-/** @param {string} typed */
-function ports(typed = "") {
-  if (!typed.trim()) return [];
-  const [, published, target, Protocol = "tcp"] =
-    /^(?:(\d+):)?(\d+)(?:\/(tcp|udp|sctp))?$/.exec(typed.trim()) ?? [];
-  const inRange = (/** @type {string | undefined} */ port) =>
-    Number(port) >= 1 && Number(port) <= 65535;
-  if (!inRange(target) || (published && !inRange(published)))
-    throw new Invalid("Port", "Write it as 8080:80 or 53:53/udp, with ports from 1 to 65535.");
-  return [{ Protocol, TargetPort: Number(target), PublishedPort: Number(published ?? 0) }];
-}
-
-/** @param {string} typed */
-function environment(typed = "") {
-  const lines = typed.split("\n").map((line) => line.trimStart());
-  const wrong = lines.findIndex((line) => line && !/^[^\s=]+=/.test(line));
-  if (wrong >= 0) throw new Invalid("Environment", `Write line ${wrong + 1} as NAME=value.`);
-  return lines.filter(Boolean);
-}
-
 /** @param {Values} values */
-export function specOf({ Name = "", Image = "", Command, Replicas, Port, Network, Environment }) {
+export function specOf(values) {
+  const { Name = "", Command, Replicas, Network } = values;
   if (!/^\d{1,15}$/.test(Replicas ?? ""))
     throw new Invalid("Replicas", "Replicas must be a whole number, 0 or more.");
-  return {
+  const spec = {
     Name: Name.trim(),
     TaskTemplate: {
-      ContainerSpec: { Image: Image.trim(), Args: words(Command), Env: environment(Environment) },
+      ContainerSpec: { Args: words(Command) },
       Networks: Network ? [{ Target: Network }] : [],
     },
     Mode: { Replicated: { Replicas: Number(Replicas) } },
-    EndpointSpec: { Ports: ports(Port) },
   };
+  return edited(spec, values);
+}
+
+/** docker cannot name a port. @param {import("./spec-text.js").Port} port */
+function published(port) {
+  if (port.PublishMode !== "host") return PORTS.show([{ ...port, Name: "" }]);
+  const outside = port.PublishedPort ? `published=${port.PublishedPort},` : "";
+  return `${outside}target=${port.TargetPort},protocol=${port.Protocol},mode=host`;
+}
+
+/** The values of a field's flag. Wrong input stays as it was typed. @param {Part} part @returns {string[]} */
+function flagValues({ notation }, typed = "") {
+  try {
+    const value = notation.read(typed);
+    if (notation === PORTS) return value.map(published);
+    if (notation === LABELS) return Object.entries(value).map((label) => label.join("="));
+    return Array.isArray(value) ? value : [notation.show(value)];
+  } catch {
+    return typed.split("\n");
+  }
 }
 
 /** Also of a form that is half filled in. @param {Values} values */
-export function commandOf({
-  Name,
-  Image,
-  Command = "",
-  Replicas,
-  Port,
-  Network,
-  Environment = "",
-}) {
-  const flags = Object.entries({
-    name: Name || "NAME",
-    replicas: Replicas,
-    publish: Port,
-    network: Network,
-  })
-    .map(([flag, value = ""]) => [flag, value.trim()])
-    .concat(Environment.split("\n").map((line) => ["env", line.trimStart()]))
-    .flatMap(([flag, value]) => (value ? [`--${flag}`, value] : []));
+export function commandOf(values) {
+  const { Name, Image, Command = "", Replicas, Network } = values;
+  const flags = [
+    ...Object.entries({ name: Name?.trim() || "NAME", replicas: Replicas, network: Network }),
+    ...PARTS.flatMap((part) => flagValues(part, values[part.name]).map((one) => [part.flag, one])),
+  ].flatMap(([flag, value]) => (flag && value ? [`--${flag}`, value] : []));
   let command;
   try {
     command = words(Command);

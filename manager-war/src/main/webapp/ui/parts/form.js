@@ -6,7 +6,8 @@ import { text, visible } from "./text.js";
 /**
  * @typedef {{name: string, label: string, value?: string | number, hint?: unknown,
  *   type?: "text" | "number" | "password" | "textarea" | "select", options?: string[][],
- *   required?: boolean, mono?: boolean, rows?: number, min?: number, placeholder?: string}} Field
+ *   required?: boolean, mono?: boolean, rows?: number, min?: number, placeholder?: string,
+ *   width?: "half" | "quarter"}} Field
  * @typedef {{message: string, field?: string}} Refused
  * @typedef {Record<string, string>} Values
  */
@@ -87,7 +88,7 @@ export function field(spec, refusal) {
       aria-invalid=${!!error}
     />`;
   }
-  return html`<div class="field">
+  return html`<div class="field ${spec.width ?? ""}">
     <label for=${id}>${spec.label}</label>
     ${input} ${error ? html`<p class="field-error" id="${id}-error">${text(error)}</p>` : nothing}
     ${spec.hint ? html`<p class="muted small" id="${id}-hint">${spec.hint}</p>` : nothing}

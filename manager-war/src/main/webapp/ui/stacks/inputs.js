@@ -11,8 +11,8 @@ import { file, isGiven, lineSpan } from "./draft.js";
 /** @typedef {import("./draft.js").Draft} Draft */
 /** @typedef {import("./draft.js").Entry} Entry */
 
-/** As base64 this fills a request. */
-const MOST_MB = 6;
+/** The Compose loader's limit. */
+const MOST_MB = 5;
 
 /** @param {Draft} draft @param {Entry} entry */
 function show(draft, entry) {

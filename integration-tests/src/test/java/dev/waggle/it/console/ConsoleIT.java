@@ -68,6 +68,14 @@ class ConsoleIT {
   }
 
   @Nested
+  @Order(3)
+  class Definitions extends DefinitionScenes {
+    Definitions() {
+      super(shop());
+    }
+  }
+
+  @Nested
   @Order(4)
   class Policy extends PolicyScenes {
     Policy() {

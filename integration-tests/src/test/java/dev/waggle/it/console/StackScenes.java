@@ -149,6 +149,7 @@ abstract class StackScenes {
     }
     assertThat(answer("stacks/blog/revisions/2")).startsWith("403");
     assertThat(answer("stacks/blog/export")).startsWith("403");
+    assertThat(answer("services/blog_web/compose")).startsWith("403");
   }
 
   private void planWithKeptValues() {

@@ -10,6 +10,7 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.validation.SpecDefaults;
 import dev.waggle.model.validation.SpecNormalizer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -34,6 +35,11 @@ public final class ComposeExport {
       Pattern.compile(
           ".*\\.TaskTemplate\\.(ForceUpdate|Placement\\.Platforms|ContainerSpec\\.(Image|.*\\.(Secret|Config)ID))");
 
+  /** What a service gets from any stack that deploys it. */
+  private static final Pattern FROM_STACK =
+      Pattern.compile(
+          ".*Labels\\.com\\.docker\\.stack\\.\\w+|EndpointSpec\\.Mode|TaskTemplate\\.Networks(\\[\\d+]\\.Aliases.*)?");
+
   private ComposeExport() {}
 
   /**
@@ -45,18 +51,64 @@ public final class ComposeExport {
     // docker stack deploy refuses this key.
     String name = dialect == Dialect.COMPOSE ? YamlText.of(Map.of("name", stack)) : "";
     String yaml = name + YamlText.of(ComposeWriter.tree(stack, dialect, running));
+    Loaded again = load(stack, dialect, yaml);
+    return head(dialect, again, lost(running, again)) + yaml;
+  }
+
+  /**
+   * The same for one service, which need not come from a file.
+   *
+   * @param stack empty if it has none
+   */
+  public static String ofService(String stack, Dialect dialect, StackSpecs running) {
+    ServiceSpec spec = running.services().get(0);
+    // Only a stack can be loaded, and it puts its name before those of its services.
+    boolean isScoped = spec.nameOrEmpty().startsWith(stack + "_");
+    String scope = isScoped ? stack : "s";
+    ServiceSpec scoped =
+        isScoped ? spec : spec.withName(Optional.of(scope + "_" + spec.nameOrEmpty()));
+    Object tree = ComposeWriter.tree(scope, dialect, running.withServices(List.of(scoped)));
+    ((Map<?, ?>) ApiTree.at(tree, "services").orElseThrow()).values().forEach(ComposeExport::tidy);
+    String yaml = YamlText.of(tree);
+    Loaded again = load(scope, dialect, yaml);
+    Stream<String> lost =
+        again.specs().services().stream()
+            .flatMap(loaded -> ApiTree.differences("", inForce(scoped), inForce(loaded)))
+            .filter(SUPPLIED.asMatchPredicate().negate())
+            .map(path -> path.substring(1))
+            .filter(FROM_STACK.asMatchPredicate().negate());
+    return head(dialect, again, lost) + yaml;
+  }
+
+  /** Removes the empty objects that {@code docker service create} leaves. */
+  private static void tidy(Object service) {
+    ApiTree.at(service, "deploy.resources").ifPresent(ApiTree::sparse);
+    for (String path : List.of("deploy", ".")) {
+      ApiTree.at(service, path)
+          .ifPresent(keys -> ((Map<?, ?>) keys).values().removeIf(Map.of()::equals));
+    }
+  }
+
+  /** Clients differ in which defaults and empty objects they send. */
+  private static Object inForce(ServiceSpec spec) {
+    return ApiTree.sparse(ApiTree.of(SpecDefaults.service(SpecNormalizer.service(spec, () -> ""))));
+  }
+
+  private static Loaded load(String stack, Dialect dialect, String yaml) {
     Map<String, Payload> files = Map.of(FILE, Payload.of(yaml.getBytes(StandardCharsets.UTF_8)));
     StackSource source =
         new StackSource(List.of(FILE), List.of(), List.of(), Optional.empty(), files, Map.of());
-    Loaded again = ComposeLoader.load(Optional.of(stack), dialect, source, Sources.of(source));
+    return ComposeLoader.load(Optional.of(stack), dialect, source, Sources.of(source));
+  }
+
+  private static String head(Dialect dialect, Loaded again, Stream<String> lost) {
     return "# Dialect: %s. Secrets and configs are external.\n".formatted(dialect.apiName())
         + comment(
             "Mend these keys before you deploy this file:",
             again.notes().stream()
                 .filter(Note::isError)
                 .map(note -> note.key() + ": " + note.text()))
-        + comment("This file cannot say these fields as they are now:", lost(running, again))
-        + yaml;
+        + comment("This file cannot say these fields as they are now:", lost);
   }
 
   private static Stream<String> lost(StackSpecs running, Loaded again) {

@@ -134,6 +134,52 @@ class ComposeExportTest {
         .contains("#   " + field);
   }
 
+  @ParameterizedTest
+  @EnumSource(Dialect.class)
+  void each_service_of_a_stack_can_be_written_alone(Dialect dialect) {
+    StackSpecs running = load(dialect, LARGE);
+    for (ServiceSpec spec : running.services()) {
+      String yaml = ComposeExport.ofService("shop", dialect, running.withServices(List.of(spec)));
+      assertThat(yaml).doesNotContain("#   ");
+      assertThat(load(dialect, yaml).services()).containsExactly(spec);
+    }
+  }
+
+  @Test
+  void a_service_outside_stacks_lists_only_what_is_really_lost() {
+    assertThat(loose(""))
+        .isEqualTo(
+            """
+            # Dialect: compose. Secrets and configs are external.
+            services:
+              web:
+                image: nginx:1
+                deploy:
+                  replicas: 1
+            """);
+    assertThat(loose(",'Resources':{'Limits':{},'Reservations':{}},'Placement':{}"))
+        .isEqualTo(loose(""));
+    assertThat(loose(",'Networks':[{'Target':'front'}]"))
+        .contains("front:\n    external: true")
+        .doesNotContain("#   ");
+    assertThat(loose(",'Resources':{'SwapBytes':1}"))
+        .contains("#   TaskTemplate.Resources.SwapBytes\n");
+  }
+
+  private static String loose(String task) {
+    String json =
+        "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'nginx:1'}%s}}"
+            .formatted(task)
+            .replace('\'', '"');
+    ServiceSpec spec =
+        EngineJson.api().fromJson(json.getBytes(StandardCharsets.UTF_8), ServiceSpec.class);
+    return ComposeExport.ofService(
+        "",
+        Dialect.COMPOSE,
+        new StackSpecs(
+            List.of(SpecNormalizer.service(spec, () -> "")), List.of(), List.of(), List.of()));
+  }
+
   /** The export of a small stack after a change of its JSON. */
   private static String exportWith(String from, String to) {
     String json = EngineJson.api().toJson(load(Dialect.COMPOSE, SMALL));

@@ -22,6 +22,7 @@ import dev.waggle.manager.adapter.rest.network.NetworksResource;
 import dev.waggle.manager.adapter.rest.peer.AdmissionResource;
 import dev.waggle.manager.adapter.rest.peer.ProbeResource;
 import dev.waggle.manager.adapter.rest.peer.ShownResource;
+import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.node.Hosting;
 import jakarta.enterprise.inject.spi.CDI;
@@ -67,6 +68,7 @@ public class EngineApiApplication extends Application {
         SystemResource.class,
         SwarmResource.class,
         ExplainResource.class,
+        ServiceComposeResource.class,
         ServiceExplainResource.class,
         ViewResource.class,
         ShownResource.class,

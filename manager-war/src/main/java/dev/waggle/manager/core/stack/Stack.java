@@ -115,12 +115,16 @@ public record Stack(ClusterState state, String name) {
                         called -> own.contains(true + called),
                         called -> own.contains(false + called)))
             .toList(),
-        state.networks().stream()
-            .map(Network::spec)
-            .filter(spec -> owns(spec.labelsOrEmpty()))
-            .sorted(Comparator.comparing(NetworkSpec::nameOrEmpty))
-            .toList(),
+        networks(),
         payloads);
+  }
+
+  public List<NetworkSpec> networks() {
+    return state.networks().stream()
+        .map(Network::spec)
+        .filter(spec -> owns(spec.labelsOrEmpty()))
+        .sorted(Comparator.comparing(NetworkSpec::nameOrEmpty))
+        .toList();
   }
 
   private <T extends StoredObject & PayloadObject<T>> Stream<StackContent.Owned> owned(
@@ -145,7 +149,7 @@ public record Stack(ClusterState state, String name) {
   }
 
   /** The spec with its networks by name. */
-  ServiceSpec withNames(ServiceSpec spec) {
+  public ServiceSpec withNames(ServiceSpec spec) {
     return spec.withTaskTemplate(
         spec.taskTemplate()
             .map(

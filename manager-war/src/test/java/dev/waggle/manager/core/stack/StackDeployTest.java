@@ -252,6 +252,14 @@ class StackDeployTest {
   }
 
   @Test
+  void the_export_of_one_service_plans_no_change() {
+    shop.rollOut(FILE);
+    String yaml = StackFiles.export(world.state(), world.stored("shop_web"));
+    assertThat(yaml).contains("  web:").doesNotContain("  db:", "#   ");
+    assertThat(shop.plan(yaml).changes()).isEmpty();
+  }
+
+  @Test
   void the_forecast_counts_the_tasks_that_restart() {
     shop.rollOut(FILE);
     assertThat(

@@ -199,6 +199,12 @@ public final class Routes {
               Served.AT_LEADER,
               Console.VIEWER),
           new Row(
+              "GET",
+              Paths.V1 + "/services/*/compose",
+              Open.MANAGERS,
+              Served.AT_LEADER,
+              Console.ADMINISTRATOR),
+          new Row(
               "GET", Paths.STACKS + "/*/status", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row(
               "GET",

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
 import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
@@ -60,5 +61,10 @@ final class StackOperations {
         .answers(RevisionText.class);
     api.get(STACK + "export", "exportStack", "Writes what runs as a Compose file.")
         .sends("text/plain", Shapes.TEXT, "YAML. Secrets and configs are external.");
+    api.get(
+            Paths.COMPOSE_OF_SERVICE,
+            "exportService",
+            "Writes one service as a Compose file, also one outside stacks.")
+        .answers(ServiceComposeResource.ComposeText.class);
   }
 }

@@ -15,12 +15,14 @@ import dev.waggle.manager.core.stack.KeptInputs;
 import dev.waggle.manager.core.stack.Stack;
 import dev.waggle.manager.core.stack.StackCommand;
 import dev.waggle.manager.core.stack.Wanted;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
-import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackSpecs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,16 +117,24 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
 
   /** The running specs as a Compose file. */
   public static String export(Stack stack) {
-    StackContent content = stack.content();
     return ComposeExport.of(
-        stack.name(),
-        stack.dialect(),
-        new StackSpecs(
-            content.services().stream()
-                .map(spec -> PayloadReferences.withIdsOf(spec, any -> false, any -> false))
-                .toList(),
-            content.networks().stream().map(NetworkForms::request).toList(),
-            List.of(),
-            List.of()));
+        stack.name(), stack.dialect(), specs(stack, stack.content().services()));
+  }
+
+  /** One service as a Compose file. */
+  public static String export(ClusterState state, Service service) {
+    Stack stack = new Stack(state, service.spec().labelsOrEmpty().getOrDefault(Labels.STACK, ""));
+    return ComposeExport.ofService(
+        stack.name(), stack.dialect(), specs(stack, List.of(stack.withNames(service.spec()))));
+  }
+
+  private static StackSpecs specs(Stack stack, List<ServiceSpec> services) {
+    return new StackSpecs(
+        services.stream()
+            .map(spec -> PayloadReferences.withIdsOf(spec, any -> false, any -> false))
+            .toList(),
+        stack.networks().stream().map(NetworkForms::request).toList(),
+        List.of(),
+        List.of());
   }
 }

@@ -156,7 +156,7 @@ public class StacksResource {
     return new PlannedStack(made.get(0), forecast);
   }
 
-  private static <T> T busy() {
+  static <T> T busy() {
     throw new RejectedException(
         Rejection.unavailable("the leader is busy with other stacks: try again in a moment"));
   }

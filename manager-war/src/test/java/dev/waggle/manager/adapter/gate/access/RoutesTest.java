@@ -41,6 +41,7 @@ class RoutesTest {
       GET    /waggle/v1/events                    administrator H
       GET    /waggle/v1/openapi                   viewer        H
       GET    /waggle/v1/tasks/x/explain           administrator L
+      GET    /waggle/v1/services/x/compose        administrator L
       GET    /waggle/v1/services/x/explain        viewer        L
       GET    /waggle/v1/settings                  viewer        L
       GET    /waggle/v1/usage                     viewer        L

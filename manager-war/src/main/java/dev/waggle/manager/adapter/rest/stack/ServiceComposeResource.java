@@ -1,0 +1,39 @@
+package dev.waggle.manager.adapter.rest.stack;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Service;
+import dev.waggle.node.WorkLimiter;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import java.time.Duration;
+
+/** A service as a Compose file. It holds the environment, so the gate admits no viewer. */
+@RestResource
+@Path(Paths.COMPOSE_OF_SERVICE)
+public class ServiceComposeResource {
+  public record ComposeText(String yaml) {}
+
+  private final Proposals proposals;
+
+  /** An export loads its own file again. */
+  private final WorkLimiter loads = new WorkLimiter(1, 8, Duration.ofSeconds(30));
+
+  @Inject
+  public ServiceComposeResource(Proposals proposals) {
+    this.proposals = proposals;
+  }
+
+  @GET
+  public ComposeText compose(@PathParam("id") String id) {
+    ClusterState state = proposals.read();
+    Service service = References.service(state, id).orThrow();
+    return new ComposeText(
+        loads.run(() -> StackFiles.export(state, service), StacksResource::busy));
+  }
+}
