@@ -106,8 +106,8 @@ const portLine = ({ Name, Protocol = "tcp", TargetPort = 0, PublishedPort, Publi
   (PublishMode === "host" ? " host" : "") +
   (Name ? ` name=${Name}` : "");
 
-/** @type {Notation<Port[]>} */
-export const PORTS = lines(portLine, (line) => {
+/** @param {string} line @returns {Port} */
+function portOf(line) {
   const [, published, target, Protocol = "tcp", PublishMode = "ingress", Name] =
     /^(?:(\d+):)?(\d+)(?:\/(tcp|udp|sctp))?(?:\s+(host))?(?:\s+name=(.+))?$/s.exec(line.trim()) ??
     [];
@@ -120,7 +120,9 @@ export const PORTS = lines(portLine, (line) => {
     ...(published && { PublishedPort: Number(published) }),
     PublishMode,
   };
-});
+}
+
+export const PORTS = lines(portLine, portOf);
 
 /** Nothing and 0 both mean "not set". @param {number} value @param {number} least @param {string} advice */
 function amount(value, least, advice) {

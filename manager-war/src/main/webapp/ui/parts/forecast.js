@@ -3,7 +3,7 @@ import { html, nothing } from "../lit.js";
 import { command, quoted } from "./command.js";
 import { notice } from "./controls.js";
 import { icon } from "./icons.js";
-import { capital, number, sentence, text } from "./text.js";
+import { bytes, capital, number, sentence, text } from "./text.js";
 import { clockTime } from "./time.js";
 
 /** @typedef {import("../types.js").Plan} Plan */
@@ -20,6 +20,13 @@ export const more = (total, shown) =>
     ? html`<p class="muted small">and ${number(total - shown.length)} more</p>`
     : nothing;
 
+/** A resource in the unit in which it is typed. @param {string} field @param {string} [value] */
+function withUnit(field, value) {
+  if (value === undefined) return "not set";
+  if (field.endsWith(".MemoryBytes")) return bytes(Number(value));
+  return field.endsWith(".NanoCPUs") ? number(Number(value) / 1e9) : value;
+}
+
 /** @param {Plan} plan */
 function changes({ Changes, ChangesTotal }) {
   if (!Changes.length) return nothing;
@@ -34,8 +41,11 @@ function changes({ Changes, ChangesTotal }) {
     const values =
       From === undefined && To === undefined
         ? "changes"
-        : fromTo(From ?? "not set", To ?? "not set");
-    const short = Field.replace(/^TaskTemplate\.(ContainerSpec\.)?/, "");
+        : fromTo(withUnit(Field, From), withUnit(Field, To));
+    const short = Field.replace(
+      /^TaskTemplate\.(ContainerSpec\.)?|Nano(?=CPUs$)|(?<=Memory)Bytes$/g,
+      "",
+    );
     return html`<dt>${text(several ? `${Name}: ${short}` : short)}</dt>
       <dd>${values}</dd>`;
   };

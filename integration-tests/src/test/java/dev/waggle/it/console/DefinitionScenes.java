@@ -106,7 +106,7 @@ abstract class DefinitionScenes {
     browser.click("Edit");
     browser.shows("dialog", "The next deploy of the stack shop undoes");
     browser.fill("MemoryLimit", "512M");
-    browser.shows("#plan", "512");
+    browser.shows("#plan", "512 MB");
     browser.assertAccessible("edit");
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.compose.export;
 
 import dev.waggle.json.EngineJson;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,17 @@ final class ApiTree {
     if (tree instanceof Map<?, ?> map) {
       Set<Object> empty = Set.of(false, "", List.of(), Map.of());
       map.values().removeIf(value -> value == null || empty.contains(sparse(value)));
+    }
+    return tree;
+  }
+
+  /** Makes the entries of all lists sparse, and sorts them. */
+  static Object unordered(Object tree) {
+    if (tree instanceof Map<?, ?> map) {
+      map.values().forEach(ApiTree::unordered);
+    } else if (tree instanceof List<?> list) {
+      list.forEach(ApiTree::sparse);
+      list.sort(Comparator.comparing(String::valueOf));
     }
     return tree;
   }

@@ -38,7 +38,7 @@ public final class ComposeExport {
   /** What a service gets from any stack that deploys it. */
   private static final Pattern FROM_STACK =
       Pattern.compile(
-          ".*Labels\\.com\\.docker\\.stack\\.\\w+|EndpointSpec\\.Mode|TaskTemplate\\.Networks(\\[\\d+]\\.Aliases.*)?");
+          ".*Labels\\.com\\.docker\\.stack\\.\\w+|EndpointSpec\\.Mode|TaskTemplate\\.Networks.*");
 
   private ComposeExport() {}
 
@@ -75,7 +75,8 @@ public final class ComposeExport {
         again.specs().services().stream()
             .flatMap(loaded -> ApiTree.differences("", inForce(scoped), inForce(loaded)))
             .filter(SUPPLIED.asMatchPredicate().negate())
-            .map(path -> path.substring(1))
+            .map(path -> path.substring(1).replaceAll("\\[\\d+]", ""))
+            .distinct()
             .filter(FROM_STACK.asMatchPredicate().negate());
     return head(dialect, again, lost) + yaml;
   }
@@ -89,9 +90,10 @@ public final class ComposeExport {
     }
   }
 
-  /** Clients differ in which defaults and empty objects they send. */
+  /** Clients differ in which defaults and empty objects they send, and loading sorts lists. */
   private static Object inForce(ServiceSpec spec) {
-    return ApiTree.sparse(ApiTree.of(SpecDefaults.service(SpecNormalizer.service(spec, () -> ""))));
+    ServiceSpec filled = SpecDefaults.service(SpecNormalizer.service(spec, () -> ""));
+    return ApiTree.unordered(ApiTree.sparse(ApiTree.of(filled)));
   }
 
   private static Loaded load(String stack, Dialect dialect, String yaml) {

@@ -166,10 +166,21 @@ class ComposeExportTest {
         .contains("#   TaskTemplate.Resources.SwapBytes\n");
   }
 
+  @Test
+  void neither_the_order_of_variables_nor_a_plain_volume_counts_as_lost() {
+    assertThat(
+            loose(",'Env':['B=1','A'],'Mounts':[{'Type':'volume','Source':'v','Target':'/v'}]", ""))
+        .doesNotContain("#   ");
+  }
+
   private static String loose(String task) {
+    return loose("", task);
+  }
+
+  private static String loose(String container, String task) {
     String json =
-        "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'nginx:1'}%s}}"
-            .formatted(task)
+        "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'nginx:1'%s}%s}}"
+            .formatted(container, task)
             .replace('\'', '"');
     ServiceSpec spec =
         EngineJson.api().fromJson(json.getBytes(StandardCharsets.UTF_8), ServiceSpec.class);
