@@ -36,7 +36,7 @@ final class TopLine {
       } else if (word.isBlank()) {
         throw usage("the name of a service is empty");
       } else {
-        add("service", word);
+        choose("service", word);
       }
     }
     // A node's row counts the whole machine, which says little about one service or stack.
@@ -46,10 +46,9 @@ final class TopLine {
 
   private void option(String name, String value) throws Failure {
     switch (name) {
-      case "--node" -> add("node", given(name, value));
+      case "--node" -> choose("node", given(name, value));
       case "--data-dir" -> dataDirectory = Optional.of(given(name, value));
-      case "--stack" ->
-          require(query.put("stack", given(name, value)) == null, "give only one --stack");
+      case "--stack" -> choose("stack", given(name, value));
       case "--sort" -> {
         require(value.matches("cpu|memory|name"), "--sort needs cpu, memory or name");
         query.put("sort", value);
@@ -66,8 +65,9 @@ final class TopLine {
     }
   }
 
-  private void add(String list, String name) {
-    query.merge(list, name, (earlier, later) -> earlier + "," + later);
+  /** The leader would pass over a misspelt name in a list. */
+  private void choose(String kind, String name) throws Failure {
+    require(!name.contains(",") && query.put(kind, name) == null, "name only one " + kind);
   }
 
   private static String given(String name, String value) throws Failure {
@@ -87,10 +87,6 @@ final class TopLine {
 
   boolean showsTasks() {
     return query.containsKey("service") || query.containsKey("node");
-  }
-
-  Optional<String> stack() {
-    return Optional.ofNullable(query.get("stack"));
   }
 
   String path() {

@@ -35,11 +35,7 @@ final class TopText {
     if (asked.showsTasks() && usage.tasks().isEmpty()) {
       text.paragraph("No running tasks.");
     } else if (usage.services().isEmpty()) {
-      text.paragraph(
-          asked
-              .stack()
-              .map(stack -> "No services in stack " + stack + ": see docker stack ls")
-              .orElse("No services."));
+      text.paragraph("No services.");
     }
     text.hints(usage.services(), true);
     text.hints(usage.services(), false);

@@ -1,5 +1,6 @@
 package dev.waggle.up.top;
 
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +50,7 @@ class TopCommandTest {
 
   @Test
   void use_stands_beside_reservations_and_a_missing_figure_is_not_0() {
-    assertThat(type("--node one,two", BUSY)).isZero();
+    assertThat(type("--node one", BUSY)).isZero();
     assertThat(out.toString(UTF_8))
         .isEqualTo(
             """
@@ -79,9 +80,9 @@ class TopCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--sort=name --limit 500, limit=500&show=services%2Cnodes&sort=name, No services.",
-    "web a&b, service=web%2Ca%26b&show=services%2Ctasks, No running tasks.",
-    "--node a --node b, node=a%2Cb&show=services%2Cnodes%2Ctasks, No running tasks.",
-    "--stack shop, show=services&stack=shop, No services in stack shop"
+    "a&b, service=a%26b&show=services%2Ctasks, No running tasks.",
+    "--node a, node=a&show=services%2Cnodes%2Ctasks, No running tasks.",
+    "--stack shop, show=services&stack=shop, No services."
   })
   void the_leader_filters_and_sorts(String words, String query, String said) {
     assertThat(type(words, EMPTY)).isZero();
@@ -91,10 +92,17 @@ class TopCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--sort mem, memory or name", "--limit 501, 1 to 500", "--limit 0, 1 to 500",
-        "--node, needs a value", "--node --json, needs a value",
-    "--stack a --stack b, only one", "--watch=2, takes no value", "--format json, use --json",
-        "-a, no option -a", "'', is empty"
+    "--sort mem, memory or name",
+    "--limit 501, 1 to 500",
+    "--limit 0, 1 to 500",
+    "--node, needs a value",
+    "--node --json, needs a value",
+    "web db, only one service",
+    "'--node a,b', only one node",
+    "--watch=2, takes no value",
+    "--format json, use --json",
+    "-a, no option -a",
+    "'', is empty"
   })
   void wrong_usage_asks_nobody(String words, String said) {
     assertThat(type(words, EMPTY)).isEqualTo(2);
