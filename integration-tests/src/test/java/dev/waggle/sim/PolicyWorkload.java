@@ -93,19 +93,8 @@ final class PolicyWorkload {
     world.faults().everything();
     if (moves) {
       // A move needs a minute under one leader, and with all tasks running.
-      world
-          .faults()
-          .with(Fault.LEADER_CHANGE, 0.0002)
-          .with(Fault.TASK_CRASHED, 0.0001)
-          .with(Fault.START_FAILED, 0.05);
-      List.of(
-              Fault.PROPOSAL_LOST,
-              Fault.PROPOSAL_OF_AN_OLD_TERM,
-              Fault.OUTCOME_UNKNOWN_DONE,
-              Fault.OUTCOME_UNKNOWN_NOT_DONE,
-              Fault.STREAM_BROKEN,
-              Fault.ASSIGNMENT_LOST)
-          .forEach(fault -> world.faults().with(fault, 0.001));
+      work.calmLeaders();
+      world.faults().with(Fault.START_FAILED, 0.05);
     }
     steps(STEPS / 2);
     if (moves && world.seed() % 2 == 0) {
@@ -153,7 +142,7 @@ final class PolicyWorkload {
   private void step(String service, SimHost host) {
     switch ((int) dice.between(0, 11)) {
       case 0, 1, 2 -> work.trouble(host);
-      case 3 -> depose();
+      case 3 -> work.depose();
       case 4, 5 -> drainOrActivate(host);
       case 6 -> {
         if (policies.contains(Policy.PINS)) {
@@ -194,13 +183,9 @@ final class PolicyWorkload {
     world.hosts().forEach(one -> one.engine().stallPulls(stall));
     operator.availability(host, Availability.DRAIN);
     world.pass(limit / 2);
-    depose();
+    work.depose();
     world.state().movingTasks().stream().findFirst().ifPresent(next -> change(serviceOf(next)));
     until(stall - limit / 2, () -> world.state().movingTasks().isEmpty());
-  }
-
-  private void depose() {
-    world.log().leader().ifPresent(any -> world.log().deposeUnaware(dice.between(0, 900)));
   }
 
   private String serviceOf(Task task) {

@@ -16,6 +16,7 @@ import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Descriptions;
 import dev.waggle.sim.world.Dice;
+import dev.waggle.sim.world.Fault;
 import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
@@ -124,6 +125,26 @@ final class Workload {
             Extra.NONE);
     return spec.withEndpointSpec(EndpointSpec.EMPTY.withPorts(List.of(port)))
         .withTaskTemplate(spec.taskTemplateOrEmpty().withResources(Operator.reserving(third)));
+  }
+
+  /** Makes the faults rare that end a term, a session or a task. */
+  void calmLeaders() {
+    world.faults().with(Fault.LEADER_CHANGE, 0.0002).with(Fault.TASK_CRASHED, 0.0001);
+    List.of(
+            Fault.PROPOSAL_LOST,
+            Fault.PROPOSAL_OF_AN_OLD_TERM,
+            Fault.OUTCOME_UNKNOWN_DONE,
+            Fault.OUTCOME_UNKNOWN_NOT_DONE,
+            Fault.STREAM_BROKEN,
+            Fault.ASSIGNMENT_LOST)
+        .forEach(fault -> world.faults().with(fault, 0.001));
+  }
+
+  void depose() {
+    world
+        .log()
+        .leader()
+        .ifPresent(any -> world.log().deposeUnaware(world.workDice().between(0, 900)));
   }
 
   /** As {@link #trouble}, or two of three managers are lost for good. */

@@ -15,7 +15,9 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.model.usage.UsageReport;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Descriptions;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -53,6 +56,8 @@ final class SimSession {
   private List<ManagerAddress> known = List.of();
   private List<ManagerAddress> knownBeforeSession = List.of();
   private int attempt;
+  private long nextSample = Long.MIN_VALUE;
+  private Set<TaskId> sampled = Set.of();
 
   private record Session(int attempt, SimHost manager, SessionId id, long[] heard) {}
 
@@ -305,7 +310,8 @@ final class SimSession {
                     Optional.empty(),
                     agent.table().report())
                 .with(agent.faults())
-                .asking(host.engine().images().question()));
+                .asking(host.engine().images().question())
+                .reporting(sample()));
     world
         .network()
         .request(
@@ -328,6 +334,17 @@ final class SimSession {
                                       beaten.accept(true);
                                     }))),
             () -> beaten.accept(false));
+  }
+
+  /** One heartbeat carries it, and it is lost with that one. */
+  private Optional<UsageReport> sample() {
+    if (host.millis() < nextSample) {
+      return Optional.empty();
+    }
+    nextSample = host.millis() + UsageReport.PERIOD.toMillis();
+    Optional<UsageReport> sample = world.load().sample(host, sampled);
+    sampled = sample.map(report -> report.tasks().keySet()).orElse(Set.of());
+    return sample;
   }
 
   /** A heartbeat beside those that are due. */

@@ -100,6 +100,7 @@ public final class SimManager {
       inOrder.add(0, forgetful);
     }
     inOrder.add(0, new PolicyMistakes(world));
+    inOrder.add(new ScalingMistakes(world));
     return inOrder;
   }
 

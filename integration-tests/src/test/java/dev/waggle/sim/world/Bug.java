@@ -64,5 +64,15 @@ public enum Bug {
   /** A restore takes the instants since the backup for missed. */
   RESTORE_CATCHES_UP,
   /** A node that is Down loses its pins. */
-  PINS_DROPPED_WHEN_DOWN
+  PINS_DROPPED_WHEN_DOWN,
+  /** A task without figures counts as idle. */
+  MISSING_TAKEN_FOR_IDLE,
+  /** A step up adds one task more, whatever the range. */
+  SCALED_ONE_TOO_FAR,
+  /** A release of a service that scales begins with at least four tasks. */
+  DEPLOY_CHANGES_COUNT,
+  /** The figures of a steady load swing. */
+  USE_COUNTED_TWICE_AT_TIMES,
+  /** The leader stamps each service that it measures, once a minute. */
+  USAGE_LOGGED
 }

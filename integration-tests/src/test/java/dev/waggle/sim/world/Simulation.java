@@ -6,6 +6,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.sim.agent.SimLoad;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.check.LifecycleChecks;
 import dev.waggle.sim.manager.SimLog;
@@ -40,6 +41,7 @@ public final class Simulation {
   private final Faults faults;
   private final SimNetwork network;
   private final SimSwarm swarm = new SimSwarm(this);
+  private final SimLoad load = new SimLoad(this);
   private final Trouble trouble = new Trouble(this);
   private final LifecycleChecks lifecycle = new LifecycleChecks(this);
   private final Map<Epoch, SimLog> logs = new LinkedHashMap<>();
@@ -175,6 +177,10 @@ public final class Simulation {
 
   public SimSwarm swarm() {
     return swarm;
+  }
+
+  public SimLoad load() {
+    return load;
   }
 
   public Trouble trouble() {
