@@ -70,7 +70,7 @@ chaos: ## check histories of API calls to three and five managers under faults f
 	  $(if $(MANAGERS),-Dwaggle.chaos.managers=$(MANAGERS)) $(if $(FAULTS),-Dwaggle.chaos.faults=$(FAULTS)) \
 	  $(if $(READS),-Dwaggle.chaos.reads=$(READS))
 
-policies: ## deploy a stack for each policy on three real hosts, in 15 minutes (needs dockerd, docker-registry and root)
+policies: ## deploy a stack for each policy on three real hosts, in 20 minutes (needs dockerd, docker-registry and root)
 	$(ITS) -Dit.test=PoliciesIT
 
 stacks: ## deploy, roll back and export Compose files with waggle stack on three real hosts, in ten minutes (needs dockerd, docker-registry and root)

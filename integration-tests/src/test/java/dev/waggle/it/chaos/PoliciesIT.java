@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.compat.Command;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -191,6 +192,94 @@ class PoliciesIT {
         .results()
         .map(run -> run.group(1))
         .toList();
+  }
+
+  @Test
+  void a_service_grows_with_its_visitors_and_shrinks_without_them() {
+    String file = " --resolve-image never -c src/test/resources/policies/autoscale.yml s";
+    user.waggle("stack deploy" + file);
+    soon(() -> assertThat(user.waggle("explain s_api")).contains("now 1 task uses"));
+    apiStays("1/1", 20);
+
+    user.docker("service scale -d s_visitors=1");
+    apiBecomes("4/4");
+    usageIsShown();
+    assertThat(user.waggle("stack plan" + file)).contains("s_visitors").doesNotContain("s_api");
+    assertThat(user.waggle("stack history s")).contains("Drift").doesNotContain("s_api");
+
+    // The file has no visitors, so each deploy sends them away.
+    List<String> tasks = user.ids("s_api");
+    user.waggle("stack deploy --detach" + file);
+    user.waggle("stack plan --exit-code" + file);
+    user.docker("service scale s_visitors=1");
+    user.tryDeploy("autoscale", "", true).required();
+    user.docker("service scale s_visitors=1");
+    apiStays("4/4", 40);
+    assertThat(user.ids("s_api")).isEqualTo(tasks);
+
+    user.docker("service scale -d s_visitors=0");
+    apiStays("4/4", 30);
+    apiBecomes("1/1");
+    soon(PoliciesIT::historyHasEachStep);
+
+    user.docker("service scale s_api=0 s_visitors=1");
+    apiStays("0/0", 30);
+  }
+
+  private static void usageIsShown() {
+    int leader = user.swarm().leader();
+    int follower = user.swarm().allBut(leader).get(0);
+    String used = " +<?\\d\\.\\d\\d +";
+    soon(
+        () ->
+            assertThat(user.waggle(follower, "top s_api").lines())
+                .filteredOn(row -> row.matches("s_api\\.\\d +\\S+" + used + "0.10 +0.25 +\\d.*"))
+                .hasSize(4));
+    String top = user.waggle(follower, "top");
+    assertThat(top).containsPattern("s_api +4" + used + "0.40 +1.00 +\\d.* 1-4");
+    for (int host : user.machines()) {
+      assertThat(top).containsPattern(user.swarm().hosts().name(host) + " +\\d" + used + ".* of ");
+    }
+    assertThat(user.metrics(leader))
+        .contains(
+            "waggle_service_cpu_used_cores{service=\"s_api\"}",
+            "waggle_service_memory_used_bytes{service=\"s_api\"}",
+            "waggle_node_cpu_used_cores{",
+            "waggle_node_engine_disk_used_bytes{");
+    assertThat(user.metrics(follower)).doesNotContain("_cpu_used_cores{");
+  }
+
+  private static void historyHasEachStep() {
+    String history = user.swarm().get(1, "/waggle/v1/history?name=s_api&limit=200").toString();
+    List<String> steps =
+        Pattern.compile("from \\d+ to \\d+.* each")
+            .matcher(user.waggle("explain s_api"))
+            .results()
+            .map(step -> step.group())
+            .toList();
+    assertThat(steps)
+        .hasSizeGreaterThan(1)
+        .allMatch(step -> step.matches("from [1-4] to [1-4]\\b.* uses? .*"));
+    assertThat(history).contains(steps);
+  }
+
+  private static void apiBecomes(String replicas) {
+    apiHas(replicas, Duration.ZERO, Duration.ofMinutes(3));
+  }
+
+  private static void apiStays(String replicas, int seconds) {
+    apiHas(replicas, Duration.ofSeconds(seconds), Duration.ofSeconds(2L * seconds));
+  }
+
+  private static void apiHas(String replicas, Duration during, Duration within) {
+    FaultSwarm.eventually("s_api at " + replicas)
+        .pollInterval(Duration.ofSeconds(2))
+        .during(during)
+        .atMost(within)
+        .untilAsserted(
+            () ->
+                assertThat(user.docker("service ls -f name=s_api --format {{.Replicas}}"))
+                    .isEqualTo(replicas));
   }
 
   @Test

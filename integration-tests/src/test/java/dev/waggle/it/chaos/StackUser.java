@@ -37,8 +37,20 @@ final class StackUser implements AutoCloseable {
   }
 
   String waggle(String words) {
-    WaggleBuild build = Swarms.present();
+    return waggle(manager, words);
+  }
+
+  String metrics(int host) {
     return client()
+        .shell(
+            "curl -fsS --noproxy '*' --unix-socket %s http://x/metrics"
+                .formatted(swarm.nodes().socket(host)))
+        .required();
+  }
+
+  String waggle(int host, String words) {
+    WaggleBuild build = Swarms.present();
+    return new Client(swarm.nodes().socket(host))
         .shell("WAGGLE_HOME=%s %s %s".formatted(build.node(), build.script(), words))
         .required();
   }
