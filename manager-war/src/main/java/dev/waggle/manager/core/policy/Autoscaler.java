@@ -42,6 +42,9 @@ public final class Autoscaler implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     long now = context.clusterMillis();
+    if (draft.isAboutEverything()) {
+      watches = Map.of(); // another leader may have seen a higher need meanwhile
+    }
     if (!watches.isEmpty() && now < nextMillis) {
       return;
     }

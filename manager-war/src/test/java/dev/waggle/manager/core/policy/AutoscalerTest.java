@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.service.ServiceAdjustment;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.usage.Hour;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.ScaleStep;
@@ -99,6 +100,17 @@ class AutoscalerTest {
     assertThat(replicas()).isEqualTo(5);
     world.pass(300);
     assertThat(world.running("api")).hasSize(2);
+  }
+
+  @Test
+  void a_manager_that_leads_again_has_not_watched_the_time_between() {
+    load(8, 200);
+    load(1, 280);
+    world.change(Draft::markEverything);
+    world.pass(280);
+    assertThat(replicas()).isEqualTo(8);
+    world.pass(40);
+    assertThat(replicas()).isEqualTo(2);
   }
 
   @Test
