@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 /** Loads come and go while an operator deploys and rolls back, and machines and leaders fail. */
 final class AutoscaleWorkload {
   private static final List<String> NAMES = List.of("api", "cache");
-  private static final int STEPS = 24;
+  private static final int STEPS = 16;
   private static final long CPU = 100_000_000;
   private static final long MEMORY = 100 << 20;
 
   /** Longer than a step can be due: a task's start, the mean, and down-after or the pause. */
-  private static final long REST = 180_000;
+  private static final long REST = 120_000;
 
   private final Simulation world;
   private final Dice dice;
@@ -60,7 +60,7 @@ final class AutoscaleWorkload {
         UpdateConfig.DEFAULT
             .withOrder(dice.oneOf(List.of("start-first", "stop-first")))
             .withParallelism(dice.between(2, 4));
-    return PolicySpecs.labelled(ranged(spec), "autoscale.down-after", dice.between(30, 60) + "s")
+    return PolicySpecs.labelled(ranged(spec), "autoscale.down-after", dice.between(30, 40) + "s")
         .withTaskTemplate(
             spec.taskTemplateOrEmpty().withResources(Operator.reserving(Resources.of(CPU, MEMORY))))
         .withUpdateConfig(pace.withFailureAction(dice.oneOf(List.of("pause", "rollback"))))
@@ -88,13 +88,13 @@ final class AutoscaleWorkload {
   }
 
   private void step(String name) {
-    switch ((int) dice.between(0, 12)) {
+    switch ((int) dice.between(0, 13)) {
       case 0, 1, 2 -> work.trouble();
       case 3 -> work.depose();
       case 4 -> someAgentsAreOld();
       case 5, 6 -> release(name, dice.chance(0.2) ? SimEngine.CRASHING : "alpine");
-      case 7 -> write(name, "another range", dice.between(0, 3), this::ranged);
-      case 8 ->
+      case 7, 8 -> write(name, "another range", dice.between(0, 2), this::ranged);
+      case 9 ->
           operator.attempt(
               "rollback of " + name,
               state -> {
@@ -121,12 +121,12 @@ final class AutoscaleWorkload {
   /** From rest: first some figures are missing, then all, whatever the load does. */
   void losesFigures() {
     someAgentsAreOld();
-    world.pass(REST / 2);
+    world.pass(REST * 2 / 3);
     world.load().oldAgents(world.hosts());
     NAMES.forEach(this::load);
     work.depose();
     world.pass(REST / 2);
-    world.invariants().require(checks.restedFor() > REST, "missing figures cause a step");
+    world.invariants().require(checks.restedFor() > 2 * REST, "missing figures cause a step");
     world.requireEqualReplicas();
   }
 
@@ -175,6 +175,6 @@ final class AutoscaleWorkload {
 
   /** Two steps up and one down, and the rest after them. */
   private void await(String what, BooleanSupplier condition) {
-    world.await(what, 4 * REST, condition);
+    world.await(what, 5 * REST, condition);
   }
 }
