@@ -27,6 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringIT {
   private static final Path ROOT = Path.of(System.getProperty("waggle.root"));
   private static final Path RULES = MicroNode.NODE_DIR.resolve("prometheus/waggle.rules.yml");
+  private static final String MEASURED =
+      """
+      {"Name":"idle","TaskTemplate":{"ContainerSpec":{"Image":"none","Command":["sleep","300"]},
+       "Resources":{"Reservations":{"NanoCPUs":10000000,"MemoryBytes":8388608},
+                    "Limits":{"NanoCPUs":100000000,"MemoryBytes":67108864}}}}
+      """;
   private static final String UNPLACEABLE =
       """
       {"Name":"web","TaskTemplate":{"ContainerSpec":{"Image":"none","Args":["true"]},
@@ -71,6 +77,9 @@ class MonitoringIT {
         await().untilAsserted(() -> assertThat(series(others)).isEmpty());
         assertThat(get(metricsPort, "/health/ready").body())
             .contains("{\"name\":\"waggle-manager\",\"status\":\"UP\"}", "waggle-agent");
+        assertThat(node.api().post("/services/create", MEASURED).status()).isEqualTo(201);
+        finds("waggle_service_memory_used_bytes > 0 and waggle_service_cpu_used_cores");
+        finds("waggle_node_cpu_used_cores > 0");
         hasAllThatRulesAndHandbookName(get(metricsPort, "/metrics").body());
         assertThat(doctor(node)).contains("ready, a manager", "all nodes are Ready");
 

@@ -1,7 +1,6 @@
 package dev.waggle.manager.core.policy;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
@@ -30,7 +29,7 @@ public final class AutoscaleReport {
                     .collect(Collectors.joining(" and ")),
                 Words.roughly(policy.downAfter()));
     List<PolicyReport.PolicyFact> facts = new ArrayList<>();
-    warning(service).ifPresent(text -> facts.add(PolicyReport.PolicyFact.of(text, true)));
+    warning(state, service).ifPresent(text -> facts.add(PolicyReport.PolicyFact.of(text, true)));
     if (state.tasksOf(service.id()).stream().anyMatch(Need::isUnplaced)) {
       facts.add(PolicyReport.PolicyFact.of("it does not grow while a task has no node", true));
     }
@@ -41,28 +40,32 @@ public final class AutoscaleReport {
                 facts.add(new PolicyReport.PolicyFact(step.text(), Optional.of(step.at()), false)));
     return new PolicyReport(
         Label.AUTOSCALE.key(),
-        Autoscaler.pause(service).map(why -> "takes no step while " + why).orElse(rule),
+        Autoscaler.pause(state, service).map(why -> "takes no step while " + why).orElse(rule),
         Optional.empty(),
         facts);
   }
 
-  static Optional<String> warning(Service service) {
-    if (UpdateFailure.hasPaused(service)) {
-      return service
-          .policies()
-          .autoscale()
-          .map(
-              any ->
-                  "it does not autoscale while its update is paused. Update it again, or roll it back");
+  static Optional<String> warning(ClusterState state, Service service) {
+    Autoscale policy = service.policies().autoscale().orElse(null);
+    if (policy == null) {
+      return Optional.empty();
     }
-    return service
-        .policies()
-        .autoscale()
-        .filter(any -> service.isBeyondMax())
-        .map(
-            policy ->
-                "it has needed more than its %s for over ten minutes. Raise the maximum in the label %s"
-                    .formatted(Words.count(policy.max(), "replica"), Label.AUTOSCALE.key()));
+    if (Autoscaler.isHalfUpdated(state, service)) {
+      return Optional.of(
+          "it does not autoscale while its update is paused. Update it again, or roll it back");
+    }
+    if (service.bookkeeping().updateRun().isPresent()
+        && service.hold().isEmpty()
+        && state.tasksOf(service.id()).stream().anyMatch(Need::isUnplaced)) {
+      return Optional.of(
+          "it does not autoscale while its update waits for a node. See \"waggle explain "
+              + service.name()
+              + "\"");
+    }
+    return Optional.of(
+            "it has needed more than its %s for over ten minutes. Raise the maximum in the label %s"
+                .formatted(Words.count(policy.max(), "replica"), Label.AUTOSCALE.key()))
+        .filter(any -> service.isBeyondMax());
   }
 
   /**
@@ -74,7 +77,7 @@ public final class AutoscaleReport {
     Autoscale policy = service.policies().autoscale().orElse(null);
     if (policy == null
         || !report.policy().equals(Label.AUTOSCALE.key())
-        || Autoscaler.pause(service).isPresent()) {
+        || Autoscaler.pause(state, service).isPresent()) {
       return report;
     }
     Need need = Need.of(state, service, policy, known);

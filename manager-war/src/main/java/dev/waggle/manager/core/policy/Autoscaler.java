@@ -2,6 +2,9 @@ package dev.waggle.manager.core.policy;
 
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Stamps;
+import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.update.UpdateFailure;
@@ -12,6 +15,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.policy.Autoscale;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.model.usage.UsageReport;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +49,13 @@ public final class Autoscaler implements Decider {
     if (draft.isAboutEverything()) {
       watches = Map.of(); // another leader may have seen a higher need meanwhile
     }
+    for (ServiceId id : draft.state().updatingServices()) {
+      draft
+          .state()
+          .servicesWithPolicies()
+          .get(id)
+          .ifPresent(service -> giveUpRoomless(draft, service, context));
+    }
     if (!watches.isEmpty() && now < nextMillis) {
       return;
     }
@@ -55,7 +66,7 @@ public final class Autoscaler implements Decider {
       if (policy == null || service.spec().replicas() == 0) {
         continue;
       }
-      boolean paused = pause(service).isPresent();
+      boolean paused = pause(draft.state(), service).isPresent();
       NeedWatch watch =
           Optional.ofNullable(earlier.get(service.id()))
               .filter(known -> known.goesOn(policy, now) && (!paused || draft.changes(service)))
@@ -75,17 +86,53 @@ public final class Autoscaler implements Decider {
   }
 
   /** Why the service takes no step now. */
-  static Optional<String> pause(Service service) {
+  static Optional<String> pause(ClusterState state, Service service) {
     if (service.spec().replicas() == 0) {
       return Optional.of("it is scaled to 0");
     }
-    if (UpdateFailure.hasPaused(service)) {
+    if (isHalfUpdated(state, service)) {
       return Optional.of("its update is paused");
     }
     return service
         .hold()
         .map(any -> "it waits for its dependencies")
         .or(() -> service.bookkeeping().updateRun().map(any -> "it is being updated"));
+  }
+
+  /** An update stays paused for ever, also if its last task came up at the second attempt. */
+  static boolean isHalfUpdated(ClusterState state, Service service) {
+    return UpdateFailure.hasPaused(service)
+        && state.tasksOf(service.id()).stream()
+            .anyMatch(
+                task -> DesiredState.isWanted(task) && TaskDirt.isDirty(state, service, task));
+  }
+
+  /** Else the update would wait for their nodes, and the autoscaler for the update. */
+  private static void giveUpRoomless(Draft draft, Service service, DecisionContext context) {
+    if (service.bookkeeping().updateRun().isEmpty()
+        || service.hold().isPresent()
+        || draft.changes(service)) {
+      return;
+    }
+    List<List<Task>> slots = RoomlessSlots.of(draft.state(), service);
+    if (!slots.isEmpty()) {
+      long from = service.spec().replicas();
+      ScaleStep step =
+          new ScaleStep(
+              context.wallClock(),
+              context.clusterMillis(),
+              from,
+              from - slots.size(),
+              "the update does not wait for replicas that no node has room for");
+      draft.byPolicy(
+          Label.AUTOSCALE,
+          () -> {
+            draft.put(stepped(service, step));
+            slots.stream()
+                .flatMap(List::stream)
+                .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
+          });
+    }
   }
 
   private void scale(
@@ -119,6 +166,9 @@ public final class Autoscaler implements Decider {
             .findFirst()
             .filter(step -> now - step.atMillis() < REST_MILLIS);
     List<Task> tasks = state.tasksOf(service.id());
+    if (tasks.stream().anyMatch(state::isMovingAway)) {
+      return present; // a slot has two tasks
+    }
     if (need.exceeds(present)) {
       boolean waits =
           recent.filter(step -> step.to() > step.from()).isPresent()
@@ -127,9 +177,7 @@ public final class Autoscaler implements Decider {
           ? present
           : Math.min((long) Math.ceil(need.least()), present + Math.max(present, SMALL_STEP));
     }
-    return recent.isPresent() || tasks.stream().anyMatch(state::isMovingAway)
-        ? present
-        : Math.min(present, watch.highest());
+    return recent.isPresent() ? present : Math.min(present, watch.highest());
   }
 
   private static Service stepped(Service service, ScaleStep step) {

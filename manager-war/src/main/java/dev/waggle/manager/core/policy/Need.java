@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.policy;
 
+import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.usage.Figures;
@@ -26,10 +27,21 @@ record Need(double least, double most, String figures) {
 
   static Need of(ClusterState state, Service service, Autoscale policy, Figures known) {
     List<Task> tasks = state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
+    long broken =
+        Math.max(
+            0,
+            service.spec().replicas()
+                - tasks.stream().filter(task -> CrashLoop.of(state, task).isEmpty()).count());
     return policy.measures().stream()
         .map(
             measure ->
-                by(measure, measure.of(policy.target()).orElseThrow(), service, tasks, known))
+                by(
+                    measure,
+                    measure.of(policy.target()).orElseThrow(),
+                    service,
+                    tasks,
+                    broken,
+                    known))
         .reduce(
             (one, other) ->
                 new Need(
@@ -42,7 +54,7 @@ record Need(double least, double most, String figures) {
   }
 
   private static Need by(
-      Measure measure, long target, Service service, List<Task> tasks, Figures known) {
+      Measure measure, long target, Service service, List<Task> tasks, long broken, Figures known) {
     DoubleSummaryStatistics used =
         tasks.stream()
             .filter(task -> task.state() == TaskState.RUNNING)
@@ -64,8 +76,12 @@ record Need(double least, double most, String figures) {
         Math.max(
             used.getMax(),
             (double) Math.max(target, measure.share(service.spec().taskTemplateOrEmpty())));
+    // Throttled tasks cannot show the load that they take over from a slot that fails or is dead.
+    long limit = measure.limit(service.spec().taskTemplateOrEmpty());
+    boolean throttled =
+        measure == Measure.CPU && limit > 0 && used.getAverage() >= limit * Measure.NEAR_LIMIT;
     return new Need(
-        used.getSum() / target,
+        used.getSum() / target + (throttled ? Math.min(broken, unknown) : 0),
         (used.getSum() + unplaced * used.getAverage() + unknown * full) / target,
         "%s %s, with a target of %s each%s"
             .formatted(

@@ -156,7 +156,7 @@ public final class PolicyWarnings {
     return Stream.of(
             missing,
             waits,
-            AutoscaleReport.warning(service).stream(),
+            AutoscaleReport.warning(state, service).stream(),
             service.cron().stream().flatMap(cron -> runs(service, cron, now)))
         .flatMap(some -> some);
   }

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.stack;
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.orchestrator.JobProgress;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.policy.RoomlessSlots;
 import dev.waggle.manager.core.reap.TaskReaper;
 import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.RestartRule;
@@ -79,7 +80,7 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
     if (looping.isPresent()) {
       return looping.get();
     }
-    if (ready == wanted) {
+    if (ready + RoomlessSlots.of(state, service).size() >= wanted) {
       return part(Rollout.CONVERGED, ready, wanted, "");
     }
     return slots.stream()

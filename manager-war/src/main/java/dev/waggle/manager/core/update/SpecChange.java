@@ -133,7 +133,7 @@ public final class SpecChange {
 
   /**
    * The service with its previous spec because its update failed; there is none to go back to after
-   * that. Empty without a previous spec.
+   * that. An autoscaled one gets the count from before the update. Empty without a previous spec.
    */
   public static Optional<Service> backBecause(
       String why, Optional<String> registryAuth, Service service, DecisionContext context) {
@@ -142,11 +142,20 @@ public final class SpecChange {
         .map(
             previous ->
                 with(
-                    UpdateStatuses.moved(service, UpdateState.ROLLBACK_STARTED, why),
+                    UpdateStatuses.moved(service, UpdateState.ROLLBACK_STARTED, why)
+                        .withSpec(previous),
                     previous,
                     swapped(service, registryAuth),
                     context))
         .map(back -> stillPinned(service, withoutPrevious(back)));
+  }
+
+  /** The spec that a client's rollback would give it. */
+  public static Optional<ServiceSpec> specAfterRollback(Service service) {
+    return service
+        .previousSpec()
+        .map(
+            previous -> withPolicies(service.withSpec(previous), service.spec().replicas()).spec());
   }
 
   static UpdateStatus requestedRollback(DecisionContext context) {

@@ -104,6 +104,10 @@ public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
     return new Hour(points, List.copyOf(all), cause == Cause.DEPLOY ? nowMillis : deployedMillis);
   }
 
+  Hour deployedAt(long millis) {
+    return new Hour(points, marks, millis);
+  }
+
   Hour until(long nowMillis) {
     long oldest = nowMillis - KEPT_MILLIS;
     return new Hour(

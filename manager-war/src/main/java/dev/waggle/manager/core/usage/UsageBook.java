@@ -79,6 +79,10 @@ public final class UsageBook {
     }
     for (Service service : state.services()) {
       Hour hour = known.serviceHours().get(service.id()).orElse(Hour.EMPTY).until(nowMillis);
+      // Without samples this manager may follow another, and miss a deployment.
+      if (known.samples().isEmpty() || service.bookkeeping().updateRun().isPresent()) {
+        hour = hour.deployedAt(nowMillis + period);
+      }
       services =
           with(services, service.id(), point(state, service, known).map(hour::plus).orElse(hour));
     }

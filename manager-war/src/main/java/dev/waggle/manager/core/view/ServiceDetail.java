@@ -3,6 +3,7 @@ package dev.waggle.manager.core.view;
 import dev.waggle.manager.core.history.SpecWords;
 import dev.waggle.manager.core.policy.PolicyReport;
 import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.manager.core.view.survey.PayloadUse;
 import dev.waggle.manager.core.view.survey.ServiceHealth;
 import dev.waggle.manager.core.view.survey.Survey;
@@ -99,7 +100,9 @@ public record ServiceDetail(
             .limit(PORTS)
             .map(port -> OpenPort.of(survey, judged, port))
             .toList(),
-        service.previousSpec().map(previous -> changes(service.spec(), previous)).orElse(List.of()),
+        SpecChange.specAfterRollback(service)
+            .map(previous -> changes(service.spec(), previous))
+            .orElse(List.of()),
         survey.facts().managers().isPresent()
             ? PolicyReport.of(survey.state(), service, survey::takesTasks)
             : List.of());

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.view;
 
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.update.SpecChange;
 import dev.waggle.manager.core.view.survey.Failing;
 import dev.waggle.manager.core.view.survey.Frame;
 import dev.waggle.manager.core.view.survey.Health;
@@ -107,7 +108,7 @@ public record ServicesView(
         judged.failing(),
         UpdateProgress.of(survey.state(), judged),
         service.cron().flatMap(CronState::next),
-        service.previousSpec().map(previous -> rollBackTo(spec, previous)),
+        SpecChange.specAfterRollback(service).map(previous -> rollBackTo(spec, previous)),
         service.endpoint().portsOrEmpty().stream().limit(PORTS).map(OpenPort::brief).toList(),
         service.updatedAt(),
         survey.facts().authors().of(survey.state(), service.id()));

@@ -10,10 +10,14 @@ import dev.waggle.manager.core.usage.Hour;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.service.Placement;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.usage.Use;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class AutoscalerTest {
   private static final long TARGET = 50_000_000;
-  private static final ServiceSpec API =
+  static final ServiceSpec API =
       EngineJson.api()
           .fromJson(
               """
@@ -243,5 +247,77 @@ class AutoscalerTest {
     assertThat(world.figures().serviceHours().get(api.id()).orElseThrow().marks())
         .map(Hour.Mark::text)
         .containsExactly("created", step);
+  }
+
+  @Test
+  void an_update_does_not_wait_for_replicas_that_never_had_room() {
+    TaskSpec task = API.taskTemplateOrEmpty();
+    world.deploy(API.withTaskTemplate(task.withPlacement(Placement.ANYWHERE.withMaxReplicas(1L))));
+    load(100, 200);
+    assertThat(replicas()).isEqualTo(6);
+    world.force("api");
+    load(3, 60);
+    assertThat(world.status("api")).startsWith("completed");
+    assertThat(world.running("api")).hasSize(3);
+  }
+
+  @Test
+  void an_update_that_fits_nowhere_gives_up_no_replica_that_has_run() {
+    load(4, 200);
+    Stream.of("n1", "n2", "n3").forEach(node -> world.set(node, Availability.PAUSE));
+    world.force("api");
+    world.pass(700);
+    assertThat(replicas()).isEqualTo(4);
+    assertThat(world.warnings()).singleElement().asString().contains("its update waits for a node");
+  }
+
+  private void failNewestTask() {
+    world.end(
+        List.of(
+            Collections.max(
+                world.running("api"),
+                Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))),
+        TaskState.FAILED);
+  }
+
+  @Test
+  void an_update_that_paused_at_its_last_task_stops_nothing() {
+    world.force("api");
+    world.pass(5);
+    failNewestTask();
+    load(8, 200);
+    assertThat(world.status("api")).startsWith("paused");
+    assertThat(replicas()).isEqualTo(8);
+    assertThat(world.warnings()).isEmpty();
+  }
+
+  @Test
+  void a_failed_release_without_the_labels_goes_back_to_the_full_count() {
+    load(8, 200);
+    world.deploy(
+        API.withLabels(Map.of())
+            .withTaskTemplate(API.taskTemplateOrEmpty().withForceUpdate(1L))
+            .withUpdateConfig(
+                Optional.of(
+                    EngineJson.api()
+                        .fromJson("{\"FailureAction\":\"rollback\"}", UpdateConfig.class))));
+    world.pass(3);
+    failNewestTask();
+    assertThat(replicas()).isEqualTo(8);
+  }
+
+  @Test
+  void throttled_tasks_get_help_although_a_slot_is_dead() {
+    world.deploy(
+        API.withTaskTemplate(
+            EngineJson.api()
+                .fromJson(
+                    "{'ContainerSpec':{'Image':'a'},'RestartPolicy':{'Condition':'none'},'Resources':{'Limits':{'NanoCPUs':100000000}}}"
+                        .replace('\'', '"'),
+                    TaskSpec.class)));
+    world.pass(60);
+    failNewestTask();
+    world.pass(200);
+    assertThat(world.running("api")).hasSize(2);
   }
 }

@@ -21,6 +21,7 @@ import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.usage.Use;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -238,5 +239,19 @@ class PolicyViewsTest {
     world.pass(40);
     assertThat(stories().get(0))
         .contains("2 tasks of web failed", ": exit status 1", "web.1 recovered on");
+  }
+
+  @Test
+  void a_step_of_the_autoscaler_is_a_story_with_its_figures() {
+    world.deploy(AutoscalerTest.API, AutoscalerTest.API);
+    world.pass(35);
+    assertThat(line("api")).isEqualTo("OK 2 of 2");
+    world.use(task -> Use.of(75_000_000, 1));
+    world.pass(20);
+    assertThat(line("api")).isEqualTo("OK 3 of 3");
+    assertThat(stories().get(0))
+        .startsWith(
+            "api: autoscaled from 2 to 3: 2 tasks use 0.15 CPU, with a target of 0.05 CPU each [");
+    assertThat(view(world.state(), "api").detail().rollBackChanges()).isEmpty();
   }
 }

@@ -45,4 +45,14 @@ class AutoscaledStackTest {
     shop.rollOut(FILE);
     assertThat(shop.world.running("shop_web")).hasSize(2);
   }
+
+  @Test
+  void replicas_without_room_hold_up_no_deploy_of_another_service() {
+    String tight = FILE + "      placement: {max_replicas_per_node: 1}\n";
+    shop.rollOut(tight);
+    shop.world.use(task -> Use.of(100_000_000, 1));
+    shop.world.pass(60);
+    shop.rollOut(tight + "  db: {image: db}\n");
+    assertThat(shop.world.stored("shop_web").spec().replicas()).isEqualTo(4);
+  }
 }

@@ -1,9 +1,12 @@
 package dev.waggle.manager.core.view.usage;
 
+import dev.waggle.manager.core.schedule.NodeChecks;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.manager.core.usage.Hour;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Autoscale;
@@ -14,11 +17,18 @@ import dev.waggle.model.usage.Use;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where a service's use is near its limit or far from its reservation. Amounts are of one task. */
-record Hints(Service service, List<Task> tasks, Hour hour, Figures known) {
-  private static final double NEAR_LIMIT = 0.9;
+record Hints(
+    ClusterState state,
+    NodeChecks checks,
+    Service service,
+    List<Task> tasks,
+    Hour hour,
+    Figures known) {
   private static final double RAISE = 1.5;
   private static final double MARGIN = 1.2;
   private static final int FAR = 2;
@@ -50,7 +60,13 @@ record Hints(Service service, List<Task> tasks, Hour hour, Figures known) {
   private Optional<UsageHint> ofLimit(Measure measure) {
     long limit = measure.limit(service.spec().taskTemplateOrEmpty());
     long used = measure == Measure.MEMORY ? known.summary(tasks, measure).getMax() : lastingCpu();
-    if (limit == 0 || used < limit * NEAR_LIMIT) {
+    long raised =
+        limit == 0
+            ? 0
+            : Math.min(
+                rounded(measure, limit * RAISE),
+                least((node, count) -> measure.of(node.description().resources())));
+    if (raised <= limit || used < limit * Measure.NEAR_LIMIT) {
       return Optional.empty();
     }
     String text =
@@ -60,11 +76,7 @@ record Hints(Service service, List<Task> tasks, Hour hour, Figures known) {
                 measure == Measure.CPU ? "throttled" : "killed",
                 measure.text(limit));
     return Optional.of(
-        new UsageHint(
-            text,
-            "--limit-" + measure.word(),
-            typed(measure, rounded(measure, limit * RAISE)),
-            true));
+        new UsageHint(text, "--limit-" + measure.word(), typed(measure, raised), true));
   }
 
   /** 0 for a burst, and where the autoscaler will see to it. */
@@ -99,12 +111,28 @@ record Hints(Service service, List<Task> tasks, Hour hour, Figures known) {
                 measure.text(used),
                 reserved == 0 ? "nothing" : measure.text(reserved));
     long limit = measure.limit(task) == 0 ? Long.MAX_VALUE : measure.limit(task);
+    // With more, the update would stop a task whose successor fits nowhere.
+    long room =
+        reserved + least((node, count) -> Math.max(0, measure.of(checks.free(node))) / count);
+    long grain = measure.of(GRAIN).orElseThrow();
+    long advised = Math.min(Math.min(limit, room) / grain * grain, rounded(measure, used * MARGIN));
+    if (used > reserved && advised <= reserved) {
+      return Optional.empty();
+    }
     return Optional.of(
-        new UsageHint(
-            text,
-            "--reserve-" + measure.word(),
-            typed(measure, Math.min(limit, rounded(measure, used * MARGIN))),
-            false));
+        new UsageHint(text, "--reserve-" + measure.word(), typed(measure, advised), false));
+  }
+
+  /** Over the nodes, each with its count of the tasks. */
+  private long least(BiFunction<Node, Long, Long> amount) {
+    return tasks.stream()
+        .flatMap(task -> task.nodeId().stream())
+        .collect(Collectors.groupingBy(node -> node, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .mapToLong(on -> amount.apply(state.nodes().get(on.getKey()).orElseThrow(), on.getValue()))
+        .min()
+        .orElse(0);
   }
 
   private Optional<Autoscale> scaledBy(Measure measure) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.usage;
 
+import dev.waggle.manager.core.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.manager.core.usage.Hour;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The row of one service, node or task, from its running tasks. */
-record UsageRows(ClusterState state, Figures known, Instant now) {
+record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant now) {
   UsageAnswer.ServiceUsage service(Service service, List<Task> tasks, boolean withChart) {
     Hour hour = known.serviceHours().get(service.id()).orElse(Hour.EMPTY);
     return new UsageAnswer.ServiceUsage(
@@ -39,7 +40,14 @@ record UsageRows(ClusterState state, Figures known, Instant now) {
         figure(tasks, Measure.CPU),
         figure(tasks, Measure.MEMORY),
         service.policies().autoscale().map(Autoscale::range),
-        new Hints(service, tasks, hour, known).all(),
+        new Hints(
+                state,
+                checks,
+                service,
+                Figures.running(state, state.tasksOf(service.id())),
+                hour,
+                known)
+            .all(),
         chart(hour, withChart));
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.view.usage;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Table;
@@ -41,7 +42,7 @@ public final class UsageView {
     if (!query.stack().isEmpty() && !state.hasStack(query.stack())) {
       throw new RejectedException(Rejection.notFound("stack", query.stack()));
     }
-    UsageRows rows = new UsageRows(state, known, now);
+    UsageRows rows = new UsageRows(state, new NodeChecks(state, any -> true), known, now);
     List<Node> chosen = named(query.nodes(), state.nodes(), name -> References.node(state, name));
     Set<NodeId> on = chosen.stream().map(Node::id).collect(Collectors.toSet());
     List<Ranked<Service>> services = new ArrayList<>();

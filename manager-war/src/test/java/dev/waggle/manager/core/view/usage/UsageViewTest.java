@@ -10,9 +10,11 @@ import dev.waggle.manager.core.monitor.UsageMetrics;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.usage.Measure;
 import dev.waggle.model.usage.UsageAnswer;
 import dev.waggle.model.usage.UsageChart;
 import dev.waggle.model.usage.UsageFigure;
+import dev.waggle.model.usage.UsageHint;
 import dev.waggle.model.usage.Use;
 import java.time.Duration;
 import java.util.List;
@@ -159,9 +161,12 @@ class UsageViewTest {
 
   @Test
   void a_hint_forgets_the_figures_of_an_earlier_spec() {
-    deploy("web", 1, "");
+    deploy("web", 2, "");
     use(10, 900, 700);
+    world.hang(task -> true);
     world.force("web");
+    world.pass(100);
+    world.hang(task -> false);
     use(10, 10, 700);
     assertThat(web().hints()).isEmpty();
   }
@@ -180,5 +185,14 @@ class UsageViewTest {
     assertThatThrownBy(() -> ask(query))
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining(why);
+  }
+
+  @Test
+  void a_hint_reserves_no_more_than_the_node_has_left() {
+    long size = Measure.CPU.of(world.state().nodes().iterator().next().description().resources());
+    deploy("db", 3, "'Reservations':{'NanoCPUs':%d}".formatted(size - 700 * MILLI));
+    deploy("web", 1, "");
+    use(900, 10, 700);
+    assertThat(web().hints()).map(UsageHint::value).containsExactly("0.7");
   }
 }
