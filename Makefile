@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks upgrade app-servers screenshot bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -97,6 +97,9 @@ app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each 
 
 screenshot: ## write docs/console.png, the README's picture (needs chromium and chromedriver)
 	$(ITS) -Dit.test=ConsolePictureIT
+
+firefox: ## run the console's tests in Firefox (needs firefox-esr and geckodriver)
+	$(ITS) -Dit.test='ConsoleIT*' -Dwaggle.browser=firefox
 
 dist: ## write the archive, the Debian package and the SBOM to target/dist. JAVA=17 builds them for Java 17 on a newer JDK
 	$(DIST) package -DskipTests

@@ -4,21 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.security.auth.module.UnixSystem;
 import dev.waggle.it.compat.Hosts;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
@@ -26,20 +23,16 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
-import org.openqa.selenium.logging.LogEntry;
-import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** Chromium in a person's hands. It finds controls by their names, and counts the clicks. */
+/** A browser in a person's hands. It finds controls by their names, and counts the clicks. */
 final class Browser implements AutoCloseable {
   /** Kept: a logger that nobody holds forgets its level. It warns of DevTools, which are unused. */
   private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final boolean FIREFOX = "firefox".equals(System.getProperty("waggle.browser"));
+  static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int MOST_TABS = 150;
 
   /** The visible control of that name that is switched on; in an open dialog if there is one. */
@@ -62,51 +55,26 @@ final class Browser implements AutoCloseable {
           ? [...found, 'the page scrolls sideways'] : found)
         .then(done, (error) => done([String(error)]));""";
 
-  private final ChromeDriver driver;
+  private static final String CLIPPED = resource("/console/clipped.js");
+
+  private final BrowserProgram program;
+  private final RemoteWebDriver driver;
   private int clicks;
 
-  Browser() {
+  Browser() throws IOException {
     SELENIUM.setLevel(Level.SEVERE);
-    ChromeOptions options =
-        new ChromeOptions()
-            .setBinary(onPath("chromium"))
-            .addArguments(
-                "--headless",
-                "--disable-gpu",
-                "--disable-quic",
-                "--disable-dev-shm-usage",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync");
-    if (new UnixSystem().getUid() == 0) {
-      options.addArguments("--no-sandbox");
-    }
-    LoggingPreferences logs = new LoggingPreferences();
-    logs.enable(LogType.BROWSER, Level.SEVERE);
-    options.setCapability("goog:loggingPrefs", logs);
-    // With the driver named, Selenium looks for no download.
-    driver =
-        new ChromeDriver(
-            new ChromeDriverService.Builder()
-                .usingDriverExecutable(onPath("chromedriver"))
-                .withTimeout(PATIENCE)
-                .build(),
-            options);
+    program = FIREFOX ? new Firefox() : new Chromium();
+    driver = program.driver();
     driver.manage().timeouts().scriptTimeout(PATIENCE);
-    emulate("light", 1280);
+    program.emulate("light", 1280);
   }
 
   static void assumeInstalled() {
-    Hosts.assumeInstalled("chromium", "chromedriver");
-  }
-
-  private static File onPath(String program) {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(dir -> new File(dir, program))
-        .filter(File::canExecute)
-        .findFirst()
-        .orElseThrow();
+    if (FIREFOX) {
+      Hosts.assumeInstalled("firefox-esr", "geckodriver");
+    } else {
+      Hosts.assumeInstalled("chromium", "chromedriver");
+    }
   }
 
   /** Waits for what the page does by itself; an element may be redrawn meanwhile. */
@@ -169,7 +137,7 @@ final class Browser implements AutoCloseable {
   /** Pastes over what the field with the focus holds. */
   void paste(String text) {
     run("document.activeElement.select()");
-    devTools("Input.insertText", Map.of("text", text));
+    run("document.execCommand('insertText', false, arguments[0])", text);
   }
 
   void upload(String selector, Path file) {
@@ -232,46 +200,40 @@ final class Browser implements AutoCloseable {
     return (Number) Objects.requireNonNull(run(script, arguments));
   }
 
-  void devTools(String command, Map<String, Object> parameters) {
-    driver.executeCdpCommand(command, parameters);
-  }
-
-  void emulate(String scheme, int width) {
-    devTools(
-        "Emulation.setEmulatedMedia",
-        Map.of(
-            "features",
-            List.of(
-                Map.of("name", "prefers-color-scheme", "value", scheme),
-                // A colour that is fading has no contrast to judge.
-                Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
-    devTools(
-        "Emulation.setDeviceMetricsOverride",
-        Map.of("width", width, "height", 800, "deviceScaleFactor", 1, "mobile", false));
-  }
-
-  /** Runs axe-core on the page as it is, light and dark, wide and narrow, and keeps pictures. */
+  /** Runs axe-core and looks for clipped text: light and dark, wide and narrow. Keeps pictures. */
   void assertAccessible(String state) {
     if (Boolean.FALSE.equals(run("return 'axe' in window"))) {
-      run(axeScript());
+      run(resource("/axe.min.js"));
     }
     try {
       for (int width : List.of(1280, 320)) {
-        for (String scheme : List.of("light", "dark")) {
-          emulate(scheme, width);
+        for (String scheme : program.schemes()) {
+          program.emulate(scheme, width);
           picture(Path.of("target/console", "%s-%s-%d.png".formatted(state, scheme, width)));
           assertThat((List<?>) driver.executeAsyncScript(AXE))
               .as("%s, %s, %d px", state, scheme, width)
               .isEmpty();
         }
+        assertThat((List<?>) run(CLIPPED)).as("clipped in %s, %d px", state, width).isEmpty();
       }
     } finally {
-      emulate("light", 1280);
+      program.emulate("light", 1280);
     }
   }
 
-  private static String axeScript() {
-    try (InputStream script = Browser.class.getResourceAsStream("/axe.min.js")) {
+  /** The texts that are cut off, at the least width of each layout. */
+  List<String> clipped() {
+    List<String> found = new ArrayList<>();
+    for (int width : List.of(320, 700, 960, 1240, 1280)) {
+      program.emulate("light", width);
+      ((List<?>) Objects.requireNonNull(run(CLIPPED)))
+          .forEach(text -> found.add(width + " px: " + text));
+    }
+    return found;
+  }
+
+  private static String resource(String name) {
+    try (InputStream script = Browser.class.getResourceAsStream(name)) {
       return new String(Objects.requireNonNull(script).readAllBytes(), UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -292,14 +254,11 @@ final class Browser implements AutoCloseable {
    * requests are left out: refusals and outages are what the tests cause.
    */
   List<String> errors() {
-    return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
-        .map(LogEntry::getMessage)
-        .filter(message -> !message.contains("Failed to load resource"))
-        .toList();
+    return program.errors();
   }
 
   @Override
   public void close() {
-    driver.quit();
+    program.close();
   }
 }

@@ -76,6 +76,14 @@ class ConsoleIT {
   }
 
   @Nested
+  @Order(3)
+  class LongNames extends LongNameScenes {
+    LongNames() {
+      super(shop());
+    }
+  }
+
+  @Nested
   @Order(4)
   class Policy extends PolicyScenes {
     Policy() {

@@ -77,6 +77,12 @@ class ConsoleTimesIT {
           browser.shows("#band-leader");
         });
     time(
+        "the page's manager frozen → the page says that it is disconnected",
+        6,
+        1,
+        round -> shop.swarm.whileFrozen(watched, () -> browser.shows("#band-disconnected")));
+    browser.lacks("#band-disconnected");
+    time(
         "the page's manager killed → the page says that it is disconnected",
         3,
         1,

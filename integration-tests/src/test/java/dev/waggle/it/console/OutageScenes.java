@@ -34,11 +34,21 @@ abstract class OutageScenes {
     int leader = swarm.leader();
     int watched = leader % 3 + 1;
     int third = watched % 3 + 1;
+    String there = ",\"Placement\":{\"Constraints\":[\"node.hostname==%s\"]}";
+    shop.create(
+        "bound", "bound:1", 1, "exec sleep 3600", "", there.formatted(UpSwarm.name(leader)));
+    shop.awaitRunning("bound", 1);
     watchFrom(watched);
 
     swarm.kill(leader);
     browser.shows("#problems li", UpSwarm.name(leader));
     browser.shows("#connection", "Live");
+
+    browser.click("Services");
+    browser.click("Logs of bound");
+    browser.shows(".log-warning", "Incomplete logs: node " + UpSwarm.name(leader));
+    browser.assertAccessible("logs-node-down");
+    browser.click("Overview");
 
     swarm.stop(third);
     browser.shows("#band-leader", "1 of 3 managers", UpSwarm.name(leader), UpSwarm.name(third));
@@ -61,10 +71,13 @@ abstract class OutageScenes {
   }
 
   @Test
-  void the_manager_that_serves_the_page_restarts() throws IOException {
+  void the_manager_that_serves_the_page_freezes_and_restarts() throws IOException {
     watchFrom(1);
     browser.click("Services");
     browser.shows("table[aria-label=Services]", "web");
+
+    swarm.whileFrozen(1, () -> browser.shows("#band-disconnected"));
+    browser.shows("#connection", "Live");
 
     swarm.stop(1);
     browser.shows("#band-disconnected");

@@ -149,6 +149,16 @@ final class UpSwarm implements AutoCloseable {
     await().until(() -> !process.isAlive());
   }
 
+  void whileFrozen(int node, Runnable action) {
+    long pid = process(node).pid();
+    new Command(List.of("sh", "-c", "kill -STOP " + pid), Map.of()).run().required();
+    try {
+      action.run();
+    } finally {
+      new Command(List.of("sh", "-c", "kill -CONT " + pid), Map.of()).run().required();
+    }
+  }
+
   void stop(int node) {
     ProcessHandle process = process(node);
     process.destroy();

@@ -1,0 +1,89 @@
+package dev.waggle.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** No page cuts text off, with long names and the widest rows. */
+abstract class LongNameScenes {
+  private static final String STACK = "customer-loyalty-programme";
+  private static final String NAME = STACK + "_notification-dispatcher";
+  private static final String NAMED =
+      """
+      "Name":"%s","Labels":{"com.docker.stack.namespace":"%s","com.example.owning-department":"x"}"""
+          .formatted(NAME, STACK);
+
+  private final Shop shop;
+  private final Browser browser;
+  private final List<String> clipped = new ArrayList<>();
+
+  LongNameScenes(Shop shop) {
+    this.shop = shop;
+    this.browser = shop.browser;
+  }
+
+  @Test
+  void no_text_is_clipped() {
+    deploy();
+    try {
+      shop.signIn("annabella.wolfeschlegelsteinhausen", "administrator");
+      links("nav[aria-label=Main] a").forEach(this::check);
+      check("#/services/" + NAME);
+      links(".tabs a:not([aria-current])").forEach(this::check);
+      List.of("#/stacks/" + STACK, "#/networks/" + NAME, "#/configs/" + NAME, "#/nodes/waggle-2")
+          .forEach(this::check);
+
+      assertThat(clipped).isEmpty();
+    } finally {
+      setAvailability("active");
+      for (String kind : List.of("services", "secrets", "configs", "networks")) {
+        shop.swarm.send("DELETE", "/" + kind + "/" + NAME, "");
+      }
+      shop.signIn("anna", "administrator");
+    }
+  }
+
+  private void deploy() {
+    create("networks", "\"Driver\":\"overlay\",\"Attachable\":true,\"Internal\":true");
+    create("secrets", "\"Data\":\"eA==\"");
+    create("configs", "\"Data\":\"eA==\"");
+    create(
+        "services",
+        """
+        "Mode":{"Replicated":{"Replicas":12}},
+        "EndpointSpec":{"Ports":[{"PublishedPort":28080,"TargetPort":8080},
+          {"PublishedPort":28443,"TargetPort":8443,"Protocol":"udp"}]},
+        "TaskTemplate":{"Networks":[{"Target":"%s"}],
+          "Placement":{"Constraints":["node.labels.availability_zone_of_the_database==none"]},
+          "ContainerSpec":{"Image":"registry.example.com/loyalty/dispatcher:2026.12.29-rc1",
+            "Env":["NOTIFICATION_DISPATCHER_DATABASE_CONNECTION_TIMEOUT=5"]}}"""
+            .formatted(NAME));
+    // A paused node has the most buttons.
+    setAvailability("pause");
+  }
+
+  private void create(String kind, String members) {
+    shop.swarm.send("POST", "/" + kind + "/create", "{" + NAMED + "," + members + "}");
+  }
+
+  private void setAvailability(String value) {
+    shop.swarm.send(
+        "POST", "/waggle/v1/nodes/waggle-2/update", "{\"Availability\":\"" + value + "\"}");
+  }
+
+  private List<String> links(String selector) {
+    browser.shows(selector);
+    String script =
+        "return [...document.querySelectorAll(arguments[0])].map((a) => a.hash).join('\\n')";
+    return String.valueOf(browser.run(script, selector)).lines().toList();
+  }
+
+  private void check(String link) {
+    browser.visit(link.substring("#/".length()));
+    browser.shows("#connection", "Live");
+    browser.lacks(".skeleton");
+    browser.clipped().forEach(text -> clipped.add(link + " at " + text));
+  }
+}
