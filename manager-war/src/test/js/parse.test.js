@@ -36,6 +36,18 @@ test("a terminal's line waits for its line break", () => {
   assert.deepEqual(parser.take(Uint8Array.of(10)), [{ ...LINE, text: "one" }]);
 });
 
+test("a terminal's line is what was drawn last, and any other line is as written", () => {
+  for (const [written, drawn] of [
+    ["\x1b[?25l\x1b]0;title\x07\x1b[2J\x1b[Hstarting", "starting"],
+    ["\x1b[32m\x1b[Kready\x1b(B\x1b[m", "\x1b[32mready\x1b[m"],
+    ["10%\r50%\x1b[1G100%\r\x1b[K\x1b[0m", "100%"],
+    ["work |\b/\bdone", "work done"],
+  ]) {
+    assert.equal(new LogParser(false).take(raw(`${written}\r\r`))[0].text, drawn);
+    assert.equal(new LogParser(true).take(frame(1, written))[0].text, written);
+  }
+});
+
 test("a long line is cut between characters, and counts the bytes left out", () => {
   const text = "x".repeat(1999);
   assert.deepEqual(new LogParser(true).take(frame(1, `${text}🐝yz`)), [{ ...LINE, text, cut: 6 }]);

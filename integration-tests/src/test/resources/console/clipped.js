@@ -11,6 +11,9 @@ function judge(element, rect, text) {
     const style = getComputedStyle(box);
     if (["inline", "contents"].includes(style.display)) continue;
     const edge = box.getBoundingClientRect();
+    // There the spaces at the end of a line hang over the edge.
+    const hangs = style.whiteSpace === "pre-wrap" && box.scrollWidth <= box.clientWidth;
+    if (hangs) rect = new DOMRect(edge.x, rect.y, edge.width, rect.height);
     const beside = rect.right > edge.right + 1 || rect.left < edge.left - 1;
     const below = rect.bottom > edge.bottom + 3 && style.overflowY === "hidden";
     const padded = edge.right - parseFloat(style.paddingRight);

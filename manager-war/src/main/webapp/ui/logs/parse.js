@@ -1,4 +1,5 @@
 // The bytes of Docker's log stream as lines. Memory is bounded, however long a line is.
+import { lastDrawn } from "./terminal.js";
 
 /** So many characters of a line are kept. */
 const LONGEST = 2000;
@@ -67,7 +68,8 @@ export class LogParser {
     this.#length = 0;
     const [prefix, time, task] = PREFIX.exec(all) ?? [];
     if (!prefix || !time || !task) return undefined;
-    const whole = all.slice(prefix.length).replace(/\r?\n$/, "");
+    const written = all.slice(prefix.length).replace(/\r?\n$/, "");
+    const whole = this.framed ? written : lastDrawn(written);
     const warning = (this.#stream === 2 || !this.framed) && WARNING.exec(whole)?.[1];
     const text = (warning || whole).slice(0, LONGEST).replace(/\p{Surrogate}$/u, "");
     const cut = warning ? 0 : unread + new TextEncoder().encode(whole.slice(text.length)).length;
