@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.manager.core.nettable.NetworkRemarks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -11,6 +12,11 @@ import java.util.stream.Collectors;
 
 /** A node's status as the leader shows it, without writing it. */
 public record ShownStatus(NodeState state, String message) {
+  /** False if it only repeats what the operator has chosen. */
+  public boolean isTrouble() {
+    return state != NodeState.READY || !message.equals(NetworkRemarks.LOCAL_MODE);
+  }
+
   /** The written status with this in front of it. */
   public NodeStatus over(NodeStatus written) {
     return written.withState(state).withMessage(message);

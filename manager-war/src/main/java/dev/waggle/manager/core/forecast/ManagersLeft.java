@@ -32,7 +32,10 @@ public record ManagersLeft(
   private static String text(int total, int left, int needed) {
     String counted =
         "%s of %s %s left"
-            .formatted(left, Words.count(total, "manager"), Words.form(left, "is", "are"));
+            .formatted(
+                left,
+                Words.count(total, "manager"),
+                Words.form(total == 1 ? 1 : left, "is", "are"));
     if (left < needed) {
       return counted + ": the swarm loses its quorum, which needs " + needed + ".";
     }

@@ -14,12 +14,12 @@ import java.util.Optional;
  *
  * @param hasTasks whether any task of the swarm is on an overlay network
  */
-record NetworkRemarks(
+public record NetworkRemarks(
     CheckedReport report,
     Optional<NodeNetwork> stored,
     Table<NetworkId, Overlay> everywhere,
     boolean hasTasks) {
-  private static final String LOCAL_MODE =
+  public static final String LOCAL_MODE =
       "networks are in local mode: they reach this machine only";
 
   List<String> texts() {

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.nettable.NetworkRemarks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.survey.Authors;
 import dev.waggle.manager.core.view.survey.Facts;
@@ -137,6 +138,14 @@ class OverviewTest {
     assertThat(view(QUIET, facts, "overview", OverviewView.class).problems())
         .extracting(Problem::text)
         .containsExactly("Unknown: no engine.");
+  }
+
+  @Test
+  void local_mode_is_a_choice_and_no_problem() {
+    ShownStatus local = new ShownStatus(NodeState.READY, NetworkRemarks.LOCAL_MODE);
+    Facts facts = new Facts(Optional.empty(), Map.of(nodeId("host2"), local), Authors.NONE);
+
+    assertThat(view(QUIET, facts, "overview", OverviewView.class).problems()).isEmpty();
   }
 
   @Test

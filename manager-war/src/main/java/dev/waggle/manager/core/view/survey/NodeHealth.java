@@ -57,7 +57,9 @@ public record NodeHealth(
           availability == Availability.DRAIN
               || status.message().filter(NodeStanding.LEFT::equals).isPresent();
       health = retired && node.role() == Role.WORKER ? Health.IDLE : Health.BAD;
-    } else if (status.state() != NodeState.READY || silent || shown.isPresent()) {
+    } else if (status.state() != NodeState.READY
+        || silent
+        || shown.filter(ShownStatus::isTrouble).isPresent()) {
       health = Health.WARN;
     } else {
       health = availability == Availability.ACTIVE ? Health.OK : Health.IDLE;
