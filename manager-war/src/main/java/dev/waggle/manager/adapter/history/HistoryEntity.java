@@ -16,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 @Entity(name = "History")
 @Table(name = "history")
 public class HistoryEntity {
+  /** To select many rows. Whole entities are copied and tracked, which costs more than reading. */
+  static final String COLUMNS =
+      "h.key.swarm, h.key.epoch, h.key.nonce, h.key.index, h.key.position,"
+          + " h.at, h.by, h.type, h.action, h.id, h.name, h.service, h.slot, h.node,"
+          + " h.state, h.desiredState, h.image, h.changed, h.message";
+
   @EmbeddedId private HistoryEntityKey key = new HistoryEntityKey();
 
   /** Microseconds since 1970: an order that an index keeps, the same in every database. */
@@ -62,6 +68,25 @@ public class HistoryEntity {
   private @Nullable String message;
 
   protected HistoryEntity() {}
+
+  /** From {@link #COLUMNS}. */
+  HistoryEntity(Object[] columns) {
+    key = new HistoryEntityKey(columns);
+    at = (Long) columns[5];
+    by = (String) columns[6];
+    type = (String) columns[7];
+    action = (String) columns[8];
+    id = (String) columns[9];
+    name = (String) columns[10];
+    service = (String) columns[11];
+    slot = (Long) columns[12];
+    node = (String) columns[13];
+    state = (String) columns[14];
+    desiredState = (String) columns[15];
+    image = (String) columns[16];
+    changed = (String) columns[17];
+    message = (String) columns[18];
+  }
 
   HistoryRow row() {
     return new HistoryRow(

@@ -30,6 +30,15 @@ public class HistoryEntityKey implements Serializable {
 
   protected HistoryEntityKey() {}
 
+  /** From the first of {@link HistoryEntity#COLUMNS}. */
+  HistoryEntityKey(Object[] columns) {
+    swarm = (String) columns[0];
+    epoch = (Long) columns[1];
+    nonce = (String) columns[2];
+    index = (Long) columns[3];
+    position = (Integer) columns[4];
+  }
+
   HistoryKey key() {
     return new HistoryKey(new ClusterId(swarm), new Epoch(epoch, nonce), index, position);
   }

@@ -137,11 +137,21 @@ final class HistorySelect {
   }
 
   private List<HistoryRow> rows(EntityManager em, String order, int limit) {
-    TypedQuery<HistoryEntity> query =
+    TypedQuery<Object[]> query =
         em.createQuery(
-            "select h from History h where " + where + " order by " + order, HistoryEntity.class);
+            "select "
+                + HistoryEntity.COLUMNS
+                + " from History h where "
+                + where
+                + " order by "
+                + order,
+            Object[].class);
     parameters.forEach(query::setParameter);
-    return query.setMaxResults(limit).getResultStream().map(HistoryEntity::row).toList();
+    return query
+        .setMaxResults(limit)
+        .getResultStream()
+        .map(columns -> new HistoryEntity(columns).row())
+        .toList();
   }
 
   private HistoryPage page(EntityManager em, int limit) {
