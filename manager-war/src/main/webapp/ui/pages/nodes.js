@@ -38,8 +38,8 @@ const columns = (used) => [
           >`,
       ),
   },
-  { title: "Role", sort: "role", size: "s", cell: ({ Role }) => capital(Role) },
-  { title: "State", sort: "state", size: "s", cell: ({ State }) => State },
+  { title: "Role", sort: "role", size: "xs", cell: ({ Role }) => capital(Role) },
+  { title: "State", sort: "state", size: "xs", cell: ({ State }) => State },
   {
     title: "CPU",
     sort: "cpu",

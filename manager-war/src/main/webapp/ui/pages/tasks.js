@@ -100,7 +100,7 @@ const columns = (image) => [
   {
     title: "Node",
     sort: "node",
-    size: "s",
+    size: "m",
     cell: ({ Node }) =>
       Node
         ? html`<a href=${href(["nodes", Node])}>${titled(Node)}</a>`
