@@ -134,9 +134,9 @@ class WaggleSwarm(Swarm):
     script = WAGGLE
     wrapper: tuple[str, ...] = ()
 
-    def __init__(self, size=3, managers=None):
-        super().__init__(size, managers, Hosts("wbw", "10.63.0"))
-        self.directory = tempfile.mkdtemp(prefix="wbw.", dir="/tmp")
+    def __init__(self, size=3, managers=None, prefix="wbw", network="10.63.0"):
+        super().__init__(size, managers, Hosts(prefix, network))
+        self.directory = tempfile.mkdtemp(prefix=prefix + ".", dir="/tmp")
         self.processes = {}
 
     def data(self, host):

@@ -1,0 +1,160 @@
+"""How soon a service grows with its load, and what it costs to measure usage."""
+
+import glob
+import os
+import time
+from contextlib import suppress
+
+from api import service
+from machines import CannotRun, eventually, processor_seconds, say
+from report import Results
+from swarms import WaggleSwarm
+
+CASES = ("load", "tasks", "idle")
+TASKS = 200
+SIDE = "Waggle"
+
+# Each connection costs a task 10 ms of processor time.
+SERVER = """
+import socket, time
+server = socket.create_server(("", 80))
+while True:
+    until = time.process_time() + 0.01
+    server.accept()[0].close()
+    while time.process_time() < until:
+        pass
+"""
+# It keeps its rate, however the service fares: one of them needs 1.9 tasks at their aim.
+CLIENT = """
+import contextlib, socket, sys, time
+due = time.monotonic()
+while True:
+    with contextlib.suppress(OSError):
+        socket.create_connection((sys.argv[1], 8080), 0.1).close()
+    due += 1 / 9.5
+    time.sleep(max(0, due - time.monotonic()))
+"""
+# Only the node loses sight of them, as one in a container does.
+WITHOUT_CGROUPS = ("unshare", "--mount", "sh", "-ec", 'umount -l /sys/fs/cgroup; exec "$@"', "sh")
+
+
+def load(results: Results) -> None:
+    spec = service("web", 2)
+    spec["Labels"] = {"dev.waggle.autoscale": "2-12", "dev.waggle.autoscale.cpu": "50%"}
+    spec["EndpointSpec"] = {"Ports": [{"TargetPort": 80, "PublishedPort": 8080}]}
+    spec["TaskTemplate"] = {
+        "ContainerSpec": {"Image": "traffic:latest", "Command": ["python3", "-c", SERVER]},
+        "Resources": {"Reservations": {"NanoCPUs": 100_000_000}},
+    }
+    with WaggleSwarm(1) as swarm:
+        client = ["python3", "-c", CLIENT, swarm.hosts.address(1)]
+        swarm.hosts.tool("traffic")
+        start(swarm, spec)
+        swarm.hosts.start(1, client, dict(os.environ), os.devnull)
+        time.sleep(60)
+        for _ in range(3):
+            swarm.hosts.start(1, client, dict(os.environ), os.devnull)
+        changes = watch(swarm, 240)
+    say("running tasks: " + ", ".join(f"{count} at {at:.0f} s" for at, count in changes))
+    # Seven are within the autoscaler's tolerance of a tenth.
+    settled = changes[-1][0] if changes[-1][1] >= 7 else None
+    results.add("fourfold load on 2 tasks → the last new one runs", SIDE, settled, "s", "≤ 120 s")
+    results.add("… tasks", SIDE, changes[-1][1], "", "7 or 8")
+    late = sum(at > 120 for at, _ in changes)
+    results.add("… changes in the third and fourth minute", SIDE, late, "", "0")
+
+
+def watch(swarm: WaggleSwarm, seconds: float) -> list[tuple[float, int]]:
+    """When the number of running tasks changed, and to what."""
+    began = time.monotonic()
+    changes: list[tuple[float, int]] = []
+    while time.monotonic() - began < seconds:
+        count = len(swarm.running(1, "web", 30))
+        if not changes or changes[-1][1] != count:
+            changes.append((time.monotonic() - began, count))
+        time.sleep(1)
+    return changes
+
+
+def start(swarm: WaggleSwarm, spec: dict) -> None:
+    swarm.api(1).post("/services/create", spec)
+    wanted = spec["Mode"]["Replicated"]["Replicas"]
+    eventually("all tasks run", lambda: len(swarm.running(1, spec["Name"], 30)) == wanted, 900, 2)
+
+
+def sleepers(replicas: int) -> dict:
+    spec = service("sleepers", replicas)
+    spec["TaskTemplate"]["ContainerSpec"]["Args"] = ["sleep", "100000"]
+    return spec
+
+
+def processes(swarm: WaggleSwarm) -> list[int]:
+    """Nodes, dockerd, containerd and its shims, which read the cgroups for the engine."""
+    pids = [process.pid for process in swarm.processes.values()]
+    for path in glob.glob("/proc/[0-9]*/cmdline"):
+        with suppress(OSError), open(path, errors="replace") as file:
+            program, _, arguments = file.read().partition("\0")
+            engine = os.path.basename(program).startswith(("dockerd", "containerd"))
+            if engine and swarm.hosts.directory + "/" in arguments:
+                pids.append(int(path.split("/")[2]))
+    return pids
+
+
+def cost(swarms: list[WaggleSwarm], seconds: int) -> list[float]:
+    """Milliseconds of CPU time per second for each swarm, after a rest of the same length."""
+    time.sleep(seconds)
+    groups = [processes(swarm) for swarm in swarms]
+    before = [sum(map(processor_seconds, pids)) for pids in groups]
+    time.sleep(seconds)
+    after = [sum(map(processor_seconds, pids)) for pids in groups]
+    return [1000 * (now - then) / seconds for then, now in zip(before, after)]
+
+
+def require_figures(swarm: WaggleSwarm, wanted: int) -> None:
+    """Measuring nothing would be cheap."""
+    measured = swarm.api(1).get("/waggle/v1/usage")["Services"][0].get("Measured", 0)
+    if measured != wanted:
+        raise CannotRun(f"only {measured} of {wanted} tasks have figures")
+
+
+def tasks(results: Results, seconds: int) -> None:
+    """All that node and engine do counts, so usage itself costs less."""
+    with WaggleSwarm(1) as swarm:
+        start(swarm, sleepers(TASKS))
+        title = f"node and engine with {TASKS} tasks: CPU time per second"
+        results.add(title, SIDE, cost([swarm], seconds)[0], "ms", "< 30 ms")
+        require_figures(swarm, TASKS)
+        swarm.kill_manager(1)
+        swarm.wrapper = WITHOUT_CGROUPS
+        swarm.boot(1)
+        results.add("… if the node sees no cgroups", SIDE, cost([swarm], seconds)[0], "ms")
+        require_figures(swarm, TASKS)
+
+
+def idle(results: Results, seconds: int, baseline: str) -> None:
+    """Both at once, because the machine's speed varies more than they differ."""
+    former = WaggleSwarm(3, 1, "wbb", "10.65.0")
+    former.wrapper = ("env", "WAGGLE_HOME=" + os.path.abspath(baseline))
+    with former, WaggleSwarm(3, 1) as swarm:
+        for each in (former, swarm):
+            start(each, sleepers(9))
+        before, now = cost([former, swarm], seconds)
+        require_figures(swarm, 9)
+    results.add("three idle nodes with 9 tasks: CPU time per second", SIDE, now, "ms")
+    results.add("… of the baseline", SIDE, before, "ms")
+    results.add("… compared", SIDE, now / before, "times", "≤ 1.10")
+
+
+def run(rounds: int, cases: list[str], seconds: int, baseline: str | None) -> Results:
+    results = Results("usage", (SIDE,))
+    for number in range(rounds):
+        say(f"usage, round {number + 1} of {rounds}")
+        if "load" in cases:
+            load(results)
+        if "tasks" in cases:
+            tasks(results, seconds)
+        if "idle" in cases and baseline:
+            idle(results, seconds, baseline)
+        elif "idle" in cases:
+            say("leaving out the case idle: it needs --baseline")
+    return results
