@@ -112,13 +112,11 @@ public final class Cgroups {
 
   /**
    * The path up to the container's name: its first process may have moved further down. Without
-   * that name the pid is another process's. With {@code ..} the cgroup is outside our namespace.
+   * that name the pid is another process's.
    */
   private static Optional<Path> ownPart(String cgroup, String id) {
     Matcher own =
         Pattern.compile("([ -~]*?[/:-]" + Pattern.quote(id) + "(\\.scope)?)(/|$)").matcher(cgroup);
-    return own.lookingAt() && !cgroup.startsWith("/../")
-        ? Optional.of(Path.of(own.group(1)))
-        : Optional.empty();
+    return own.lookingAt() ? Optional.of(Path.of(own.group(1))) : Optional.empty();
   }
 }
