@@ -173,9 +173,7 @@ class PlanDialog {
       plan?.Action && plan.Action !== "Apply" && !plan.Empty ? plan.Action : proposal.confirm;
     const changed = html`<strong>Changed meanwhile.</strong> Somebody changed
       ${text(
-        plan?.Versions.map(({ Name }) => Name)
-          .slice(0, 3)
-          .join(" or ") || "this",
+        [...new Set(plan?.Versions.map(({ Name }) => Name))].slice(0, 3).join(" or ") || "this",
       )}
       after your plan was made. Nothing was overwritten. This is the new plan.`;
     return html`<form

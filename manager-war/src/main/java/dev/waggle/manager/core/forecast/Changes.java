@@ -12,8 +12,10 @@ import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** What the requests themselves write, before any decider: rows, versions and a title. */
@@ -27,6 +29,7 @@ public final class Changes {
   private final List<ObjectVersion> versions = new ArrayList<>();
   private final List<String> titles = new ArrayList<>();
   private final List<String> replaced = new ArrayList<>();
+  private final Set<String> removed = new HashSet<>();
 
   /** An object as people know it. */
   private record Subject(String type, String name, Object spec) {
@@ -107,8 +110,12 @@ public final class Changes {
     versions.add(new ObjectVersion(old.type(), before.key(), old.name(), before.version().index()));
     Optional<Subject> next = after.flatMap(Subject::of);
     if (next.isEmpty()) {
-      whole(before.key(), old, REMOVE, "removed");
-      titles.add("Remove " + old.name());
+      // The former contents of a secret or config go with it, and have its name.
+      boolean isPayload = before instanceof Secret || before instanceof Config;
+      if (!isPayload || removed.add(old.type() + " " + old.name())) {
+        whole(before.key(), old, REMOVE, "removed");
+        titles.add("Remove " + old.name());
+      }
       return;
     }
     List<SpecDifference.Field> fields = SpecDifference.of(old.spec(), next.get().spec(), apiName);

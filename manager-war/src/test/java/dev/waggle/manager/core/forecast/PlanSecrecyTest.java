@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.forecast;
 
+
 import static dev.waggle.manager.core.forecast.Futures.after;
 import static dev.waggle.manager.core.forecast.Futures.changes;
 import static dev.waggle.manager.core.forecast.Futures.swarm;
@@ -111,5 +112,26 @@ class PlanSecrecyTest {
             "password: Data changes", "web: TaskTemplate.ContainerSpec.Secrets changes");
     assertThat(plan.versions()).extracting(ObjectVersion::name).containsExactly("password", "web");
     assertThat(EngineJson.api().toJson(plan)).doesNotContain(HIDDEN).doesNotContain("aHVudGVy");
+
+    ClusterState replaced =
+        after(
+            state,
+            (draft, context) -> {
+              context.freshId(); // each context begins with the id that the first content has
+              return Verdict.accepted(
+                  SecretCommands.replace("password", bytes(HIDDEN), Optional.empty())
+                      .decide(draft, context)
+                      .orThrow());
+            });
+    Plan removal =
+        Futures.of(replaced)
+            .plan(
+                (draft, context) -> {
+                  ServiceCommands.remove("web").decide(draft, context).orThrow();
+                  return Verdict.accepted(
+                      SecretCommands.remove("password").decide(draft, context).orThrow());
+                });
+    assertThat(changes(removal))
+        .containsExactlyInAnyOrder("service web is removed", "secret password is removed");
   }
 }
