@@ -95,7 +95,7 @@ $(RELEASED_DIR)/built:
 app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 800 MB)
 	$(ITS) -P$(or $(SERVERS),$(ALL_SERVERS)) -Dit.test='*ServersIT' -Dwaggle.test.jvms=1
 
-screenshot: ## write docs/console.png, the README's picture (needs chromium and chromedriver)
+screenshot: ## write docs/console.png, the README's picture (a quarter of an hour; needs chromium and chromedriver)
 	$(ITS) -Dit.test=ConsolePictureIT
 
 firefox: ## run the console's tests in Firefox (needs firefox-esr and geckodriver)

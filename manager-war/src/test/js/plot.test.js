@@ -16,7 +16,7 @@ const steps = (points, marks = []) =>
   );
 
 test("a step without a point stays empty, also the newest", () => {
-  const tasks = steps(["11:58:30", "11:59:30"]).map(({ point }) => point?.Tasks);
+  const tasks = steps(["11:58:29", "11:59:29"]).map(({ point }) => point?.Tasks);
   assert.deepEqual(tasks.slice(-4), [1, undefined, 2, undefined]);
 });
 

@@ -34,13 +34,14 @@ afterEach(() => {
   Object.assign(document, { hidden: false });
 });
 
-test("an old answer is missing, unless the page is paused", async () => {
+test("an old answer is missing; a pause neither ages it nor brings it back", async () => {
   await answered();
-  assert.ok(draw().data);
   Date.now = () => now() + 30_000;
-  assert.deepEqual(Object.keys(draw()), ["why"]);
-  connection.paused = true;
-  assert.ok(draw().data);
+  const shown = [true, false, true].map((paused) => {
+    connection.paused = paused;
+    return !!draw().data;
+  });
+  assert.deepEqual(shown, [true, false, false]);
 });
 
 test("an older leader is named as the reason", async () => {

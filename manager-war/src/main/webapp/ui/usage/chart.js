@@ -142,7 +142,7 @@ function chart(kind, steps, { figure, running, lacks, note }) {
     </div>
     <p class="legend muted small">
       ${lines.map(({ look, name, sum, heights }) => html`<span>${heights.length ? html`<svg aria-hidden="true"><path class=${look} d="M0 4H16" /></svg>` : "↑"} ${name} ${format(sum)}</span>`)}
-      ${lines.length ? nothing : "No reservation, no limit"}
+      ${lines.length ? nothing : running === 0 ? "No task runs" : "No reservation, no limit"}
     </p>
     ${note?.(kind)}
   </section>`;

@@ -21,7 +21,8 @@ const figureOf = ({ figure }, node, reading) => ({
 });
 
 /** @param {Kind} kind @param {Machine} node @param {Reading} reading */
-export const nodeGauge = (kind, node, reading) => gauge(kind, figureOf(kind, node, reading));
+export const nodeGauge = (kind, node, reading) =>
+  node[kind.figure].Total ? gauge(kind, figureOf(kind, node, reading)) : MISSING;
 
 /** @param {Machine} node @param {Reading} reading */
 export const nodeGauges = (node, reading) => gauges((kind) => nodeGauge(kind, node, reading));

@@ -10,13 +10,15 @@ const SPANS_MS = [10, 20, 30, 60].map((minutes) => minutes * 60_000);
 export function stepsOf({ StepSeconds, Points, Marks }, now) {
   const ms = StepSeconds * 1000;
   const step = (/** @type {string} */ at) => Math.floor(Date.parse(at) / ms);
-  const last = step(now);
-  const seen = (last - step(Points[0]?.At ?? now)) * ms;
+  // The leader's steps begin at any second.
+  const nearest = (/** @type {string} */ at) => Math.round(Date.parse(at) / ms);
+  const last = Math.max(step(now), ...Points.map(({ At }) => nearest(At)));
+  const seen = (last - nearest(Points[0]?.At ?? now)) * ms;
   const length = (SPANS_MS.find((span) => span >= seen) ?? Math.max(...SPANS_MS)) / ms + 1;
   const first = last - length + 1;
   /** @type {Step[]} */
   const steps = Array.from({ length }, (_, i) => ({ at: (first + i) * ms, marks: [] }));
-  for (const point of Points) Object.assign(steps[step(point.At) - first] ?? {}, { point });
+  for (const point of Points) Object.assign(steps[nearest(point.At) - first] ?? {}, { point });
   for (const mark of Marks) steps[Math.min(last, step(mark.At)) - first]?.marks.push(mark);
   return steps;
 }

@@ -65,7 +65,7 @@ function figureColumns({ title, figure, format, least }, users, limit) {
       cell: (user) =>
         html`<span class="share"
           ><span>${amount(format, user[figure].Used, lacks(user))}</span
-          >${nearLimit(user[figure]) ? mark("warn") : nothing}${bar({ ...user[figure], Reserved: 0 }, full)}</span
+          >${nearLimit(user[figure]) ? html`<span title="Near its limit">${mark("warn")}</span>` : nothing}${bar({ ...user[figure], Reserved: 0 }, full)}</span
         >`,
     },
     { title: "Reserved", size: "xs", wide: true, cell: (user) => set(user[figure].Reserved) },

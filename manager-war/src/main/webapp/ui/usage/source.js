@@ -11,6 +11,9 @@ import { route } from "../router.js";
 const EVERY_MS = 5000;
 const STALE_MS = 20_000;
 
+/** It stands still in a pause. */
+let now = 0;
+
 /** Other answers stay on the page through an outage. Old figures would pass for new ones. @param {import("../router.js").Query} query @returns {Reading} */
 export function usage(query) {
   if (route().query.at) return { why: "The history keeps no usage." };
@@ -25,7 +28,8 @@ export function usage(query) {
   if (error?.status === 404)
     return { why: "The leader reports no usage. Upgrade it if it runs an older Waggle." };
   if (error) return { why: `Usage is missing: ${error.message}` };
-  const stale = data && !connection.paused && Date.now() - takenAt > STALE_MS;
+  if (!connection.paused) now = Date.now();
+  const stale = data && now - takenAt > STALE_MS;
   return stale ? { why: "Waiting for new figures from the leader." } : { data, earlier };
 }
 

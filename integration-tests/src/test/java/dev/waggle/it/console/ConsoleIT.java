@@ -92,6 +92,14 @@ class ConsoleIT {
   }
 
   @Nested
+  @Order(4)
+  class Usage extends UsageScenes {
+    Usage() {
+      super(shop());
+    }
+  }
+
+  @Nested
   @Order(5)
   class Stacks extends StackScenes {
     Stacks() {
