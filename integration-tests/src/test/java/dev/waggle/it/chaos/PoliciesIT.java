@@ -196,7 +196,8 @@ class PoliciesIT {
 
   @Test
   void a_service_grows_with_its_visitors_and_shrinks_without_them() {
-    String file = " --resolve-image never -c src/test/resources/policies/autoscale.yml s";
+    String file =
+        " --dialect docker --resolve-image never -c src/test/resources/policies/autoscale.yml s";
     user.waggle("stack deploy" + file);
     soon(() -> assertThat(user.waggle("explain s_api")).contains("now 1 task uses"));
     apiStays("1/1", 20);
@@ -242,8 +243,8 @@ class PoliciesIT {
     }
     assertThat(user.metrics(leader))
         .contains(
-            "waggle_service_cpu_used_cores{service=\"s_api\"}",
-            "waggle_service_memory_used_bytes{service=\"s_api\"}",
+            "waggle_service_cpu_used_cores{mp_scope=\"application\",service=\"s_api\"}",
+            "waggle_service_memory_used_bytes{mp_scope=\"application\",service=\"s_api\"}",
             "waggle_node_cpu_used_cores{",
             "waggle_node_engine_disk_used_bytes{");
     assertThat(user.metrics(follower)).doesNotContain("_cpu_used_cores{");

@@ -44,7 +44,7 @@ final class TopText {
 
   private void nodes(List<NodeUsage> nodes) {
     table(
-        "NODE TASKS CPU RESERVED TOTAL MEMORY RESERVED TOTAL DISK",
+        "NODE TASKS CPUS RESERVED TOTAL MEMORY RESERVED TOTAL DISK",
         1,
         nodes.stream().map(TopText::row));
     nodes.forEach(node -> node.missing().ifPresent(why -> lines.add(node.name() + ": " + why)));
@@ -53,7 +53,7 @@ final class TopText {
   private void services(List<ServiceUsage> services) {
     boolean scale = services.stream().anyMatch(service -> service.autoscale().isPresent());
     table(
-        "SERVICE TASKS CPU RESERVED LIMIT MEMORY RESERVED LIMIT" + (scale ? " AUTOSCALE" : ""),
+        "SERVICE TASKS CPUS RESERVED LIMIT MEMORY RESERVED LIMIT" + (scale ? " AUTOSCALE" : ""),
         1,
         services.stream().map(TopText::row));
     for (ServiceUsage service : services) {
@@ -69,7 +69,7 @@ final class TopText {
 
   private void tasks(List<TaskUsage> tasks) {
     table(
-        "TASK NODE CPU RESERVED LIMIT MEMORY RESERVED LIMIT",
+        "TASK NODE CPUS RESERVED LIMIT MEMORY RESERVED LIMIT",
         2,
         tasks.stream()
             .map(task -> row(task.name(), task.nodeName(), task.cpu(), task.memory(), "none")));

@@ -1,6 +1,5 @@
 package dev.waggle.up.top;
 
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,20 +53,20 @@ class TopCommandTest {
     assertThat(out.toString(UTF_8))
         .isEqualTo(
             """
-            NODE  TASKS   CPU  RESERVED  TOTAL  MEMORY  RESERVED  TOTAL       DISK
+            NODE  TASKS  CPUS  RESERVED  TOTAL  MEMORY  RESERVED  TOTAL       DISK
             one       3  1.50      none   2.00    1 KB      2 KB   4 KB  1 of 8 KB
             two       0     -      none   2.00       -      none   4 KB          -
             two: it is Down
 
-            SERVICE  TASKS    CPU  RESERVED  LIMIT  MEMORY  RESERVED  LIMIT  AUTOSCALE
+            SERVICE  TASKS   CPUS  RESERVED  LIMIT  MEMORY  RESERVED  LIMIT  AUTOSCALE
             web          2  <0.01      0.50   none       -      none   none       2-10
             db           1   0.00      none   none  1000 B      none   1 KB
             off          0      -         -      -       -         -      -
             web: only 1 of 2 tasks has figures
             and 2 more services: --limit shows up to 500
 
-            TASK   NODE  CPU  RESERVED  LIMIT  MEMORY  RESERVED  LIMIT
-            web.1  one     -      0.25   none       -      none   none
+            TASK   NODE  CPUS  RESERVED  LIMIT  MEMORY  RESERVED  LIMIT
+            web.1  one      -      0.25   none       -      none   none
 
             Warning for db: is full
               docker service update --limit-memory 8M db
