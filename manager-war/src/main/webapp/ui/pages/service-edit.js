@@ -14,7 +14,7 @@ import { parseExactly } from "./spec-text.js";
 /** @typedef {import("./service-form.js").Spec} Spec */
 
 /** @param {string} id @returns {Promise<import("../types.js").Answer<"GET", "/services/{id}">>} */
-async function inspect(id) {
+export async function inspect(id) {
   const response = await open("GET", `/services/${id}`);
   return parseExactly(await response.text().catch((error) => Promise.reject(asRefusal(error))));
 }

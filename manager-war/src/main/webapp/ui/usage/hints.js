@@ -1,6 +1,6 @@
 // A reservation or limit that does not fit the use, with the command and the plan that mend it.
-import { request } from "../api.js";
 import { html, nothing } from "../lit.js";
+import { inspect } from "../pages/service-edit.js";
 import { command, quoted } from "../parts/command.js";
 import { action, notice } from "../parts/controls.js";
 import { planDialog } from "../parts/plan.js";
@@ -30,7 +30,7 @@ function apply({ ID, Name, Stack }, [bound, value]) {
     confirm: "Update",
     intro: Stack && "Change the stack's Compose file too, or its next deploy undoes this.",
     requests: async () => {
-      const { Spec, Version } = await request("GET", `/services/${ID}`);
+      const { Spec, Version } = await inspect(ID);
       const before = Spec.TaskTemplate?.Resources;
       const Resources = { ...before, [bound]: { ...before?.[bound], ...value } };
       const Body = { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, Resources } };
