@@ -27,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,9 @@ import java.util.function.Consumer;
 final class UsageMeter implements AutoCloseable {
   /** Engine 20.10 takes a second for an answer, however many it is asked for. */
   static final int AT_ONCE = 64;
+
+  /** So a container that does not answer is asked for every 32nd sample in the end. */
+  private static final int MOST_DOUBLINGS = 5;
 
   private static final Logger LOG = System.getLogger(UsageMeter.class.getName());
 
@@ -50,7 +54,14 @@ final class UsageMeter implements AutoCloseable {
   /** When the engine was last asked about a task. If time runs out, the others are next. */
   private final Map<TaskId, Long> askedAt = new ConcurrentHashMap<>();
 
+  /** A request that is given up may stay in the engine, so the next ones come ever later. */
+  private final Map<TaskId, Backoff> unanswered = new ConcurrentHashMap<>();
+
+  private final AtomicLong samples = new AtomicLong();
+
   private volatile Optional<Order> order = Optional.empty();
+
+  private record Backoff(long askedInSample, int doublings) {}
 
   private record Order(Collection<LocalTask> tasks, Consumer<UsageReport> sink) {}
 
@@ -118,6 +129,8 @@ final class UsageMeter implements AutoCloseable {
   /** The last in the queue comes first, so that giving one up starts no other. */
   private Map<TaskId, Future<Optional<Counters>>> askForOthers(
       Map<TaskId, ContainerStatus> running, Set<TaskId> read) {
+    samples.incrementAndGet();
+    unanswered.keySet().retainAll(running.keySet());
     askedAt.keySet().retainAll(running.keySet());
     Map<TaskId, Long> before = Map.copyOf(askedAt);
     Comparator<TaskId> turn =
@@ -134,8 +147,17 @@ final class UsageMeter implements AutoCloseable {
   }
 
   private Optional<Counters> ask(TaskId task, ContainerStatus container) {
+    Backoff last = unanswered.get(task);
+    if (last != null && samples.get() - last.askedInSample() < (1L << last.doublings())) {
+      return Optional.empty();
+    }
     askedAt.put(task, System.nanoTime());
-    return gauges.ask(container);
+    int doublings = last == null ? 0 : Math.min(last.doublings() + 1, MOST_DOUBLINGS);
+    // Noted first, because the call may never return.
+    unanswered.put(task, new Backoff(samples.get(), doublings));
+    Optional<Counters> answer = gauges.ask(container);
+    answer.ifPresent(any -> unanswered.remove(task));
+    return answer;
   }
 
   private static <T> Optional<T> awaited(Future<Optional<T>> call, long untilNanos)

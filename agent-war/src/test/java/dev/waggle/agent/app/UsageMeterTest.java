@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +114,30 @@ class UsageMeterTest {
       await()
           .atMost(BUDGET)
           .until(() -> meter.sample(tasks(last)).tasks().containsKey(TestTasks.id(last)));
+    }
+  }
+
+  @Test
+  void a_container_that_does_not_answer_is_asked_less_and_less_often_until_it_does()
+      throws InterruptedException {
+    AtomicInteger asked = new AtomicInteger();
+    Gauges gauges =
+        new PlayedGauges() {
+          @Override
+          public Optional<Counters> ask(ContainerStatus container) {
+            if (asked.incrementAndGet() <= 7) {
+              throw EngineFailure.temporary("timed out");
+            }
+            return super.ask(container);
+          }
+        };
+    try (UsageMeter meter = new UsageMeter(gauges, BUDGET)) {
+      for (int i = 0; i < 1 + 2 + 4 + 8 + 16 + 32 + 32; i++) {
+        assertThat(meter.sample(tasks(1)).tasks()).hasSize(1);
+      }
+      for (int i = 0; i < 2; i++) {
+        assertThat(meter.sample(tasks(1)).tasks()).hasSize(2);
+      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.agent.adapter.engine.process;
 
+import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.host.HostGauges;
 import dev.waggle.agent.adapter.engine.host.KernelText;
 import dev.waggle.agent.adapter.engine.host.Proc;
@@ -10,6 +11,9 @@ import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.usage.DiskUse;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +24,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,14 +38,24 @@ import java.util.stream.Stream;
  * session, its parent or its mark, and stays so.
  */
 final class ProcessGauges implements Gauges {
+  private static final Logger LOG = System.getLogger(ProcessGauges.class.getName());
+
   private final Path directory;
+  private final LongFunction<Optional<String>> environ;
   private final Map<TaskId, FamilyTime> times = new HashMap<>();
 
   /** The mark of each process that was seen last time, so that its variables are read once. */
   private Map<String, String> marks = Map.of();
 
+  private Future<Optional<String>> reading = CompletableFuture.completedFuture(Optional.empty());
+
   ProcessGauges(Path directory) {
+    this(directory, pid -> Proc.HOST.read(pid, "environ"));
+  }
+
+  ProcessGauges(Path directory, LongFunction<Optional<String>> environ) {
     this.directory = directory;
+    this.environ = environ;
   }
 
   @Override
@@ -81,7 +101,11 @@ final class ProcessGauges implements Gauges {
                   marks.get(name(process)))
               .filter(Objects::nonNull)
               .findFirst()
-              .orElseGet(() -> markOf(process));
+              .or(() -> variables(process.pid()).map(ProcessGauges::markIn))
+              .orElse(null);
+      if (mark == null) {
+        continue;
+      }
       seen.put(name(process), mark);
       if (wanted.contains(mark)) {
         byPid.put(process.pid(), mark);
@@ -92,9 +116,33 @@ final class ProcessGauges implements Gauges {
     return families;
   }
 
-  private static String markOf(ProcStat process) {
+  /**
+   * The read waits for a lock on the process's memory, which a hung file system may hold for ever.
+   * So it has its own thread, and the result is empty while that hangs.
+   */
+  private Optional<String> variables(long pid) {
+    if (!reading.isDone()) {
+      return Optional.empty();
+    }
+    reading =
+        CompletableFuture.supplyAsync(
+            () -> environ.apply(pid), work -> Threads.daemon("waggle-usage-environ", work).start());
+    try {
+      return Optional.of(reading.get(1, TimeUnit.SECONDS).orElse(""));
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.log(
+          Level.WARNING,
+          "/proc/{0}/environ does not answer; until it does, usage leaves out new daemons of tasks: check that process",
+          Long.toString(pid));
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      throw EngineFailure.interrupted(e);
+    }
+  }
+
+  private static String markIn(String variables) {
     String prefix = ProcessLaunch.MARK + "=";
-    return Stream.of(Proc.HOST.read(process.pid(), "environ").orElse("").split("\0"))
+    return Stream.of(variables.split("\0"))
         .filter(variable -> variable.startsWith(prefix))
         .map(variable -> variable.substring(prefix.length()))
         .findFirst()

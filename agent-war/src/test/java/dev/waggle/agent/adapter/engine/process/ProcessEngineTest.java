@@ -31,6 +31,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -73,12 +75,35 @@ class ProcessEngineTest extends EngineContractTest {
     assertThat(counters(other).memoryBytes().orElseThrow()).isLessThan(20 << 20);
   }
 
+  @Test
+  void a_process_whose_variables_cannot_be_read_costs_no_figures_and_one_thread() {
+    AssignedTask task = running("sleep 100");
+    running("sleep 100");
+    Semaphore stuck = new Semaphore(0);
+    ProcessGauges gauges =
+        new ProcessGauges(
+            data.resolve("tasks"),
+            pid -> {
+              stuck.acquireUninterruptibly();
+              return Optional.empty();
+            });
+    try {
+      for (int i = 0; i < 2; i++) {
+        assertThat(CompletableFuture.supplyAsync(() -> counters(gauges, task)))
+            .succeedsWithin(BUDGET);
+      }
+      await().atMost(BUDGET).until(() -> stuck.getQueueLength() == 1);
+    } finally {
+      stuck.release(10_000);
+    }
+  }
+
   private Counters counters(AssignedTask task) {
-    return new ProcessGauges(data.resolve("tasks"))
-        .read(Map.of(task.id(), new ContainerStatus("", 0, 0)))
-        .values()
-        .iterator()
-        .next();
+    return counters(new ProcessGauges(data.resolve("tasks")), task);
+  }
+
+  private static Counters counters(ProcessGauges gauges, AssignedTask task) {
+    return gauges.read(Map.of(task.id(), new ContainerStatus("", 0, 0))).values().iterator().next();
   }
 
   @Test
