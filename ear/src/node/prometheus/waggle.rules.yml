@@ -199,13 +199,15 @@ groups:
         annotations:
           summary: "{{ $labels.service }} does not run as wanted"
           description: "See docker service ps --no-trunc {{ $labels.service }}."
-      # Such a service runs between its failures, so the first rule may miss it.
+      # Such a service runs between its failures, so the first rule may miss it. No slot counts
+      # failures beside a manager of 0.2, or those of replicas that last over ten minutes each.
       - alert: WaggleServiceKeepsFailing
         expr: |
           max by (job, service) (
             waggle_service_repeated_failures > 0
             and on (job, instance) (waggle_manager_has_leader == 1)
           )
+          or max by (job, service) (changes(waggle_service_last_failure_timestamp_seconds[15m])) >= 3
         for: 2m
         labels: {severity: warning}
         annotations:

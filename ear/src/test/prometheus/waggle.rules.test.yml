@@ -150,6 +150,26 @@ tests:
         exp_samples:
           - {labels: '{alertname="WaggleServiceKeepsFailing"}', value: 1}
 
+  - name: failures that no slot counts, as under an older leader or of replicas in turn
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x40
+      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="old"}'
+        values: 100+60x40
+      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="web"}'
+        values: 100+66x40
+      - series: 'waggle_service_repeated_failures{job="waggle",instance="a",service="web"}'
+        values: 0x40
+      - series: 'waggle_service_last_failure_timestamp_seconds{job="waggle",instance="a",service="once"}'
+        values: 0x10 600x30
+    promql_expr_test:
+      - expr: count by (alertname, service) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="WaggleServiceKeepsFailing",service="old"}', value: 1}
+          - {labels: '{alertname="WaggleServiceKeepsFailing",service="web"}', value: 1}
+
   - name: a locked manager, a certificate near its end, a full network, a node that is Down
     interval: 1m
     input_series:
