@@ -131,7 +131,8 @@ public final class TaskFixture implements Clusters.Part {
             toldToStopAt,
             trial,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
     return new Task(
         Clusters.taskId(name),
         Version.NONE,

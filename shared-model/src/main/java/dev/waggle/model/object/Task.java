@@ -83,6 +83,7 @@ public record Task(
    * @param trial its part in the rolling update that made it; empty if none did
    * @param move present if a move made it
    * @param failures of the tasks right before it in its slot
+   * @param startedAtMillis when it began to run; noted only once a later status is applied
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -95,7 +96,8 @@ public record Task(
       OptionalLong desiredShutdownAtMillis,
       Optional<Trial> trial,
       Optional<TaskMove> move,
-      Optional<Failures> failures)
+      Optional<Failures> failures,
+      OptionalLong startedAtMillis)
       implements TaskBookkeepingBuilder.With {
     /** Of a task that was made now and waits for nothing. */
     public static Bookkeeping of(long specVersion, long nowMillis) {
@@ -109,7 +111,13 @@ public record Task(
           OptionalLong.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          OptionalLong.empty());
+    }
+
+    /** When it began to run. If it never did, the time of its status: it has run for 0 ms. */
+    public long runningSinceMillis() {
+      return startedAtMillis.orElse(statusAppliedAtMillis);
     }
 
     public Bookkeeping withAwaits(Optional<TaskId> awaits, OptionalLong awaitUntilMillis) {

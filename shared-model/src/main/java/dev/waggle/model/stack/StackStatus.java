@@ -36,5 +36,8 @@ public record StackStatus(
      * Ends the text of a service that counts as failed only because somebody else has changed it.
      */
     public static final String OVERTAKEN = " before the rollout ended";
+
+    /** Ends the text of a service that runs after repeated failures, if no rollout waits for it. */
+    public static final String RUNS_AGAIN = "; it runs again";
   }
 }

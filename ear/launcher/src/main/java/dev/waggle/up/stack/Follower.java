@@ -44,6 +44,10 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
         return now.state() == Rollout.FAILED ? failed(now) : converged(now);
       }
       open = parts(now, Rollout.PROGRESSING);
+      if (!open.isEmpty()
+          && open.stream().allMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN))) {
+        return converged(now);
+      }
     } while (api.allowsAnother());
     open.forEach(part -> terminal.say(line(part)));
     throw new Failure(

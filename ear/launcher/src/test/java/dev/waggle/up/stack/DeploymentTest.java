@@ -62,6 +62,15 @@ class DeploymentTest {
   }
 
   @Test
+  void a_service_that_runs_again_is_named_and_not_awaited() {
+    String text = "1 of 1 task keeps failing (3 times)" + StackStatus.Part.RUNS_AGAIN;
+    user.answer("status", NO_STACK, status(2, "progressing", text), status(2, "failed"));
+
+    assertThat(user.type("deploy")).isZero();
+    assertThat(user.out).contains(text);
+  }
+
+  @Test
   void a_lost_answer_is_asked_for_with_the_same_check() {
     user.answer("deploy", LOST, NO_LEADER, stored(2));
 

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.decision;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import java.util.OptionalLong;
 
 /** How deciders change a task: the new content with the round's stamps. */
 public final class Stamps {
@@ -25,8 +26,12 @@ public final class Stamps {
 
   /** The task with this status, applied now. The status keeps the timestamp that it has. */
   public static Task observed(Task task, TaskStatus status, DecisionContext context) {
+    Task.Bookkeeping kept = task.bookkeeping();
+    if (task.state() == TaskState.RUNNING) {
+      kept = kept.withStartedAtMillis(OptionalLong.of(kept.runningSinceMillis()));
+    }
     return task.withStatus(status)
-        .withBookkeeping(task.bookkeeping().withStatusAppliedAtMillis(context.clusterMillis()))
+        .withBookkeeping(kept.withStatusAppliedAtMillis(context.clusterMillis()))
         .withUpdatedAt(context.wallClock());
   }
 }

@@ -44,9 +44,7 @@ public final class Deadlines {
     instants.clear();
     changed.clear();
     state.delayedTasks().forEach(task -> put(task, instantsOf(task)));
-    state.tasks().stream()
-        .filter(task -> task.bookkeeping().failures().isPresent())
-        .forEach(task -> put(task, instantsOf(task)));
+    state.loopingTasks().forEach(task -> put(task, instantsOf(task)));
     state.nodes().forEach(node -> put(node, Orphaning.instants(node)));
     state.consoleSessions().forEach(session -> put(session, SessionExpiry.instants(session)));
     changed.addAll(state.updatingServices());

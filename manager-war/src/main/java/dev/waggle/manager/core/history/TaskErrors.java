@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.history;
 
 import dev.waggle.manager.core.schedule.Scheduler;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
@@ -119,6 +120,12 @@ public final class TaskErrors {
   private static String withoutCredentials(String error) {
     String text = MOUNT_DATA.matcher(error).replaceFirst("$1" + MORE + "$2");
     return URL_USER.matcher(text).replaceAll("$1" + MORE + "$2");
+  }
+
+  /** The task's error for viewers, to be stored where it outlasts the task and its spec. */
+  public static String toKeep(ClusterState state, Task failed) {
+    String err = CheckOutput.without(failed.status().err().orElse(""));
+    return unquoted(state.specWithDefaultsOf(failed).map(spec -> hidden(err, spec)).orElse(err));
   }
 
   /** The leader words a held task's error. The dependency is a label's value, but no secret. */

@@ -31,10 +31,12 @@ public record TaskRow(HistoryRow row) {
         .orElse("");
   }
 
-  /** The same read back. No time ends these failures: a later row does. */
-  public Optional<Failures> failures() {
+  /** The same read back. A later row ends them, or time: an older leader writes no such row. */
+  public Optional<Failures> failures(Instant at) {
+    Instant steady = row.at().plusMillis(Failures.LONGEST_STEADY_MILLIS);
     return row.facts()
         .changed()
+        .filter(any -> state() != TaskState.RUNNING || at.isBefore(steady))
         .map(FAILURES::matcher)
         .filter(Matcher::matches)
         .map(

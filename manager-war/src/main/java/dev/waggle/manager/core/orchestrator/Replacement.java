@@ -2,6 +2,7 @@ package dev.waggle.manager.core.orchestrator;
 
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
+import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.restart.StartCondition;
@@ -76,7 +77,11 @@ final class Replacement {
         factory.after(old, factory.create(draft, context, service, place, TaskState.READY));
     // Another spec may be the cure, so it begins without failures.
     Optional<Failures> failures =
-        CrashLoop.after(draft.state(), old, context.wallClock())
+        CrashLoop.after(
+                draft.state(),
+                old,
+                () -> TaskErrors.toKeep(draft.state(), old),
+                context.wallClock())
             .filter(
                 any ->
                     TaskDirt.isSameButForPlacement(

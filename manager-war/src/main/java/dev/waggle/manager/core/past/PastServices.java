@@ -184,7 +184,7 @@ final class PastServices {
             TaskStatus.of(since, then.state(), then.isHeld() ? Scheduler.HELD : "")
                 .withErr(then.error()))
         .withBookkeeping(
-            task.bookkeeping().withMove(Optional.empty()).withFailures(then.failures()))
+            task.bookkeeping().withMove(Optional.empty()).withFailures(then.failures(at)))
         .withJobIteration(
             task.jobIteration()
                 .filter(any -> !PastPolicies.isOfEarlierRun(service, then))

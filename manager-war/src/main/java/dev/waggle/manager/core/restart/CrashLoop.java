@@ -2,10 +2,11 @@ package dev.waggle.manager.core.restart;
 
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.CheckOutput;
@@ -14,7 +15,9 @@ import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
@@ -29,29 +32,34 @@ public final class CrashLoop implements Decider {
   /** Stands for the error of a task that has completed and should have run on. */
   public static final String EXITED = "it exited with 0";
 
-  private static final long SHORTEST_STEADY_MILLIS = 30_000;
-
-  /** A task that has lasted so long begins a new count when it fails. */
-  private static final long LONGEST_STEADY_MILLIS = 600_000;
-
   private static final int LONGEST_ERROR = 300;
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    for (ServiceId service : draft.dirtyServices()) {
-      for (Task task : draft.state().tasksOf(service)) {
-        if (steadyAtMillis(task) <= context.clusterMillis()) {
-          Task.Bookkeeping kept = task.bookkeeping();
-          draft.put(
-              task.withBookkeeping(kept.withFailures(kept.failures().map(Failures::asRecovered))));
-        }
+    List<Task> looping = draft.concernsDeciders() ? draft.state().loopingTasks() : List.of();
+    // An older leader would never end a loop. The check walks all nodes, so only news cause it.
+    boolean mixed =
+        !looping.isEmpty()
+            && (!draft.changedNodes().isEmpty()
+                || looping.stream()
+                    .anyMatch(
+                        task -> task.state().isBefore(TaskState.ASSIGNED) && draft.changes(task)))
+            && !Features.isAvailable(draft.state(), Feature.POLICIES);
+    for (Task task : looping) {
+      if (mixed || steadyAtMillis(task) <= context.clusterMillis()) {
+        Failures loop = task.bookkeeping().failures().orElseThrow();
+        Failures ended =
+            task.state() == TaskState.RUNNING
+                ? loop.asRecovered()
+                : Failures.first(context.wallClock(), loop.error());
+        draft.put(task.withBookkeeping(task.bookkeeping().withFailures(Optional.of(ended))));
       }
     }
   }
 
   /** The failures of the task's slot, if it keeps failing. */
   public static Optional<Failures> of(ClusterState state, Task task) {
-    // A leader of an older version writes no recovery. Then any later entry ends the loop.
+    // A manager that was downgraded may lead at once. Then any later entry ends the loop.
     return task.bookkeeping()
         .failures()
         .filter(Failures::isLoop)
@@ -68,34 +76,36 @@ public final class CrashLoop implements Decider {
   private static long steadyAtMillis(Task task) {
     Optional<Failures> loop = task.bookkeeping().failures().filter(Failures::isLoop);
     return loop.isPresent() && task.state() == TaskState.RUNNING && DesiredState.isWanted(task)
-        ? task.bookkeeping().statusAppliedAtMillis() + loop.get().steadyMillis()
+        ? task.bookkeeping().runningSinceMillis() + loop.get().steadyMillis()
         : Long.MAX_VALUE;
   }
 
-  /** What {@code old} hands to a successor of the same spec. */
-  public static Optional<Failures> after(ClusterState state, Task old, Instant now) {
+  /**
+   * What {@code old} hands to a successor of the same spec.
+   *
+   * @param shown its error without values: none could be found after the cut, or without its spec
+   */
+  public static Optional<Failures> after(
+      ClusterState state, Task old, Supplier<String> shown, Instant now) {
     Optional<Failures> before = old.bookkeeping().failures();
     String error = CheckOutput.without(old.status().err().orElse(""));
     if (!RestartRule.hasEndedByItself(old) || error.endsWith(ExitWords.SHUT_DOWN)) {
       return before.filter(Failures::isLoop); // the node's doing proves nothing, either way
     }
     Duration delay = RestartRule.delayOf(state, old);
-    // The state does not keep when a task started, so this includes its preparation.
     long lasted =
-        old.bookkeeping().statusAppliedAtMillis()
-            - old.bookkeeping().createdAtMillis()
-            - (before.isPresent() ? delay.toMillis() : 0);
+        old.bookkeeping().statusAppliedAtMillis() - old.bookkeeping().runningSinceMillis();
     boolean completed = old.state() == TaskState.COMPLETE;
-    if (completed && (delay.compareTo(PERIODIC) >= 0 || lasted >= SHORTEST_STEADY_MILLIS)) {
+    if (completed
+        && (delay.compareTo(PERIODIC) >= 0 || lasted >= Failures.SHORTEST_STEADY_MILLIS)) {
       return Optional.empty();
     }
-    String why = completed ? EXITED : Printable.cut(error, LONGEST_ERROR);
+    String why = completed ? EXITED : Printable.cut(shown.get(), LONGEST_ERROR);
     // Else a task that leaks memory would count as well for most of each short life.
-    long steady =
-        old.state() == TaskState.REJECTED ? 0 : Math.min(2 * lasted, LONGEST_STEADY_MILLIS);
+    long steady = Math.min(2 * lasted, Failures.LONGEST_STEADY_MILLIS);
     return Optional.of(
         before
-            .filter(row -> row.isLoop() || lasted < LONGEST_STEADY_MILLIS)
+            .filter(row -> row.isLoop() || lasted < Failures.LONGEST_STEADY_MILLIS)
             .map(
                 row ->
                     new Failures(
@@ -104,6 +114,6 @@ public final class CrashLoop implements Decider {
                         why,
                         Math.max(row.steadyMillis(), steady),
                         false))
-            .orElseGet(() -> new Failures(1, now, why, SHORTEST_STEADY_MILLIS, false)));
+            .orElseGet(() -> Failures.first(now, why)));
   }
 }

@@ -107,28 +107,33 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
             .flatMap(List::stream)
             .filter(task -> CrashLoop.of(state, task).isPresent())
             .toList();
-    List<Failures> loops =
-        tasks.stream().flatMap(task -> CrashLoop.of(state, task).stream()).toList();
-    return Failing.of(loops)
-        .map(
-            failing -> {
-              // A rollout counts only its own failures, and the reaper keeps those for it.
-              boolean failed =
-                  (!TaskReaper.isInRollout(state, tasks.get(0))
-                          && loops.stream().anyMatch(loop -> loop.count() >= Rollout.ATTEMPTS))
-                      || slots.stream()
-                          .filter(
-                              slot ->
-                                  !isReady(slot)
-                                      || CrashLoop.of(state, slot.get(slot.size() - 1)).isPresent())
-                          .anyMatch(slot -> failure(slot).isPresent());
-              return part(
-                  failed ? Rollout.FAILED : Rollout.PROGRESSING,
-                  ready,
-                  wanted,
-                  failing.text(
-                      wanted, Texts.inheritedError(state, Collections.max(tasks, BY_AGE))));
-            });
+    Failing failing =
+        Failing.of(tasks.stream().flatMap(task -> CrashLoop.of(state, task).stream()).toList())
+            .orElse(null);
+    if (failing == null) {
+      return Optional.empty();
+    }
+    Task newest = Collections.max(tasks, BY_AGE);
+    String text = failing.text(wanted, Texts.inheritedError(newest));
+    boolean inRollout = TaskReaper.isInRollout(state, newest);
+    if (slots.stream().anyMatch(slot -> hasFailedTooOften(slot, inRollout))) {
+      return Optional.of(part(Rollout.FAILED, ready, wanted, text));
+    }
+    boolean allRun = ready + RoomlessSlots.of(state, service).size() >= wanted;
+    if (allRun && !inRollout) {
+      return Optional.of(part(Rollout.PROGRESSING, ready, wanted, text + Part.RUNS_AGAIN));
+    }
+    // A rollout does not wait for the end of a loop from before it.
+    boolean passes = allRun && newest.bookkeeping().createdAtMillis() < sinceMillis;
+    return Optional.of(part(passes ? Rollout.CONVERGED : Rollout.PROGRESSING, ready, wanted, text));
+  }
+
+  /** A rollout counts only its own failures, and only those count against a task that runs. */
+  private boolean hasFailedTooOften(List<Task> slot, boolean inRollout) {
+    long count = CrashLoop.of(state, slot.get(slot.size() - 1)).map(Failures::count).orElse(0L);
+    return isReady(slot)
+        ? inRollout && count > 0 && failure(slot).isPresent()
+        : (!inRollout && count >= Rollout.ATTEMPTS) || failure(slot).isPresent();
   }
 
   /** Whether no task has failed since the revision, and no dependency is awaited. */
@@ -199,10 +204,14 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
                 task.state() == TaskState.RUNNING
                     && task.desiredState() == TaskState.RUNNING
                     && task.bookkeeping().trial().isEmpty())
-        .mapToLong(task -> task.bookkeeping().statusAppliedAtMillis())
-        .map(
-            millis ->
-                millis + (millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS)))
+        .mapToLong(
+            task -> {
+              long millis = task.bookkeeping().statusAppliedAtMillis();
+              long watch = millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS);
+              long least =
+                  CrashLoop.of(state, task).isPresent() ? Failures.SHORTEST_STEADY_MILLIS : 0;
+              return millis + Math.max(watch, least);
+            })
         .max()
         .orElse(0);
   }

@@ -225,6 +225,11 @@ public final class ClusterState {
     return List.copyOf(taskIndexes.unassigned().values());
   }
 
+  /** The live tasks of slots that keep failing. */
+  public List<Task> loopingTasks() {
+    return List.copyOf(taskIndexes.looping().values());
+  }
+
   /** Replacements that wait for their delayed start. */
   public List<Task> delayedTasks() {
     return List.copyOf(taskIndexes.delayed().values());

@@ -4,6 +4,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.TaskMove;
+import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -15,12 +16,14 @@ record TaskIndexes(
     Table<TaskId, Task> unassigned,
     Table<TaskId, Task> delayed,
     Table<TaskId, Task> moving,
+    Table<TaskId, Task> looping,
     Index<TaskId, TaskId> byMovedFrom) {
 
   static TaskIndexes empty() {
     return new TaskIndexes(
         Index.empty(),
         TasksByNode.empty(),
+        Table.empty(),
         Table.empty(),
         Table.empty(),
         Table.empty(),
@@ -34,6 +37,7 @@ record TaskIndexes(
     private Table<TaskId, Task> unassigned;
     private Table<TaskId, Task> delayed;
     private Table<TaskId, Task> moving;
+    private Table<TaskId, Task> looping;
     private Index<TaskId, TaskId> byMovedFrom;
 
     Builder(TaskIndexes base) {
@@ -42,6 +46,7 @@ record TaskIndexes(
       unassigned = base.unassigned;
       delayed = base.delayed;
       moving = base.moving;
+      looping = base.looping;
       byMovedFrom = base.byMovedFrom;
     }
 
@@ -52,11 +57,13 @@ record TaskIndexes(
       unassigned = moved(unassigned, task, TaskIndexes::isUnassigned, before, after);
       delayed = moved(delayed, task, TaskIndexes::isDelayed, before, after);
       moving = moved(moving, task, one -> one.openMove().isPresent(), before, after);
+      looping = moved(looping, task, TaskIndexes::isLooping, before, after);
       byMovedFrom = byMovedFrom.moved(task, movedFrom(before), movedFrom(after));
     }
 
     TaskIndexes build() {
-      return new TaskIndexes(byService, byNode.build(), unassigned, delayed, moving, byMovedFrom);
+      return new TaskIndexes(
+          byService, byNode.build(), unassigned, delayed, moving, looping, byMovedFrom);
     }
   }
 
@@ -83,6 +90,12 @@ record TaskIndexes(
 
   private static boolean isDelayed(Task task) {
     return task.desiredState() == TaskState.READY;
+  }
+
+  private static boolean isLooping(Task task) {
+    return task.bookkeeping().failures().filter(Failures::isLoop).isPresent()
+        && !task.state().isTerminal()
+        && !task.desiredState().isAfter(TaskState.COMPLETE);
   }
 
   private static Optional<TaskId> movedFrom(Optional<Task> task) {

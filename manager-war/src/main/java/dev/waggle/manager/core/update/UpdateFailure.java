@@ -8,7 +8,6 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
-import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -51,9 +50,7 @@ public final class UpdateFailure {
           ? "it exited with 0 in place of a task that was running"
           : "it exited with 0, but its restart condition is any";
     }
-    String err = CheckOutput.without(failed.status().err().orElse(""));
-    return TaskErrors.unquoted(
-        state.specWithDefaultsOf(failed).map(spec -> TaskErrors.hidden(err, spec)).orElse(err));
+    return TaskErrors.toKeep(state, failed);
   }
 
   /** The failed task's error, if the service's status has one. */

@@ -15,8 +15,10 @@ import dev.waggle.manager.core.view.ViewQuery;
 import dev.waggle.manager.core.view.Views;
 import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.manager.core.view.survey.Failing;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -244,5 +247,84 @@ class CrashLoopTest {
       awaitRunning();
     }
     assertThat(line()).endsWith(end);
+  }
+
+  @Test
+  void a_value_that_only_the_failed_task_had_is_hidden_also_where_the_error_is_cut() {
+    keep(0);
+    deploy();
+    world.deploy(world.stored("web").spec().withLabels(Map.of("word", "swordfish")));
+    end(1, TaskState.FAILED);
+    world.deploy(world.stored("web").spec().withLabels(Map.of()));
+    report(
+        world.running("web").get(0),
+        TaskState.FAILED,
+        "swordfish " + "x".repeat(282) + "hunter2! is wrong");
+    assertThat(line()).contains("xxx").doesNotContain("swordfish", "hunt");
+  }
+
+  @Test
+  void only_the_time_in_which_a_task_ran_counts_whatever_it_reports_meanwhile() {
+    deploy();
+    world.hang(any -> true);
+    end(1, TaskState.FAILED);
+    world.pass(600);
+    world.hang(any -> false);
+    world.pass(21);
+    report(world.running("web").get(0), TaskState.RUNNING, "");
+    end(1, TaskState.FAILED);
+    world.pass(39);
+    report(world.running("web").get(0), TaskState.RUNNING, "");
+    assertThat(line()).contains("(2 times)");
+    world.pass(1);
+    assertThat(line()).isEqualTo("ok");
+  }
+
+  @Test
+  void no_loop_is_left_to_a_manager_that_would_never_end_it() {
+    deploy();
+    end(2, TaskState.FAILED);
+    Node older = world.node("n2");
+    world.change(
+        draft ->
+            draft.put(
+                older.withBookkeeping(
+                    older
+                        .bookkeeping()
+                        .withObservedRole(Role.MANAGER)
+                        .withReadsFormat(OptionalLong.of(4)))));
+    assertThat(line()).isEqualTo("ok");
+    world.end(world.running("web"), TaskState.FAILED);
+    assertThat(line()).contains("failed and starts again");
+    awaitRunning();
+    assertThat(line()).isEqualTo("ok");
+  }
+
+  @Test
+  void in_the_past_ten_minutes_of_running_end_a_loop_without_a_row_that_says_so() {
+    deploy();
+    end(2, TaskState.FAILED);
+    long started = world.state().appliedIndex();
+    for (int second = 0; second < 600; second++) {
+      world.label("n1", Map.of("second", "s" + second));
+    }
+    end(1, TaskState.FAILED);
+    assertThat(view(world.past(started + 590)).service().failing()).isPresent();
+    assertThat(view(world.past(started + 600)).service().failing()).isEmpty();
+  }
+
+  @Test
+  void it_keeps_failing_while_its_next_task_cannot_start_or_is_pending() {
+    deploy();
+    end(1, TaskState.FAILED);
+    world.end(world.running("web"), TaskState.FAILED);
+    world.tasks("web").stream()
+        .filter(DesiredState::isWanted)
+        .forEach(task -> report(task, TaskState.PREPARING, "no answer"));
+    assertThat(line())
+        .contains("keeps failing (2 times): exit status 1", "cannot start: no answer");
+    List.of("n1", "n2", "n3").forEach(node -> world.set(node, Availability.DRAIN));
+    world.pass(30);
+    assertThat(line()).contains("keeps failing (2 times)", "is pending");
   }
 }

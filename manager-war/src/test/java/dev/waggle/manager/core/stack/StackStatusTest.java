@@ -63,6 +63,8 @@ class StackStatusTest {
     shop.crash("shop_web");
     hasFailed("exit status 1");
     assertThat(shop.status().services().get(0).failedTask()).isPresent();
+    world.pass(8);
+    hasFailed("keeps failing (3 times)");
   }
 
   @Test
@@ -282,9 +284,31 @@ class StackStatusTest {
     assertThat(world.running("shop_web")).hasSize(1);
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
     shop.crash("shop_web");
-    world.pass(8);
     hasFailed("keeps failing (3 times): exit status 1");
+    world.pass(8);
+    assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+    assertThat(shop.deploy(ONE.formatted("")).changes()).isEmpty();
+    assertThat(shop.status().services().get(0).text()).endsWith(StackStatus.Part.RUNS_AGAIN);
     world.pass(60);
     assertThat(shop.status().state()).isEqualTo(Rollout.CONVERGED);
+  }
+
+  @Test
+  void a_rollout_watches_a_service_that_failed_before_it_for_half_a_minute() {
+    String file = "services: {web: {image: 'web:1'}, db: {image: 'db:1'}}";
+    shop.rollOut(file);
+    for (int i = 0; i < 3; i++) {
+      world.pass(300);
+      shop.crash("shop_web");
+    }
+    world.pass(8);
+    shop.deploy(file.replace("db:1", "db:2"));
+    world.pass(20);
+    assertThat(shop.history()).startsWith("2 deploy progressing");
+    assertThat(shop.status().services())
+        .noneMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN));
+    world.pass(15);
+    assertThat(shop.history()).startsWith("2 deploy converged");
+    assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
   }
 }

@@ -92,7 +92,8 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
                       && DesiredState.isOfThisRun(service, task)
                       && !isWithdrawn(service, task, before)
                       && needed.getAsBoolean());
-      boolean isTried = phase == Phase.RUNS || phase == Phase.RETRIES;
+      boolean isTried =
+          DesiredState.isOfThisRun(service, task) && phase != Phase.GAVE_UP && phase != Phase.DONE;
       attempts.add(
           new Attempt(task, phase, before, isTried ? CrashLoop.of(state, task) : Optional.empty()));
     }
@@ -207,7 +208,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
                 failed.state() == TaskState.COMPLETE
                     ? Optional.of(CrashLoop.EXITED)
                     : Texts.error(state, failed))
-        .or(() -> Texts.inheritedError(state, task));
+        .or(() -> Texts.inheritedError(task));
   }
 
   /** Whether a node that answers has it, and it has not ended. */

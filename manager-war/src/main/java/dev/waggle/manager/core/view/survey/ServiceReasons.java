@@ -122,7 +122,9 @@ final class ServiceReasons {
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
     List<Attempt> those =
-        service.in(phase).stream().filter(attempt -> attempt.loop().isEmpty()).toList();
+        service.in(phase).stream()
+            .filter(attempt -> phase != Attempt.Phase.RETRIES || attempt.loop().isEmpty())
+            .toList();
     return those.stream()
         .findFirst()
         .map(

@@ -56,17 +56,8 @@ public final class Texts {
 
   /** A task's error, without what it quotes of the spec. */
   public static Optional<String> error(ClusterState state, Task task) {
-    return shown(state, task, task.status().err());
-  }
-
-  /** The error of the task before it. That one's labels may have had other values. */
-  public static Optional<String> inheritedError(ClusterState state, Task task) {
-    return shown(state, task, task.bookkeeping().failures().map(Failures::error))
-        .map(TaskErrors::unquoted);
-  }
-
-  private static Optional<String> shown(ClusterState state, Task task, Optional<String> error) {
-    return error
+    return task.status()
+        .err()
         .filter(text -> !text.isEmpty())
         .map(
             text ->
@@ -75,5 +66,14 @@ public final class Texts {
                     .map(spec -> TaskErrors.hidden(task, text, spec))
                     .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))))
         .map(text -> Printable.cut(ExitWords.plain(text), LONGEST_ERROR));
+  }
+
+  /** The error of the task before it. */
+  public static Optional<String> inheritedError(Task task) {
+    return task.bookkeeping()
+        .failures()
+        .map(Failures::error)
+        .filter(text -> !text.isEmpty())
+        .map(ExitWords::plain);
   }
 }
