@@ -54,16 +54,17 @@ export function bar(figure, full) {
   </svg>`;
 }
 
-/** @param {Kind} kind @param {Figure} figure @param {string} [lacks] */
+/** A node may offer only a share of its machine. @param {Kind} kind @param {Figure & {Share?: number}} figure @param {string} [lacks] */
 export function gauge({ format }, figure, lacks) {
-  const { Used, Reserved, Limit } = figure;
+  const { Used, Reserved, Limit, Share = Limit } = figure;
+  const share = Share && Share !== Limit ? `Tasks may reserve ${format(Share)}` : nothing;
   return html`<span class="gauge">
     <span
       >${amount(format, Used, lacks)}
       <span class="muted">${Limit ? `of ${format(Limit)}` : "used"}</span></span
     >
     ${bar(figure)}
-    <span class="muted">${Reserved ? format(Reserved) : "none"} reserved</span>
+    <span class="muted" title=${share}>${Reserved ? format(Reserved) : "none"} reserved</span>
   </span>`;
 }
 

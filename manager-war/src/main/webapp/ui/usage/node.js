@@ -13,11 +13,12 @@ import { nodeIn, usage } from "./source.js";
 /** @typedef {import("./figures.js").Kind} Kind */
 /** @typedef {Pick<import("../types.js").SwarmNode, "ID" | "Cpu" | "Memory">} Machine */
 
-/** Size and reservations are the view's: it has them in the past and without a leader, too. @param {Kind} kind @param {Machine} node @param {Reading} reading */
+/** Share and reservations are the view's: it has them in the past and without a leader, too. @param {Kind} kind @param {Machine} node @param {Reading} reading */
 const figureOf = ({ figure }, node, reading) => ({
   Used: nodeIn(reading, node)?.[figure].Used,
   Reserved: node[figure].Reserved,
-  Limit: node[figure].Total,
+  Limit: nodeIn(reading, node)?.[figure].Limit ?? node[figure].Total,
+  Share: node[figure].Total,
 });
 
 /** @param {Kind} kind @param {Machine} node @param {Reading} reading */

@@ -375,7 +375,7 @@ final class SwarmLink implements AutoCloseable {
         EngineJson.log().toJsonBytes(beat.reporting(Optional.of(report)), AgentMessage.class);
     return whole.length <= Heartbeat.MOST_BYTES
         ? report
-        : new UsageReport(report.machine(), report.disk(), Map.of());
+        : new UsageReport(report.machine(), report.size(), report.disk(), Map.of());
   }
 
   /** What each heartbeat says; any thread. */

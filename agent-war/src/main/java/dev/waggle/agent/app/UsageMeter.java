@@ -1,5 +1,6 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.agent.adapter.engine.host.HostGauges;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.usage.Counters;
 import dev.waggle.agent.core.usage.Gauges;
@@ -11,6 +12,7 @@ import dev.waggle.model.usage.UsageReport;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -123,7 +125,7 @@ final class UsageMeter implements AutoCloseable {
     }
     UsageReport report = rates.next(machine, awaited(space, half), running.keySet(), read);
     List.of(kernel, disk, engine).forEach(ThreadPoolExecutor::purge);
-    return report;
+    return machine.isPresent() ? report.withSize(new HostGauges(Path.of("/")).size()) : report;
   }
 
   /** The last in the queue comes first, so that giving one up starts no other. */

@@ -7,6 +7,6 @@ import java.util.OptionalLong;
  *
  * @param used empty if there is no figure of the last 30 s
  * @param reserved by the running tasks; empty if they reserve nothing
- * @param limit of the running tasks, empty if one has none; of a node, its size
+ * @param limit of the running tasks, empty if one has none; of a node, its machine's size
  */
 public record UsageFigure(OptionalLong used, OptionalLong reserved, OptionalLong limit) {}

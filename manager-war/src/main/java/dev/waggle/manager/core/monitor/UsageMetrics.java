@@ -74,12 +74,14 @@ public final class UsageMetrics {
             "waggle_node_cpu_used_cores",
             "Processors in use on the machine.",
             one -> one.cpu().used()),
-        nodes.gauge("waggle_node_cpu_cores", "Processors of the node.", one -> one.cpu().limit()),
+        nodes.gauge(
+            "waggle_node_cpu_cores", "Processors of the machine.", one -> one.cpu().limit()),
         nodes.gauge(
             "waggle_node_memory_used_bytes",
             "Memory in use on the machine.",
             one -> one.memory().used()),
-        nodes.gauge("waggle_node_memory_bytes", "Memory of the node.", one -> one.memory().limit()),
+        nodes.gauge(
+            "waggle_node_memory_bytes", "Memory of the machine.", one -> one.memory().limit()),
         nodes.gauge(
             "waggle_node_engine_disk_used_bytes",
             "Used space on the disk of the engine's data.",

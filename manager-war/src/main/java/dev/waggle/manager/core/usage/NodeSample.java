@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  * @param atMillis cluster time of its arrival: no agent's clock counts
  */
 public record NodeSample(
-    long atMillis, Use machine, Optional<DiskUse> disk, Map<TaskId, Use> tasks) {
+    long atMillis, Use machine, Use size, Optional<DiskUse> disk, Map<TaskId, Use> tasks) {
   /** 17,000 processors or 16 TB. No sum of such figures overflows. */
   private static final long MOST = 1L << 44;
 
@@ -33,6 +33,7 @@ public record NodeSample(
     return new NodeSample(
         atMillis,
         credible(report.machine()),
+        credible(report.size()),
         report
             .disk()
             .filter(
@@ -65,7 +66,7 @@ public record NodeSample(
                     .flatMap(state.servicesWithPolicies()::get)
                     .flatMap(service -> service.policies().autoscale())
                     .isEmpty());
-    return new NodeSample(atMillis, machine, disk, Map.copyOf(scaling));
+    return new NodeSample(atMillis, machine, size, disk, Map.copyOf(scaling));
   }
 
   Use use(Task task) {

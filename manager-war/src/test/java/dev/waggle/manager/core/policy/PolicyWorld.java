@@ -248,7 +248,11 @@ public final class PolicyWorld {
         usage.take(
             state,
             node.id(),
-            new UsageReport(Use.of(500_000_000, 1 << 30), Optional.of(new DiskUse(1, 4)), tasks),
+            new UsageReport(
+                Use.of(500_000_000, 1 << 30),
+                Use.of(64_000_000_000L, 0),
+                Optional.of(new DiskUse(1, 4)),
+                tasks),
             context.clusterMillis());
       }
     }

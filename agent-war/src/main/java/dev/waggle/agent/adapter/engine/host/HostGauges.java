@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.host;
 
 import dev.waggle.agent.core.usage.Counters;
 import dev.waggle.model.usage.DiskUse;
+import dev.waggle.model.usage.Use;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,6 +42,17 @@ public record HostGauges(Path root) {
             .map(free -> total - free)
             .filter(used -> used > 0)
             .findAny());
+  }
+
+  /** What {@link #machine} can reach; 0 if the kernel does not tell. */
+  public Use size() {
+    long processors =
+        proc("stat")
+            .lines()
+            .filter(line -> line.startsWith("cpu") && !line.startsWith("cpu "))
+            .count();
+    return Use.of(
+        processors * 1_000_000_000, KernelText.number(proc("meminfo"), "MemTotal:").orElse(0));
   }
 
   /** Whether this machine has that kernel and exactly that much memory. */

@@ -9,6 +9,7 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.usage.Counters;
 import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.model.usage.Use;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -153,5 +154,12 @@ class EngineGaugesTest {
 
     engine.answers("GET /containers/" + ID + "/json", 200, "{}");
     assertThat(gauges(SOCKET).disk()).isPresent();
+  }
+
+  @Test
+  void the_size_is_that_of_the_whole_machine() throws IOException {
+    write("proc/stat", "cpu  2 0\ncpu0 1 0\ncpu1 1 0\nctxt 9");
+    write("proc/meminfo", "MemTotal: 4 kB");
+    assertThat(new HostGauges(root).size()).isEqualTo(Use.of(2_000_000_000, 4_096));
   }
 }

@@ -58,7 +58,11 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
             new UsageFigure(
                 measure.of(machine(node)),
                 figure(tasks, measure).reserved(),
-                some(measure.of(node.description().resources())));
+                some(
+                    sample
+                        .map(told -> measure.of(told.size()).orElse(0))
+                        .filter(size -> size > 0)
+                        .orElse(measure.of(node.description().resources()))));
     return new UsageAnswer.NodeUsage(
         node.key(),
         node.displayName(),

@@ -195,4 +195,10 @@ class UsageViewTest {
     use(900, 10, 700);
     assertThat(web().hints()).map(UsageHint::value).containsExactly("0.7");
   }
+
+  @Test
+  void a_machine_s_use_stands_against_its_size_and_not_the_node_s_share() {
+    use(0, 0, 10);
+    assertThat(ask("node=n1").nodes().get(0).cpu().limit()).hasValue(64_000 * MILLI);
+  }
 }
