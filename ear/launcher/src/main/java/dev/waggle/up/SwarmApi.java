@@ -203,7 +203,13 @@ final class SwarmApi {
     try {
       return call.at(path);
     } catch (DockerClient.ErrorResponse e) {
-      throw e.isUnavailable() ? new Silent(e.getMessage()) : new Refused(e.getMessage());
+      // As in Docker, these come with status 500.
+      boolean electing =
+          e.getMessage().contains("does not have a leader")
+              || e.getMessage().contains("lost leader status");
+      throw e.isUnavailable() || electing
+          ? new Silent(e.getMessage())
+          : new Refused(e.getMessage());
     } catch (IOException e) {
       throw new Silent("no answer on " + socket + ": " + e.getMessage());
     } catch (MalformedJsonException e) {

@@ -66,9 +66,9 @@ final class FakeSwarm implements AutoCloseable {
         + "}}}}]";
   }
 
-  /** So many joins find the swarm without a leader. */
-  void losesLeader(int joins) {
-    leaderless.set(joins);
+  /** So many joins or lists of tasks find the swarm without a leader. */
+  void losesLeader(int requests) {
+    leaderless.set(requests);
   }
 
   /** Its join takes so long that the request ends first; so many questions later it is a member. */
@@ -93,8 +93,11 @@ final class FakeSwarm implements AutoCloseable {
     if (path.equals("/info")) {
       return info(node);
     }
-    if (path.equals("/swarm/join") && leaderless.getAndDecrement() > 0) {
-      return FakeNode.json(503, "{\"message\":\"The swarm does not have a leader.\"}");
+    if ((path.equals("/swarm/join") || path.startsWith("/tasks"))
+        && leaderless.getAndDecrement() > 0) {
+      return FakeNode.json(
+          path.equals("/swarm/join") ? 503 : 500,
+          "{\"message\":\"The swarm does not have a leader.\"}");
     }
     if (path.equals("/swarm/join") && slowness.containsKey(node)) {
       states.put(node, "pending");

@@ -115,6 +115,15 @@ class SwarmSetupTest {
   }
 
   @Test
+  void an_election_while_the_first_service_starts_is_waited_for() throws Exception {
+    setup.gather();
+    swarm.losesLeader(2);
+    setup.runService();
+
+    assertThat(progress).last().isEqualTo("3 of 3 tasks of hello run");
+  }
+
+  @Test
   void all_tasks_of_a_service_that_was_scaled_count() throws Exception {
     setup.gather();
     setup.runService();
