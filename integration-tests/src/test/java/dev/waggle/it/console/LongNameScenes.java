@@ -45,6 +45,7 @@ abstract class LongNameScenes {
     }
   }
 
+  /** No task is placed, so no port of this machine is opened. */
   private void deploy() {
     create("networks", "\"Driver\":\"overlay\",\"Attachable\":true,\"Internal\":true");
     create("secrets", "\"Data\":\"eA==\"");
@@ -53,8 +54,8 @@ abstract class LongNameScenes {
         "services",
         """
         "Mode":{"Replicated":{"Replicas":12}},
-        "EndpointSpec":{"Ports":[{"PublishedPort":28080,"TargetPort":8080},
-          {"PublishedPort":28443,"TargetPort":8443,"Protocol":"udp"}]},
+        "EndpointSpec":{"Ports":[{"PublishedPort":28080,"TargetPort":8080,"PublishMode":"host"},
+          {"PublishedPort":28443,"TargetPort":8443,"Protocol":"udp","PublishMode":"host"}]},
         "TaskTemplate":{"Networks":[{"Target":"%s"}],
           "Placement":{"Constraints":["node.labels.availability_zone_of_the_database==none"]},
           "ContainerSpec":{"Image":"registry.example.com/loyalty/dispatcher:2026.12.29-rc1",
