@@ -3,7 +3,7 @@ import { asRefusal, readView } from "../api.js";
 import { html, live, nothing } from "../lit.js";
 import { icon } from "../parts/icons.js";
 import { nodeHref } from "../parts/names.js";
-import { text } from "../parts/text.js";
+import { text, titled } from "../parts/text.js";
 import { toast } from "../parts/toast.js";
 import { redraw } from "../redraw.js";
 import { PAGES } from "../registry.js";
@@ -125,8 +125,8 @@ export function search() {
       aria-selected=${index === chosen}
       @click=${() => take(found)}
     >
-      ${icon(found.icon)}<span class="clip">${text(found.label)}</span
-      ><span class="small muted clip">${text(found.hint)}</span>
+      ${icon(found.icon)}<span class="clip">${titled(found.label)}</span
+      ><span class="small muted clip">${titled(found.hint)}</span>
     </li>`;
   return html`<div class="search" role="search">
     <div class="filter">

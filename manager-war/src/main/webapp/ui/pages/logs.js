@@ -95,7 +95,8 @@ function chips({ names, wanted: { tasks } }) {
           aria-pressed=${tasks.includes(name)}
           @click=${toggle(name)}
         >
-          <i class=${taskInk(names.hue(name))}></i><bdi class="clip">${visible(name)}</bdi>
+          <i class=${taskInk(names.hue(name))}></i
+          ><bdi class="clip" title=${visible(name)}>${visible(name)}</bdi>
         </button>`,
     )}
   </div>`;

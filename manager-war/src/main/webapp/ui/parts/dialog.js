@@ -4,7 +4,7 @@ import { refresh } from "../live.js";
 import { redraw, redrawAndFocus } from "../redraw.js";
 import { button } from "./controls.js";
 import { errorSummary, field, refusalOf, requireFilled, valuesOf } from "./form.js";
-import { text } from "./text.js";
+import { text, titled } from "./text.js";
 
 /** A `bare` dialog draws its own body and foot. @typedef {{title: string, draw: () => unknown, wide?: boolean, bare?: boolean, closed?: () => void}} Dialog */
 
@@ -75,7 +75,7 @@ export function confirmOrCancel(label, { off, danger, press }) {
       aria-disabled=${off ? "true" : nothing}
       @click=${press ?? nothing}
     >
-      <span class="clip">${text(label)}</span>
+      <span class="clip">${titled(label)}</span>
     </button>
   </div>`;
 }

@@ -228,7 +228,7 @@ export function missingList(draft) {
   const asked = draft.entries.filter((entry) => entry.missing && !isGiven(entry));
   const chip = (/** @type {Entry} */ entry) =>
     html`<button type="button" class="chip" @click=${() => show(draft, entry)}>
-      <span class="clip">${text(entry.Name)}</span>
+      <span class="clip">${titled(entry.Name)}</span>
     </button>`;
   return asked.length
     ? html`<p class="row">Type or upload what is missing: ${asked.map(chip)}</p>`

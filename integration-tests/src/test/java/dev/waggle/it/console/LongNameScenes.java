@@ -15,6 +15,11 @@ abstract class LongNameScenes {
       "Name":"%s","Labels":{"com.docker.stack.namespace":"%s","com.example.owning-department":"x"}"""
           .formatted(NAME, STACK);
 
+  private static final String GO =
+      """
+      location.hash = arguments[0];
+      return new Promise((drawn) => setTimeout(() => requestAnimationFrame(drawn), 100));""";
+
   private final Shop shop;
   private final Browser browser;
   private final List<String> clipped = new ArrayList<>();
@@ -82,7 +87,8 @@ abstract class LongNameScenes {
   }
 
   private void check(String link) {
-    browser.visit(link.substring("#/".length()));
+    // Quicker than loading the page again.
+    browser.run(GO, link);
     browser.shows("#connection", "Live");
     browser.lacks(".skeleton");
     browser.clipped().forEach(text -> clipped.add(link + " at " + text));
