@@ -137,3 +137,9 @@ test("a 64-bit number is never rounded", () => {
   if ("rawJSON" in JSON) assert.equal(JSON.stringify(parseExactly(json)), json);
   else assert.throws(() => parseExactly(json), /would round Hard/);
 });
+
+test("the image label of a stack follows the image", () => {
+  const spec = { ...specOf(FORM), Labels: { "com.docker.stack.image": "nginx:1" } };
+  assert.deepEqual(edited(spec, {}), spec);
+  assert.equal(edited(spec, { Image: "nginx:2" }).Labels["com.docker.stack.image"], "nginx:2");
+});

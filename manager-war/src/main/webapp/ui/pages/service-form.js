@@ -118,7 +118,7 @@ export function fieldsOf(spec) {
  * @param {Spec} base @param {Values} values @param {Spec} newest @returns {Spec}
  */
 export function edited(base, values, newest = base) {
-  return PARTS.reduce((spec, { name, label, path, notation }) => {
+  const next = PARTS.reduce((spec, { name, label, path, notation }) => {
     const before = at(base, path);
     const shown = notation.show(before);
     const typed = values[name] ?? shown;
@@ -134,6 +134,12 @@ export function edited(base, values, newest = base) {
       throw new Invalid(name, error.message);
     }
   }, newest);
+  // `docker stack deploy` takes the image to be the file's while this label says so.
+  const label = "com.docker.stack.image";
+  const image = next.TaskTemplate?.ContainerSpec?.Image;
+  return next.Labels?.[label] && image !== newest.TaskTemplate?.ContainerSpec?.Image
+    ? withValue(next, ["Labels", label], image)
+    : next;
 }
 
 /** A word as a shell reads it: quotes and backslashes count, nothing is expanded. */

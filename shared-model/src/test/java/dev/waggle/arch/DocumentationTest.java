@@ -27,6 +27,7 @@ class DocumentationTest {
       Set.of(
           "Cleanup",
           "CleanupAfter",
+          "FailedTask",
           "CompilerThreadPriority",
           "Compose",
           "ControlAvailable",

@@ -1,6 +1,5 @@
 package dev.waggle.it.console;
 
-
 import java.io.File;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package dev.waggle.it.console;
 
-
 import com.sun.security.auth.module.UnixSystem;
 import java.util.List;
 import java.util.Map;

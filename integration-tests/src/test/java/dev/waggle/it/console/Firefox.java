@@ -1,6 +1,5 @@
 package dev.waggle.it.console;
 
-
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

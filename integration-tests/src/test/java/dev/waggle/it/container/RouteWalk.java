@@ -109,6 +109,9 @@ final class RouteWalk {
     if (path.equals("/events")) {
       return "?since=1";
     }
+    if (path.endsWith("/usage")) {
+      return "?show=services,nodes,tasks,charts";
+    }
     if (path.endsWith("/history")) {
       return "?limit=1000";
     }

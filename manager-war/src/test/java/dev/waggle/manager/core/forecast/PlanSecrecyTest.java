@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.forecast;
 
-
 import static dev.waggle.manager.core.forecast.Futures.after;
 import static dev.waggle.manager.core.forecast.Futures.changes;
 import static dev.waggle.manager.core.forecast.Futures.swarm;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.view;
 
-
 import static dev.waggle.manager.core.view.Viewing.view;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -75,6 +75,10 @@ record Hints(
                 measure.text(used),
                 measure == Measure.CPU ? "throttled" : "killed",
                 measure.text(limit));
+    if (scaledBy(measure).isPresent()
+        && measure.reservation(service.spec().taskTemplateOrEmpty()) == 0) {
+      text += "; a higher limit also raises the target of autoscaling";
+    }
     return Optional.of(
         new UsageHint(text, "--limit-" + measure.word(), typed(measure, raised), true));
   }

@@ -18,6 +18,7 @@ import dev.waggle.model.usage.UsageHint;
 import dev.waggle.model.usage.Use;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -200,5 +201,18 @@ class UsageViewTest {
   void a_machine_s_use_stands_against_its_size_and_not_the_node_s_share() {
     use(0, 0, 10);
     assertThat(ask("node=n1").nodes().get(0).cpu().limit()).hasValue(64_000 * MILLI);
+  }
+
+  @Test
+  void a_hint_says_if_it_moves_the_target_of_autoscaling() {
+    deploy("web", 1, "'Limits':{'MemoryBytes':134217728}");
+    world.deploy(
+        world
+            .stored("web")
+            .spec()
+            .withLabels(
+                Map.of("dev.waggle.autoscale", "1-2", "dev.waggle.autoscale.memory", "70%")));
+    use(10, 120, 20);
+    assertThat(web().hints().get(0).text()).endsWith("raises the target of autoscaling");
   }
 }
