@@ -66,7 +66,7 @@ record Need(double least, double most, String figures) {
                         .stream())
             .summaryStatistics();
     if (used.getCount() == 0) {
-      return new Need(0, Double.POSITIVE_INFINITY, "no task has figures");
+      return new Need(0, Double.POSITIVE_INFINITY, "no task that has run for 30 s has figures");
     }
     // A task without a node counts as the others do. Else a full swarm would never get its room
     // back.
