@@ -43,6 +43,7 @@ class AnswersTest {
             Health.BAD,
             "SUMMARY",
             Optional.of("WHY"),
+            Optional.empty(),
             List.of("HELP"),
             List.of(new ServiceReport.NodeAnswer(new Ref("n", "h1"), false, "FULL")),
             2,
