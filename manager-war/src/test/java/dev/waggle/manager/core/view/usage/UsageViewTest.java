@@ -90,6 +90,7 @@ class UsageViewTest {
     assertThat(metrics())
         .contains(
             "waggle_service_cpu_used_cores{service=\"web\"} 0.3\n",
+            "waggle_service_cpu_limit_cores{service=\"web\"} 0.6\n",
             "waggle_node_engine_disk_bytes{node=\"n1\",");
   }
 
