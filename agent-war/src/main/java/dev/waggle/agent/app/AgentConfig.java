@@ -16,6 +16,7 @@ import org.eclipse.microprofile.config.Config;
  * @param hostname the node's name; empty for the host's
  * @param nanoCpus share of the engine's CPUs that is this node's; empty for all
  * @param memoryBytes share of its memory; empty for all
+ * @param measures whether the node reports usage
  * @param exitOnFailure whether a node that cannot start ends its JVM
  */
 record AgentConfig(
@@ -26,6 +27,7 @@ record AgentConfig(
     Optional<String> hostname,
     Optional<Long> nanoCpus,
     Optional<Long> memoryBytes,
+    boolean measures,
     boolean exitOnFailure) {
 
   AgentConfig {
@@ -76,6 +78,7 @@ record AgentConfig(
         text(config, "waggle.hostname"),
         text(config, "waggle.cpus").map(AgentConfig::nanoCpus),
         text(config, "waggle.memory").map(AgentConfig::bytes),
+        measures(text(config, "waggle.usage").orElse("on")),
         text(config, "waggle.exit.on.failure").filter("true"::equals).isPresent());
   }
 
@@ -89,6 +92,14 @@ record AgentConfig(
       case "local" -> NetworkForm.LOCAL;
       default ->
           throw new IllegalArgumentException("waggle.networks is mesh or local, not " + word);
+    };
+  }
+
+  private static boolean measures(String word) {
+    return switch (word) {
+      case "on" -> true;
+      case "off" -> false;
+      default -> throw new IllegalArgumentException("waggle.usage is on or off, not " + word);
     };
   }
 

@@ -147,7 +147,9 @@ public class AgentWiring {
     ManagerClient reached = guarded(ManagerClient.class, managers);
     UsageMeter meter = new UsageMeter(gaugesOf(chosen), UsageReport.PERIOD);
     usage = Optional.of(meter);
-    meter.start();
+    if (config.measures()) {
+      meter.start();
+    }
     AgentKeeper started =
         new AgentKeeper(
             config,

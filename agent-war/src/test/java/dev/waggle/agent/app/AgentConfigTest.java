@@ -51,4 +51,12 @@ class AgentConfigTest {
     assertThatThrownBy(() -> from(Map.of("waggle.memory", "0")))
         .hasMessage("waggle.memory is a number of bytes, not 0");
   }
+
+  @Test
+  void usage_is_measured_unless_it_is_off() {
+    assertThat(from(Map.of()).measures()).isTrue();
+    assertThat(from(Map.of("waggle.usage", "off")).measures()).isFalse();
+    assertThatThrownBy(() -> from(Map.of("waggle.usage", "no")))
+        .hasMessage("waggle.usage is on or off, not no");
+  }
 }
