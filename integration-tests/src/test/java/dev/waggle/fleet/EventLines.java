@@ -25,6 +25,7 @@ final class EventLines {
     private EventText like(EventText begun) {
       String beginning = begun.beginning();
       if (!beginning.startsWith("data: {\"Networks\"")
+          && !beginning.startsWith("data: {\"Lean\"")
           && !beginning.startsWith("data: {\"Packed\"")) {
         return begun;
       }

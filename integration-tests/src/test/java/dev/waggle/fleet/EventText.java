@@ -57,15 +57,21 @@ final class EventText {
     return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
   }
 
-  ManagerMessage message() {
+  /**
+   * The streams that carry the same text have the rows that it refers to: any of their tables will
+   * do.
+   */
+  ManagerMessage message(PlayedTable held) {
     if (message == null) {
       try {
+        ManagerMessage sent =
+            EngineJson.log()
+                .fromJson(
+                    new ByteArrayInputStream(bytes, DATA, length - DATA), ManagerMessage.class);
         message =
-            Packing.unpack(
-                EngineJson.log()
-                    .fromJson(
-                        new ByteArrayInputStream(bytes, DATA, length - DATA),
-                        ManagerMessage.class));
+            sent instanceof ManagerMessage.Lean
+                ? Packing.expand(sent, held.referable())
+                : Packing.unpack(sent);
       } catch (IOException e) {
         throw new UncheckedIOException("reading an event", e);
       }
@@ -75,6 +81,6 @@ final class EventText {
 
   /** What this message of networks makes of a table. */
   PlayedTable appliedTo(PlayedTable held) {
-    return results.computeIfAbsent(held, table -> table.after((Networks) message()));
+    return results.computeIfAbsent(held, table -> table.after((Networks) message(table)));
   }
 }

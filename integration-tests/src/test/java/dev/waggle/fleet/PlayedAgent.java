@@ -160,9 +160,7 @@ final class PlayedAgent {
     opened.hangUp =
         connections.send(
             Connections.request(
-                opened.route,
-                opened.path + Paths.ASSIGNMENTS + "?" + Packing.PARAMETER + "=1",
-                Optional.empty()),
+                opened.route, opened.path + Paths.ASSIGNMENTS + Packing.QUERY, Optional.empty()),
             Duration.ZERO,
             chunk -> {
               opened.silentSeconds = 0;
@@ -187,7 +185,7 @@ final class PlayedAgent {
     if (session != from) {
       return;
     }
-    ManagerMessage message = text.message();
+    ManagerMessage message = text.message(table);
     if (message instanceof ManagerMessage.Complete complete) {
       from.sequence = complete.set().sequence();
       tasks.complete(complete.set().tasks());

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network table that never changes, and shares its buckets with the one that it came from. Of a
- * row it keeps what a played agent needs. Two are equal if their rows are.
+ * A network table that never changes, and shares its buckets with the one that it came from. Two
+ * are equal if their rows are.
  */
 final class PlayedTable {
   static final PlayedTable EMPTY =
@@ -32,7 +32,7 @@ final class PlayedTable {
   private int nodes;
   private int hash;
 
-  private record Row(long hash, boolean serves, boolean isNode) {}
+  private record Row(long hash, boolean serves, Object value) {}
 
   private PlayedTable(List<Map<String, Row>> buckets, long[] sums) {
     this.buckets = new ArrayList<>(buckets);
@@ -64,13 +64,13 @@ final class PlayedTable {
   }
 
   private static Row row(Object row) {
-    return new Row(TableDigest.hash(row), false, row instanceof NodeRow);
+    return new Row(TableDigest.hash(row), false, row);
   }
 
   /** Only its own node hears that a member is drained: with that word no table would be shared. */
   private static Row member(MemberRow row) {
     MemberRow common = row.duty() == Duty.DRAINED ? row.withDuty(Duty.LEAVING) : row;
-    return new Row(TableDigest.hash(common), row.duty() == Duty.SERVING, false);
+    return new Row(TableDigest.hash(common), row.duty() == Duty.SERVING, common);
   }
 
   private void set(String id, @Nullable Row row) {
@@ -90,8 +90,24 @@ final class PlayedTable {
     if (row != null) {
       sums[bucket] += sign * row.hash();
       serving += row.serves() ? sign : 0;
-      nodes += row.isNode() ? sign : 0;
+      nodes += row.value() instanceof NodeRow ? sign : 0;
     }
+  }
+
+  /** The rows that a lean message may refer to, in any order. */
+  NetworkTable referable() {
+    List<NodeRow> nodeRows = new ArrayList<>();
+    List<MemberRow> members = new ArrayList<>();
+    for (Map<String, Row> bucket : buckets) {
+      for (Row row : bucket.values()) {
+        if (row.value() instanceof MemberRow member) {
+          members.add(member);
+        } else if (row.value() instanceof NodeRow node) {
+          nodeRows.add(node);
+        }
+      }
+    }
+    return new NetworkTable(nodeRows, List.of(), List.of(), members);
   }
 
   boolean has(String id) {

@@ -1,5 +1,6 @@
 package dev.waggle.dispatch;
 
+import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.id.NodeId;
@@ -81,10 +82,29 @@ public sealed interface ManagerMessage {
       NetworkTable all = TableDigest.rowsIn(offered, kept).changed(put, List.of());
       return new Networks(fence, whole, all, removed, List.of(), unhurried);
     }
+
+    /**
+     * The table after this message. For one that keeps buckets, {@code held} is the offered one.
+     */
+    public NetworkTable appliedTo(NetworkTable held) {
+      return (whole ? TableDigest.rowsIn(held, kept) : held).changed(put, removed);
+    }
+
+    public Networks withMembers(List<MemberRow> members) {
+      return new Networks(fence, whole, put.withMembers(members), removed, kept, unhurried);
+    }
   }
 
   /** Another message, compressed by {@code Packing}. Only on a stream that was asked for so. */
   record Packed(Payload deflated) implements ManagerMessage {}
+
+  /**
+   * {@link Networks} in the lean form. Only on a stream that was asked for so.
+   *
+   * @param deflated the CBOR of a {@code LeanTable}
+   * @param random the ids of its members
+   */
+  record Lean(Payload deflated, Payload random) implements ManagerMessage {}
 
   /** Sent every second on a stream that has nothing else to say. */
   record KeepAlive(long sequence) implements ManagerMessage {}

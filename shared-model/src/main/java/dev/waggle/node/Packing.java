@@ -1,13 +1,20 @@
 package dev.waggle.node;
 
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.lean.LeanReader;
+import dev.waggle.dispatch.lean.LeanTable;
+import dev.waggle.dispatch.lean.LeanWriter;
+import dev.waggle.dispatch.lean.TableBase;
+import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.spec.Payload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -18,8 +25,30 @@ import java.util.zip.InflaterInputStream;
  * for each node.
  */
 public final class Packing {
-  /** The query parameter by which an agent says that its stream may have packed messages. */
+  /** The query parameter by which an agent says which {@link Form} of tables it reads. */
   public static final String PARAMETER = "packed";
+
+  /** Asks for the lean form. Older managers take any value for {@link Form#PACKED}. */
+  public static final String QUERY = "?" + PARAMETER + "=2";
+
+  /** The base64 text of a part must stay below what an agent reads as one string. */
+  public static final int MOST_BYTES = 8 << 20;
+
+  /** An agent that reads one form reads those before it, too. */
+  public enum Form {
+    PLAIN,
+    PACKED,
+    LEAN;
+
+    /** By the value of the parameter, which later versions may raise. */
+    public static Form askedBy(String value) {
+      return switch (value) {
+        case "" -> PLAIN;
+        case "1" -> PACKED;
+        default -> LEAN;
+      };
+    }
+  }
 
   private Packing() {}
 
@@ -27,16 +56,48 @@ public final class Packing {
    * @param json a {@link ManagerMessage}
    */
   public static ManagerMessage.Packed pack(byte[] json) {
+    return new ManagerMessage.Packed(deflated(json));
+  }
+
+  /** Empty if the message has nothing for that form, or is too large for it. */
+  public static Optional<ManagerMessage> lean(ManagerMessage.Networks message, TableBase base) {
+    return LeanWriter.write(message, base)
+        .flatMap(
+            written -> {
+              byte[] cbor = EngineJson.log().toCbor(written.table());
+              return Math.max(cbor.length, written.random().size()) > MOST_BYTES
+                  ? Optional.empty()
+                  : Optional.of(new ManagerMessage.Lean(deflated(cbor), written.random()));
+            });
+  }
+
+  /** The message in it, if it is lean; else itself. See {@link LeanReader#read}. */
+  public static ManagerMessage expand(ManagerMessage message, NetworkTable held) {
+    if (!(message instanceof ManagerMessage.Lean lean)) {
+      return message;
+    }
+    try (InputStream in = new InflaterInputStream(lean.deflated().stream())) {
+      byte[] cbor = in.readNBytes(MOST_BYTES + 1);
+      if (Math.max(cbor.length, lean.random().size()) > MOST_BYTES) {
+        throw new IllegalArgumentException("it has more than " + MOST_BYTES + " bytes");
+      }
+      return LeanReader.read(EngineJson.log().fromCbor(cbor, LeanTable.class), lean.random(), held);
+    } catch (IOException | MalformedJsonException e) {
+      throw new IllegalArgumentException("it is damaged: " + e.getMessage(), e);
+    }
+  }
+
+  private static Payload deflated(byte[] bytes) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     Deflater deflater = new Deflater();
     try (OutputStream out = new DeflaterOutputStream(packed, deflater)) {
-      out.write(json);
+      out.write(bytes);
     } catch (IOException e) {
       throw new UncheckedIOException("compressing into an array", e);
     } finally {
       deflater.end();
     }
-    return new ManagerMessage.Packed(Payload.owning(packed.toByteArray()));
+    return Payload.owning(packed.toByteArray());
   }
 
   /** The message in it, if it is packed; else itself. */

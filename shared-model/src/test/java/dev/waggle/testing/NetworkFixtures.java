@@ -3,6 +3,8 @@ package dev.waggle.testing;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -107,6 +109,30 @@ public final class NetworkFixtures {
         List.of(),
         Optional.empty(),
         List.of());
+  }
+
+  public static NodeRow nodeRow(NodeId id) {
+    return new NodeRow(
+        id,
+        "host",
+        1,
+        "192.0.2.1",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        true,
+        List.of(),
+        false,
+        List.of());
+  }
+
+  /** One node with one task, which is coming. */
+  public static NetworkTable tableOfOneTask() {
+    MemberRow task =
+        guest(1, new NetworkId("n".repeat(25)), "10.0.0.2")
+            .withId("t".repeat(25))
+            .withDuty(MemberRow.Duty.COMING);
+    return new NetworkTable(List.of(nodeRow(task.node())), List.of(), List.of(), List.of(task));
   }
 
   public static MemberRow guest(int number, NetworkId network, String ip) {

@@ -184,7 +184,7 @@ public final class SimAgent {
   /** A message of the stream of the session that {@code attempt} opened. */
   public void streamed(int attempt, byte[] bytes) {
     if (session.hears(attempt) && !left) {
-      told(Wire.managerMessage(bytes));
+      told(table.expanded(Wire.managerMessage(bytes)));
     }
   }
 

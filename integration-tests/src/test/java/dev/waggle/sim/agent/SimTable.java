@@ -7,6 +7,7 @@ import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.node.Packing;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
@@ -25,6 +26,7 @@ public final class SimTable {
   private final SimGuests guests;
   private NetworkTable rows = NetworkTable.EMPTY;
   private NetworkTable offered = NetworkTable.EMPTY;
+  private NetworkTable streamed = NetworkTable.EMPTY;
   private Optional<Fence> fence = Optional.empty();
   private boolean hasWhole;
   private long applied;
@@ -80,6 +82,16 @@ public final class SimTable {
 
   void sessionStarted() {
     hasWhole = false;
+    streamed = offered;
+  }
+
+  /** A message of the stream as the leader has made it, whether or not the agent will take it. */
+  ManagerMessage expanded(ManagerMessage sent) {
+    ManagerMessage message = Packing.expand(sent, streamed);
+    if (message instanceof ManagerMessage.Networks news) {
+      streamed = news.appliedTo(streamed);
+    }
+    return message;
   }
 
   /** Managers' hosts use the subnet that ingress gets first. */

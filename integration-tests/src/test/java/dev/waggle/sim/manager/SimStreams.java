@@ -5,6 +5,7 @@ import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.dispatch.AssignmentPlanner;
 import dev.waggle.manager.core.engine.Leader;
@@ -12,6 +13,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.node.Packing;
 import dev.waggle.sim.agent.SimAgent;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Fault;
@@ -98,6 +100,11 @@ final class SimStreams {
 
     @Override
     public boolean offer(ManagerMessage message) {
+      return offer(message, TableBase.NONE);
+    }
+
+    @Override
+    public boolean offer(ManagerMessage message, TableBase base) {
       if (broken || world.faults().strikes(Fault.STREAM_BROKEN)) {
         close();
         return false;
@@ -109,7 +116,11 @@ final class SimStreams {
               && world.faults().strikes(Fault.ASSIGNMENT_LOST);
       if (!deaf && !lost) {
         remember(message);
-        deliver(Wire.of(world.has(Bug.LOGIN_FOR_ALL_IMAGES) ? sharingLogin(message) : message));
+        ManagerMessage sent =
+            message instanceof ManagerMessage.Networks table
+                ? Packing.lean(table, base).orElse(table)
+                : message;
+        deliver(Wire.of(world.has(Bug.LOGIN_FOR_ALL_IMAGES) ? sharingLogin(sent) : sent));
       }
       return true;
     }

@@ -10,6 +10,9 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.dispatch.lean.LeanReader;
+import dev.waggle.dispatch.lean.LeanWriter;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.TableDigest;
@@ -63,6 +66,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -120,6 +124,22 @@ public final class NetworkedSwarm {
     private long applied;
     private long received;
 
+    /** Sees each table that it keeps. */
+    public BiConsumer<ManagerMessage.Networks, TableBase> tap = (news, base) -> {};
+
+    @Override
+    public boolean offer(ManagerMessage message, TableBase base) {
+      if (keepsTable && message instanceof ManagerMessage.Networks news) {
+        tap.accept(news, base);
+        LeanWriter.write(news, base)
+            .ifPresent(
+                lean ->
+                    assertThat(LeanReader.read(lean.table(), lean.random(), table))
+                        .isEqualTo(news));
+      }
+      return offer(message);
+    }
+
     @Override
     public boolean offer(ManagerMessage message) {
       if (message instanceof ManagerMessage.Networks news) {
@@ -127,8 +147,7 @@ public final class NetworkedSwarm {
       }
       if (keepsTable && message instanceof ManagerMessage.Networks news) {
         told.add(news);
-        NetworkTable put = news.kept().isEmpty() ? news.put() : news.completedFrom(table).put();
-        table = (news.whole() ? NetworkTable.EMPTY : table).changed(put, news.removed());
+        table = news.appliedTo(table);
       }
       return true;
     }

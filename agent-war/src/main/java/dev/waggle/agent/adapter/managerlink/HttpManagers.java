@@ -107,7 +107,7 @@ public final class HttpManagers implements ManagerClient {
   @Override
   public void assignments(Session session, Consumer<ManagerMessage> sink) {
     HttpRequest request =
-        request(session.route(), path(session, Paths.ASSIGNMENTS + "?" + Packing.PARAMETER + "=1"))
+        request(session.route(), path(session, Paths.ASSIGNMENTS + Packing.QUERY))
             .header("Accept", "text/event-stream")
             .GET()
             .build();

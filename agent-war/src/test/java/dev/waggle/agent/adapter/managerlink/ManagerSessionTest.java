@@ -15,6 +15,7 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.NodeRow;
@@ -31,6 +32,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -131,6 +133,38 @@ class ManagerSessionTest {
     assertThat(events.told)
         .filteredOn(ManagerMessage.Networks.class::isInstance)
         .containsExactly(new ManagerMessage.Networks(fence(1, 2), true, wanted, List.of()));
+  }
+
+  @Test
+  void a_lean_table_refers_to_what_its_stream_has_brought_or_ends_the_session() throws Exception {
+    ManagerMessage.Networks first =
+        new ManagerMessage.Networks(fence(1, 2), true, NetworkFixtures.tableOfOneTask(), List.of());
+    MemberRow task = first.put().members().get(0);
+    ManagerMessage.Networks serves =
+        new ManagerMessage.Networks(
+            fence(1, 3),
+            false,
+            NetworkTable.EMPTY.withMembers(List.of(task.withDuty(MemberRow.Duty.SERVING))),
+            List.of());
+    ManagerMessage gone =
+        new ManagerMessage.Networks(fence(1, 4), false, NetworkTable.EMPTY, List.of(task.id()));
+    List<NodeId> nodes = List.of(task.node());
+    ManagerMessage patch =
+        Packing.lean(serves, new TableBase(nodes, Map.of(task.id(), task))).orElseThrow();
+    TestManager manager = manager('a');
+    sessionWith(manager.address());
+    eventually(() -> assertThat(events.opened).hasSize(1));
+
+    manager.say(Packing.lean(first, new TableBase(nodes, Map.of())).orElseThrow());
+    manager.say(patch);
+    manager.say(gone);
+    manager.say(patch);
+
+    eventually(() -> assertThat(events.opened).hasSize(2));
+    assertThat(events.ended).anyMatch(why -> why.contains("it changes unknown rows"));
+    assertThat(events.told)
+        .filteredOn(ManagerMessage.Networks.class::isInstance)
+        .containsExactly(first, serves, gone);
   }
 
   @Test

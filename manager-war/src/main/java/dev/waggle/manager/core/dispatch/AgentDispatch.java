@@ -5,6 +5,7 @@ import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;
@@ -41,6 +42,11 @@ public interface AgentDispatch {
   interface Stream {
     /** Takes a message without waiting; false when it cannot, and the stream is over then. */
     boolean offer(ManagerMessage message);
+
+    /** The same for a table, whose encoding may refer to what the node knows. */
+    default boolean offer(ManagerMessage message, TableBase base) {
+      return offer(message);
+    }
 
     void close();
   }

@@ -4,6 +4,7 @@ import dev.waggle.dispatch.ImageQuestion;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
@@ -209,7 +210,7 @@ public final class SessionFeeds {
           if (news.rows() >= LARGE_TABLE) {
             stream.heldUp.put(stream.feed.sequence(), nowMillis + LARGE_TABLE_MILLIS);
           }
-          deliver(node, stream, news.message(), nowMillis);
+          deliver(node, stream, news.message(), news.base(), nowMillis);
         }
       }
     }
@@ -299,8 +300,13 @@ public final class SessionFeeds {
   }
 
   private void deliver(NodeId node, Open stream, ManagerMessage message, long nowMillis) {
+    deliver(node, stream, message, TableBase.NONE, nowMillis);
+  }
+
+  private void deliver(
+      NodeId node, Open stream, ManagerMessage message, TableBase base, long nowMillis) {
     stream.sentMillis = nowMillis;
-    if (!stream.stream.offer(message)) {
+    if (!stream.stream.offer(message, base)) {
       close(node);
       dispatcher.closed(node, stream.session);
     }

@@ -101,13 +101,18 @@ final class RowSet<T> {
         .forEach(network -> ids.addAll(byNetwork.getOrDefault(network, Set.of())));
     List<T> put = new ArrayList<>();
     for (String id : ids) {
-      Optional<T> was = former.getOrDefault(id, get(id)).filter(row -> isOn(row, had));
+      Optional<T> was = lastTold(id, had);
       Optional<T> is = get(id).filter(row -> isOn(row, has));
       if (!is.equals(was)) {
         is.ifPresentOrElse(put::add, () -> removed.add(id));
       }
     }
     return put;
+  }
+
+  /** The row as a node with these networks has it before the news. */
+  Optional<T> lastTold(String id, Set<NetworkId> had) {
+    return former.getOrDefault(id, get(id)).filter(row -> isOn(row, had));
   }
 
   private boolean isOn(T row, Set<NetworkId> networks) {

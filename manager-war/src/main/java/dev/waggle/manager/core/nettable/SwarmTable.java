@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.nettable;
 
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
@@ -59,6 +61,7 @@ final class SwarmTable {
   private Optional<NetworkId> ingress = Optional.empty();
   private Set<String> guests = Set.of();
   private Set<NodeId> silent = Set.of();
+  private List<NodeId> nodeIds = List.of();
   private boolean guestsDue;
   private int linkMtu;
   private long index;
@@ -154,6 +157,7 @@ final class SwarmTable {
         state.tasksOn(id).forEach(this::touched);
       }
     }
+    nodeIds = List.copyOf(nodes.all().stream().map(NodeRow::id).sorted().toList());
     machines.clear();
     nodes
         .all()
@@ -259,6 +263,17 @@ final class SwarmTable {
         services.news(had, has, removed),
         members.news(had, has, removed),
         localNetworks.news(had, has, removed));
+  }
+
+  /** For a message of this step, to nodes that were last told these networks. */
+  TableBase base(ManagerMessage.Networks message, Set<NetworkId> had) {
+    Map<String, MemberRow> replaced = new HashMap<>();
+    if (!message.whole()) {
+      for (MemberRow row : message.put().members()) {
+        members.lastTold(row.id(), had).ifPresent(was -> replaced.put(row.id(), was));
+      }
+    }
+    return new TableBase(nodeIds, replaced);
   }
 
   void told() {

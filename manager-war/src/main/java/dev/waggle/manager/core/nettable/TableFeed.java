@@ -61,13 +61,7 @@ final class TableFeed {
         rows.stream()
             .map(row -> drained.contains(row.id()) ? row.withDuty(MemberRow.Duty.DRAINED) : row)
             .toList();
-    return new Networks(
-        shared.fence(),
-        shared.whole(),
-        shared.put().withMembers(own),
-        shared.removed(),
-        shared.kept(),
-        shared.unhurried());
+    return shared.withMembers(own);
   }
 
   /** Those that the node was last told. */

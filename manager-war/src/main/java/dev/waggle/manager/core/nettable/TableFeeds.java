@@ -2,6 +2,7 @@ package dev.waggle.manager.core.nettable;
 
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.manager.core.decision.Features;
@@ -65,8 +66,8 @@ public final class TableFeeds {
     boolean isSettled(ClusterState state);
   }
 
-  /** A message and whom it is for. */
-  public record Delivery(List<NodeId> nodes, Networks message) {
+  /** A message, whom it is for, and what all of these know. */
+  public record Delivery(List<NodeId> nodes, Networks message, TableBase base) {
     /** How many rows it puts or removes. */
     public int rows() {
       NetworkTable put = message.put();
@@ -186,15 +187,19 @@ public final class TableFeeds {
         (node, feed) -> {
           if (state.nodes().contains(node)) {
             Map<String, Leaving> own = rows.leaving().getOrDefault(node, NONE_LEAVES);
+            Set<NetworkId> had = feed.networks();
             feed.next(messages, rows.networksOf(node), own)
-                .map(message -> shared.computeIfAbsent(message, first -> begun(first, news)))
+                .map(
+                    message ->
+                        shared.computeIfAbsent(
+                            message, first -> begun(first, rows.base(first, had), news)))
                 .ifPresent(delivery -> delivery.nodes().add(node));
           }
         });
   }
 
-  private static Delivery begun(Networks message, List<Delivery> news) {
-    Delivery delivery = new Delivery(new ArrayList<>(), message);
+  private static Delivery begun(Networks message, TableBase base, List<Delivery> news) {
+    Delivery delivery = new Delivery(new ArrayList<>(), message, base);
     news.add(delivery);
     return delivery;
   }
@@ -216,7 +221,8 @@ public final class TableFeeds {
                 Optional.ofNullable(feeds.get(node))
                     .filter(feed -> state.nodes().contains(node))
                     .flatMap(feed -> feed.drained(own.values(), isDrained, fence))
-                    .ifPresent(message -> news.add(new Delivery(List.of(node), message))));
+                    .ifPresent(
+                        message -> news.add(new Delivery(List.of(node), message, TableBase.NONE))));
   }
 
   /** A node's very first report is written before, so that it finds itself in its table. */

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.JsonParts;
 import dev.waggle.node.Packing;
@@ -8,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -20,18 +23,16 @@ final class AssignmentEvent {
   /** A shorter text fits into a few packets as it is. */
   static final int LEAST_PACKED = 4 << 10;
 
-  /** Its base64 text must stay below what an agent reads as one string. */
-  private static final int MOST_PACKED = 8 << 20;
-
   private static final byte[] BEGIN = "data: ".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] END = "\n\n".getBytes(StandardCharsets.US_ASCII);
 
   private final ManagerMessage message;
+  private final TableBase base;
   private final Executor encoders;
-  private final Shared plain = new Shared(false);
-  private final Shared packed = new Shared(true);
+  private final Map<Packing.Form, Shared> forms = new ConcurrentHashMap<>();
 
-  AssignmentEvent(ManagerMessage message, Executor encoders) {
+  AssignmentEvent(ManagerMessage message, TableBase base, Executor encoders) {
+    this.base = base;
     this.message = message;
     this.encoders = encoders;
   }
@@ -45,26 +46,26 @@ final class AssignmentEvent {
    * Its bytes for one stream; nobody may change them. A stream that ends cancels the result. Else
    * agents that give up and dial anew would fill the encoders' queue faster than it drains.
    *
-   * @param mayPack whether the agent reads packed messages
+   * @param form of tables that the agent reads
    */
-  CompletableFuture<Iterator<byte[]>> parts(boolean mayPack) {
+  CompletableFuture<Iterator<byte[]>> parts(Packing.Form form) {
     if (message instanceof ManagerMessage.KeepAlive) {
       return CompletableFuture.completedFuture(List.of(framed(json(message))).iterator());
     }
     if (message instanceof ManagerMessage.Networks) {
-      return (mayPack ? packed : plain).read();
+      return forms.computeIfAbsent(form, Shared::new).read();
     }
     return CompletableFuture.supplyAsync(this::withPayloads, encoders);
   }
 
   /** One form of a table, for all streams that wait for it. */
   private final class Shared {
-    private final boolean packs;
+    private final Packing.Form form;
     private @Nullable CompletableFuture<byte[]> bytes;
     private int readers;
 
-    Shared(boolean packs) {
-      this.packs = packs;
+    Shared(Packing.Form form) {
+      this.form = form;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
@@ -86,7 +87,15 @@ final class AssignmentEvent {
     }
 
     private byte[] encoded() {
-      return framed(packs ? packed(json(message)) : json(message));
+      return framed(
+          switch (form) {
+            case PLAIN -> json(message);
+            case PACKED -> packed(json(message));
+            case LEAN ->
+                Packing.lean((ManagerMessage.Networks) message, base)
+                    .map(AssignmentEvent::json)
+                    .orElseGet(() -> packed(json(message)));
+          });
     }
   }
 
@@ -95,7 +104,7 @@ final class AssignmentEvent {
       return json;
     }
     ManagerMessage.Packed smaller = Packing.pack(json);
-    return smaller.deflated().size() > MOST_PACKED ? json : json(smaller);
+    return smaller.deflated().size() > Packing.MOST_BYTES ? json : json(smaller);
   }
 
   private static byte[] json(ManagerMessage message) {

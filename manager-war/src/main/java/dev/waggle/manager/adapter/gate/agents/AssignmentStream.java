@@ -1,9 +1,11 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.core.dispatch.AgentDispatch;
+import dev.waggle.node.Packing;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -24,8 +26,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +53,8 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private static final byte[] COMMENT = ":\n".getBytes(StandardCharsets.US_ASCII);
 
   private final ClientConnection client;
-  private final boolean mayPack;
-  private final Function<ManagerMessage, AssignmentEvent> events;
+  private final Packing.Form form;
+  private final BiFunction<ManagerMessage, TableBase, AssignmentEvent> events;
   private final Consumer<AssignmentStream> request;
   private final Queue<AssignmentEvent> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
   private volatile boolean over;
@@ -71,11 +73,11 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
    */
   AssignmentStream(
       ClientConnection client,
-      boolean mayPack,
-      Function<ManagerMessage, AssignmentEvent> events,
+      Packing.Form form,
+      BiFunction<ManagerMessage, TableBase, AssignmentEvent> events,
       Consumer<AssignmentStream> request) {
     this.client = client;
-    this.mayPack = mayPack;
+    this.form = form;
     this.events = events;
     this.request = request;
   }
@@ -104,7 +106,12 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
 
   @Override
   public boolean offer(ManagerMessage message) {
-    if (over || !waiting.offer(events.apply(message))) {
+    return offer(message, TableBase.NONE);
+  }
+
+  @Override
+  public boolean offer(ManagerMessage message, TableBase base) {
+    if (over || !waiting.offer(events.apply(message, base))) {
       return false;
     }
     onLoop(this::write);
@@ -181,7 +188,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
       if (event == null) {
         return false;
       }
-      next = event.parts(mayPack);
+      next = event.parts(form);
       if (!next.isDone()) {
         encoding = next;
         next.whenComplete((done, failure) -> onLoop(this::write));

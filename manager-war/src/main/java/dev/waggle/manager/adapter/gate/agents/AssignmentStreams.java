@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
@@ -47,21 +48,21 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
     if (node.isEmpty()) {
       return NextHop.unchanged();
     }
-    boolean packed = !request.value(Packing.PARAMETER).isEmpty();
+    Packing.Form form = Packing.Form.askedBy(request.value(Packing.PARAMETER));
     SessionId session = new SessionId(request.name());
     return NextHop.takenOver(
         client ->
             new AssignmentStream(
                 client,
-                packed,
+                form,
                 this::event,
                 stream -> source.stream(node.get(), session, stream, stream::known)));
   }
 
-  private synchronized AssignmentEvent event(ManagerMessage message) {
+  private synchronized AssignmentEvent event(ManagerMessage message, TableBase base) {
     AssignmentEvent event = last.get();
     if (event == null || !event.isOf(message)) {
-      event = new AssignmentEvent(message, encoders);
+      event = new AssignmentEvent(message, base, encoders);
       last = new WeakReference<>(event);
     }
     return event;

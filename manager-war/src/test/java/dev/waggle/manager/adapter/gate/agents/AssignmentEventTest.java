@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.node.Packing;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -22,25 +24,26 @@ class AssignmentEventTest {
               true,
               NetworkTable.EMPTY,
               List.of()),
+          TableBase.NONE,
           encoder::add);
 
   @Test
   void a_table_is_encoded_once_for_the_streams_that_stay() {
-    CompletableFuture<Iterator<byte[]>> leaving = table.parts(true);
-    CompletableFuture<Iterator<byte[]>> staying = table.parts(true);
+    CompletableFuture<Iterator<byte[]>> leaving = table.parts(Packing.Form.LEAN);
+    CompletableFuture<Iterator<byte[]>> staying = table.parts(Packing.Form.LEAN);
     leaving.cancel(false);
     encoder.remove().run();
 
     assertThat(encoder).isEmpty();
-    assertThat(staying.join().next()).isSameAs(table.parts(true).join().next());
+    assertThat(staying.join().next()).isSameAs(table.parts(Packing.Form.LEAN).join().next());
   }
 
   @Test
   void a_table_whose_streams_have_ended_is_not_encoded_until_another_comes_to_it() {
-    table.parts(true).cancel(false);
+    table.parts(Packing.Form.LEAN).cancel(false);
     encoder.remove().run();
 
-    CompletableFuture<Iterator<byte[]>> later = table.parts(true);
+    CompletableFuture<Iterator<byte[]>> later = table.parts(Packing.Form.LEAN);
     assertThat(later).isNotDone();
     encoder.remove().run();
     assertThat(later).isCompleted();

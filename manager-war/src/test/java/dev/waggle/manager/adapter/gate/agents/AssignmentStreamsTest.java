@@ -8,6 +8,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.ManagerMessage.KeepAlive;
 import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.Answer;
@@ -20,6 +21,7 @@ import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Packing;
+import dev.waggle.testing.NetworkFixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -123,6 +126,24 @@ class AssignmentStreamsTest {
       both.forEach(Stream::close);
       assertThat(line(older)).isEqualTo("0");
       assertThat(both).noneMatch(stream -> stream.offer(new KeepAlive(3)));
+    }
+  }
+
+  @Test
+  void a_table_is_lean_only_for_who_asks() throws Exception {
+    Networks table = new Networks(TABLE.fence(), true, NetworkFixtures.tableOfOneTask(), List.of());
+    TableBase base = new TableBase(List.of(table.put().nodes().get(0).id()), Map.of());
+    try (Wire older = asking(PATH + "?packed=1");
+        Wire newer = asking(PATH + Packing.QUERY)) {
+      for (Stream stream : List.of(streams.take(), streams.take())) {
+        stream.offer(table, base);
+        stream.offer(TABLE, base);
+      }
+
+      List<ManagerMessage> packed = events(older, 2);
+      assertThat(packed.get(0)).isEqualTo(table);
+      assertThat(events(newer, 2))
+          .containsExactly(Packing.lean(table, base).orElseThrow(), packed.get(1));
     }
   }
 

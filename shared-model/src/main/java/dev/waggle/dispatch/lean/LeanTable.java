@@ -1,0 +1,69 @@
+package dev.waggle.dispatch.lean;
+
+import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.ServiceId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A table's message with its members as columns, but for their random parts ({@link Digits}). A
+ * column has the differences between its numbers. Rows are in the order of their addresses, in
+ * which they were mostly made, so the differences repeat and compress well.
+ *
+ * @param rest the message without the members that the columns have
+ * @param check of the ids that the columns stand for: it fails if the receiver has another table
+ */
+public record LeanTable(Networks rest, List<Rows> rows, List<Patches> patches, long check) {
+  /** A task has the container's name, its host name and its short id. */
+  static final int MOST_NAMES = 3;
+
+  static final int LONGEST_NAME = 253;
+
+  /**
+   * Whole rows of one shape.
+   *
+   * @param nodes positions among the table's nodes
+   * @param addresses a column for each network of the shape
+   */
+  public record Rows(Shape shape, List<Long> nodes, List<Long> slots, List<List<Long>> addresses) {}
+
+  /** What the tasks of a service have in common. */
+  public record Shape(
+      Optional<ServiceId> service,
+      Duty duty,
+      List<NetworkId> networks,
+      List<Name> names,
+      List<String> nameservers,
+      List<MeshPort> ports) {}
+
+  public record Name(String beginning, Ending ending) {}
+
+  /** What a row adds to the beginning of a name. */
+  public enum Ending {
+    NONE,
+    SLOT_AND_ID,
+    NODE_AND_ID,
+    SHORT_ID
+  }
+
+  /**
+   * Rows that the receiver has, and that change alike.
+   *
+   * @param addresses the first one of each row
+   */
+  public record Patches(Patch patch, List<Long> addresses) {}
+
+  /**
+   * @param network of the row's first address
+   * @param addsShortId whether the row gets its container's short id as a further name
+   */
+  public record Patch(NetworkId network, Duty duty, boolean addsShortId) {}
+
+  static long checked(long before, MemberRow row) {
+    return (before * 31 + row.id().hashCode()) * 31 + row.node().value().hashCode();
+  }
+}
