@@ -30,11 +30,6 @@ final class ChangedObjects {
     events.clear();
   }
 
-  /** Whether the changes of a further round will be remembered one by one. */
-  boolean hasRoom() {
-    return events.size() < REMEMBERED / 2;
-  }
-
   boolean isEmpty() {
     return !everything && events.isEmpty();
   }

@@ -36,11 +36,6 @@ final class CommandQueue {
     return others.isEmpty() && sessions.isEmpty() && reports.isEmpty();
   }
 
-  /** Whether commands wait, and all of them open sessions or report statuses. */
-  boolean hasOnlyAgents() {
-    return others.isEmpty() && !isEmpty();
-  }
-
   /** The next one of a queue that is not empty. */
   WaitingCommand<?> first() {
     return lanes.get(next()).getFirst();

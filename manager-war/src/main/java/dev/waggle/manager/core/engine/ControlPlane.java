@@ -43,7 +43,7 @@ public final class ControlPlane {
   private final List<InFlightRound> inFlight = new ArrayList<>();
   private final ChangedObjects changed = new ChangedObjects();
   private final Deadlines deadlines = new Deadlines();
-  private final DecidersRest rest = new DecidersRest();
+
   private ClusterState state = ClusterState.empty();
   private Optional<Long> term = Optional.empty();
   private long lastRoundMillis;
@@ -115,7 +115,7 @@ public final class ControlPlane {
     lastRoundMillis = Math.max(nowMillis, state.clusterMillis());
     changed.addEverything();
     deadlines.restored(state);
-    rest.clear();
+
     soft.newTerm(state, lastRoundMillis);
   }
 
@@ -206,9 +206,8 @@ public final class ControlPlane {
     }
     soft.tick(state, now);
     Optional<InFlightRound> blocking = ofThisTerm();
-    if (blocking.isEmpty()) {
-      rest.ended(state.nodes().size(), now);
-      blocking = nextRoundMillis() <= now ? decide(context) : blocking;
+    if (blocking.isEmpty() && nextRoundMillis() <= now) {
+      blocking = decide(context);
     }
     return blocking.filter(InFlightRound::hasNext).map(f -> f.propose(++proposals, now));
   }
@@ -245,21 +244,18 @@ public final class ControlPlane {
   private Optional<InFlightRound> decide(DecisionContext context) {
     long now = context.clusterMillis();
     Draft draft = new Draft(state);
-    boolean resting = rest.lasts(now) && queue.hasOnlyAgents() && changed.hasRoom();
-    if (!resting) {
-      markIn(draft, now);
-    }
+    changed.markIn(draft);
+    deadlines.mark(draft, lastRoundMillis, now);
+    lastRoundMillis = now;
     Round round = new Round(draft, context, limits, new EntrySizes(size));
     List<Transaction> parts = List.of();
     boolean done = false;
     try {
       round.take(queue, fullDisks);
-      // A failure, a task of an update or a node that is back must be seen in its own round.
-      if (resting && round.draft().concernsDeciders()) {
-        resting = false;
-        markIn(round.draft(), now);
+      if (!queue.isEmpty()) {
+        round.draft().hurry();
       }
-      parts = round.decide(resting ? List.of() : deciders, term.orElseThrow());
+      parts = round.decide(deciders, term.orElseThrow());
       done = true;
     } finally {
       if (!done) {
@@ -270,24 +266,14 @@ public final class ControlPlane {
     if (parts.isEmpty()) {
       return Optional.empty();
     }
-    if (!resting) {
-      rest.began(now);
-    }
+
     InFlightRound decided = new InFlightRound(term.orElseThrow(), parts, round.decided());
     inFlight.add(decided);
     return Optional.of(decided);
   }
 
-  /** Marks all that the deciders have not seen yet. */
-  private void markIn(Draft draft, long nowMillis) {
-    changed.markIn(draft);
-    deadlines.mark(draft, lastRoundMillis, nowMillis);
-    lastRoundMillis = nowMillis;
-  }
-
   private long nextRoundMillis() {
-    long due = hasWork() ? 0 : deadlineMillis();
-    return queue.isEmpty() ? Math.max(due, rest.idleUntilMillis()) : due;
+    return hasWork() ? 0 : deadlineMillis();
   }
 
   private long deadlineMillis() {

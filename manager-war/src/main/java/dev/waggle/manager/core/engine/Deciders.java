@@ -49,7 +49,6 @@ public final class Deciders {
     List<Decider> held = new ArrayList<>(List.of(new Autoscaler(dispatcher.usage())));
     held.addAll(
         ofTasks(
-            new ConstraintEnforcer(),
             new CronClock(true),
             new Allocator(dispatcher.releases()),
             dispatcher::takesTasks,
@@ -63,14 +62,13 @@ public final class Deciders {
 
   /** Those that decide about tasks, which are all that a {@link Forecast} plays. */
   public static List<Decider> ofTasks(
-      ConstraintEnforcer enforcer,
       CronClock cron,
       Allocator allocator,
       Predicate<NodeId> takesTasks,
       Predicate<ClusterState> isSettled) {
     return List.of(
         new Orphaning(),
-        enforcer,
+        new ConstraintEnforcer(),
         new VolumePinner(),
         cron,
         new StartOrder(takesTasks),

@@ -6,7 +6,6 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.forecast.ForecastTrace;
 import dev.waggle.manager.core.forecast.ForecastTrace.Ending;
 import dev.waggle.manager.core.forecast.IdealAgents;
-import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.policy.CronClock;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.state.Applied;
@@ -73,12 +72,7 @@ final class Playback {
   }
 
   private List<Decider> newDeciders() {
-    return Deciders.ofTasks(
-        ConstraintEnforcer.ofChangedNodes(),
-        new CronClock(false),
-        new Allocator(),
-        this::answers,
-        any -> true);
+    return Deciders.ofTasks(new CronClock(false), new Allocator(), this::answers, any -> true);
   }
 
   DecisionContext context() {

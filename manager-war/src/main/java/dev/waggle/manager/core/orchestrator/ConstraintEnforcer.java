@@ -6,6 +6,7 @@ import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.schedule.FreeResources;
 import dev.waggle.manager.core.schedule.RunFilter;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -28,8 +29,6 @@ import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -43,35 +42,17 @@ public final class ConstraintEnforcer implements Decider {
       Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
           .thenComparing(Task::id);
 
-  private final Function<Draft, SortedSet<NodeId>> nodes;
-
-  /** One that checks a node whenever it or one of its tasks changes. */
-  public ConstraintEnforcer() {
-    this(Draft::dirtyNodes);
-  }
-
-  private ConstraintEnforcer(Function<Draft, SortedSet<NodeId>> nodes) {
-    this.nodes = nodes;
-  }
-
-  /**
-   * One that checks a node only when the node itself changes, which spares a forecast most of its
-   * work in a large swarm. The scheduler never binds more than fits.
-   */
-  public static ConstraintEnforcer ofChangedNodes() {
-    return new ConstraintEnforcer(Draft::changedNodes);
-  }
-
   @Override
   public void decide(Draft draft, DecisionContext context) {
     for (NodeId id : draft.changedNodes()) {
       draft.state().nodes().get(id).ifPresent(node -> enforceRunOptions(draft, context, node));
     }
-    for (NodeId id : nodes.apply(draft)) {
+    // The scheduler never binds more than fits, so only a change of the node can make it too small.
+    for (NodeId id : draft.changedNodes()) {
       activeNode(draft.state(), id).ifPresent(node -> enforce(draft, context, node));
     }
     for (ServiceId id : draft.dirtyServices()) {
-      enforceConstraints(draft, context, draft.state().tasksOf(id));
+      enforceConstraints(draft, context, DirtyPlaces.tasks(draft, id));
     }
   }
 

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.orchestrator;
 
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.NodeStanding;
-import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
@@ -12,7 +12,6 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds and replaces the tasks of numbered slots that are wanted and cannot go on: those that ended
- * and those whose node loses its tasks. Checks services and nodes that changed.
+ * and those whose node loses its tasks. Checks slots and nodes that changed.
  */
 final class DueTasks {
   private final Replacement replacement;
@@ -57,7 +56,7 @@ final class DueTasks {
     Stream<Task> ofServices =
         draft.dirtyServices().stream()
             .filter(id -> concerned(state, id).isPresent())
-            .flatMap(id -> state.tasksOf(id).stream());
+            .flatMap(id -> DirtyPlaces.tasks(draft, id).stream());
     Stream<Task> onNodes = draft.dirtyNodes().stream().flatMap(id -> tasksLostBy(state, id));
     return Stream.concat(ofServices, onNodes);
   }
@@ -71,9 +70,9 @@ final class DueTasks {
   }
 
   private void replace(Draft draft, DecisionContext context, Service service, List<Task> due) {
-    Map<Place, List<Task>> slots = Place.group(service, draft.state().tasksOf(service.id()));
+    ClusterState before = draft.state();
     for (Task task : due.stream().filter(t -> DesiredState.isOfThisRun(service, t)).toList()) {
-      List<Task> slot = slots.getOrDefault(Place.of(service, task), List.of(task));
+      List<Task> slot = before.tasksIn(service.id(), task.slot());
       replacement.replace(draft, context, service, task, slot, slot);
     }
   }

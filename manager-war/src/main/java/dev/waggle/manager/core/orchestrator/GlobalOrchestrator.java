@@ -6,12 +6,12 @@ import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.orchestrator.EligibleNodes.Eligibility;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Which tasks global services and global jobs should have: one on every node that meets the
@@ -45,7 +44,9 @@ public final class GlobalOrchestrator implements Decider {
           draft.state().services().stream()
               .filter(service -> Place.isOnNodes(service) && !changed.contains(service.id()))
               .toList();
-      nodes.forEach(node -> reconcile(draft, context, others, node));
+      if (!others.isEmpty()) {
+        nodes.forEach(node -> reconcile(draft, context, others, node));
+      }
     }
   }
 
@@ -57,13 +58,20 @@ public final class GlobalOrchestrator implements Decider {
   public void reconcile(Draft draft, DecisionContext context, Service service) {
     ClusterState state = draft.state();
     EligibleNodes eligible = EligibleNodes.of(state, service);
-    Map<Place, List<Task>> places = Place.group(service, state.tasksOf(service.id()));
-    SortedSet<Place> all = new TreeSet<>(places.keySet());
-    state.nodes().stream().map(Node::id).map(Place::onNode).forEach(all::add);
-    for (Place place : all) {
-      NodePlace there = NodePlace.of(service, places.getOrDefault(place, List.of()));
-      keep(draft, context, service, eligible, place, there);
+    Map<Place, List<Task>> places = DirtyPlaces.of(draft, service);
+    if (draft.isWhollyDirty(service.id())) {
+      state.nodes().keys().forEach(node -> places.putIfAbsent(Place.onNode(node), List.of()));
+    } else {
+      draft
+          .changedNodes()
+          .forEach(
+              node ->
+                  places.computeIfAbsent(
+                      Place.onNode(node), place -> place.tasks(state, service.id())));
     }
+    places.forEach(
+        (place, tasks) ->
+            keep(draft, context, service, eligible, place, NodePlace.of(service, tasks)));
   }
 
   private void reconcile(

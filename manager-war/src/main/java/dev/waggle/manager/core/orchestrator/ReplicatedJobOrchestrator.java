@@ -5,6 +5,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -15,7 +16,6 @@ import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,7 +54,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
     if (!(service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob)) {
       return;
     }
-    Collection<Task> tasks = draft.state().tasksOf(service.id());
+    Collection<Task> tasks = DirtyPlaces.tasks(draft, service.id());
     tasks.stream()
         .filter(task -> !DesiredState.isOfThisRun(service, task))
         .forEach(task -> callOffBygone(draft, context, task));
@@ -90,10 +90,10 @@ public final class ReplicatedJobOrchestrator implements Decider {
     ClusterState state = draft.state();
     Collection<Task> tasks = state.tasksOf(service.id());
     List<Task> ofThisRun = ofThisRun(service, tasks);
-    Map<Place, List<Task>> places = Place.group(service, tasks);
+
     for (long slot : JobSlots.of(state, ofThisRun, rule, context.clusterMillis()).next(job)) {
       Place place = Place.inSlot(slot);
-      replacement.fill(draft, context, service, place, places.getOrDefault(place, List.of()));
+      replacement.fill(draft, context, service, place, place.tasks(state, service.id()));
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
@@ -22,6 +23,9 @@ import java.util.Set;
  * last round.
  */
 public final class ReplicatedOrchestrator implements Decider {
+  /** While reports queue up, new tasks must cause fewer of them than a round takes. */
+  static final int FEW_AT_ONCE = 50;
+
   private final RestartRule rule = new RestartRule();
   private final Replacement replacement = new Replacement(rule, new TaskFactory());
   private final DueTasks due = new DueTasks(replacement, service -> service.spec().isReplicated());
@@ -32,7 +36,7 @@ public final class ReplicatedOrchestrator implements Decider {
     for (ServiceId id : draft.dirtyServices()) {
       Optional<Service> service = draft.state().services().get(id);
       if (service.isEmpty()) {
-        remove(draft, context, draft.state().tasksOf(id));
+        remove(draft, context, DirtyPlaces.tasks(draft, id));
       } else if (service.get().spec().isReplicated()) {
         reconcile(draft, context, service.get());
       }
@@ -42,14 +46,18 @@ public final class ReplicatedOrchestrator implements Decider {
   /** Gives one replicated service the slots that its spec asks for. */
   public void reconcile(Draft draft, DecisionContext context, Service service) {
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
-    long missing = service.spec().replicas() - slots.present().size();
+    long missing = service.spec().replicas() - slots.count();
     Set<Long> refilled =
-        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MOST_AT_ONCE)) : Set.of();
+        missing > 0
+            ? slots.freeNumbers(
+                Math.min(missing, draft.isHurried() ? FEW_AT_ONCE : Replacement.MOST_AT_ONCE))
+            : Set.of();
     refilled.forEach(
         slot -> replacement.fill(draft, context, service, Place.inSlot(slot), slots.tasksIn(slot)));
     // The history of a slot that was scaled away stays, as in Docker, until the next change.
     if (draft.changes(service)) {
-      slots.dead().stream()
+      slots
+          .dead()
           .filter(slot -> !refilled.contains(slot))
           .forEach(slot -> remove(draft, context, slots.tasksIn(slot)));
     }

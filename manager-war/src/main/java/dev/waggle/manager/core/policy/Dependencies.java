@@ -134,28 +134,29 @@ record Dependencies(
   }
 
   private Optional<String> ofService(Service service, Predicate<Task> counts) {
+    if (state.streamTasksOf(service.id()).filter(this::runs).anyMatch(counts)) {
+      return Optional.empty();
+    }
     List<Task> wanted =
         state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
-    List<Task> running =
-        wanted.stream()
-            .filter(
-                task ->
-                    task.state() == TaskState.RUNNING
-                        && task.nodeId().filter(takesTasks).isPresent())
-            .toList();
     if (wanted.isEmpty()
         && state.tasksOf(service.id()).stream()
             .anyMatch(task -> UpdateRetry.isDone(state, task) && counts.test(task))) {
       return Optional.empty(); // it was to run once
     }
-    if (running.isEmpty()) {
+    if (wanted.stream().noneMatch(this::runs)) {
       return Optional.of(
           "0 of "
               + (service.spec().isReplicated() ? service.spec().replicas() : wanted.size())
               + " tasks run");
     }
-    return Optional.of("no task of its new spec runs")
-        .filter(any -> running.stream().noneMatch(counts));
+    return Optional.of("no task of its new spec runs");
+  }
+
+  private boolean runs(Task task) {
+    return DesiredState.isWanted(task)
+        && task.state() == TaskState.RUNNING
+        && task.nodeId().filter(takesTasks).isPresent();
   }
 
   /** What a later task waits for, for a while: a service that is on its way, and never a job. */

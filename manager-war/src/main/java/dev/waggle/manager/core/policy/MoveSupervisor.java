@@ -7,20 +7,16 @@ import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
-import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.update.UpdateRules;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -127,7 +123,7 @@ public final class MoveSupervisor implements Decider {
 
   private void leave(Draft draft, DecisionContext context, NodeId node) {
     ClusterState state = draft.state();
-    Map<ServiceId, Map<Place, List<Task>>> slots = new HashMap<>();
+
     for (Task old : state.tasksOn(node)) {
       Service service =
           old.serviceId()
@@ -138,10 +134,7 @@ public final class MoveSupervisor implements Decider {
           && old.state() == TaskState.RUNNING
           && DesiredState.isWanted(old)
           && !state.isMovingAway(old)) {
-        List<Task> slot =
-            slots
-                .computeIfAbsent(service.id(), id -> Place.group(state, id))
-                .getOrDefault(Place.of(service, old), List.of());
+        List<Task> slot = state.tasksIn(service.id(), old.slot());
         if (slot.stream().filter(DesiredState::isWanted).count() == 1
             && rule.mayRestart(state, old, slot, context.clusterMillis())) {
           draft.put(TaskFactory.beside(draft, context, service, old, slot, true));

@@ -61,8 +61,7 @@ record Need(double least, double most, String figures) {
             .flatMapToDouble(
                 task ->
                     known
-                        .mean(
-                            task, measure, task.bookkeeping().statusAppliedAtMillis() + WARM_MILLIS)
+                        .mean(task, measure, task.bookkeeping().runningSinceMillis() + WARM_MILLIS)
                         .stream())
             .summaryStatistics();
     if (used.getCount() == 0) {

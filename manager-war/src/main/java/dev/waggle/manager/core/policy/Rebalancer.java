@@ -103,7 +103,7 @@ public final class Rebalancer implements Decider {
     }
     changed = false;
     checkedIndex = state.appliedIndex();
-    dueMillis = context.clusterMillis() + PERIOD_MILLIS;
+
     Balance balance = new Balance(state, takesTasks);
     for (ServiceId id :
         unchecked.stream().limit(MOST_PAIRS / (state.nodes().size() + 1) + 1).toList()) {
@@ -126,6 +126,14 @@ public final class Rebalancer implements Decider {
                 : balance;
       }
     }
+    // A check reads all tasks. One crash loop must not have a large, even swarm read every period.
+    dueMillis =
+        context.clusterMillis()
+            + Math.max(
+                PERIOD_MILLIS,
+                unchecked.isEmpty() && draft.state().movingTasks().isEmpty()
+                    ? state.tasks().size()
+                    : 0);
   }
 
   private boolean move(Draft draft, DecisionContext context, Mobility mobility, Balance balance) {
@@ -149,10 +157,7 @@ public final class Rebalancer implements Decider {
     if (better == null) {
       return false;
     }
-    List<Task> slot =
-        draft.state().tasksOf(service.id()).stream()
-            .filter(task -> task.slot() == better.task().slot())
-            .toList();
+    List<Task> slot = draft.state().tasksIn(service.id(), better.task().slot());
     draft.byPolicy(
         Label.REBALANCE,
         () ->

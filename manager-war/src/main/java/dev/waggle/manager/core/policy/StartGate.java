@@ -13,7 +13,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.util.Optional;
 import java.util.Set;
@@ -67,10 +66,8 @@ public final class StartGate implements Decider {
                     .map(Dependencies.Unready::text)
                     .orElse("waits for its dependencies"))
             : dependencies.ofLater(TaskFactory.inForce(service)).map(Dependencies.Unready::text);
-    for (Task task : draft.state().tasksOf(service.id())) {
-      if (!task.state().isBefore(TaskState.ASSIGNED)
-          || !DesiredState.isWanted(task)
-          || Allocator.holdsBack(task)) {
+    for (Task task : draft.state().unassignedTasksOf(service.id())) {
+      if (!DesiredState.isWanted(task) || Allocator.holdsBack(task)) {
         continue;
       }
       long limit = held ? Long.MAX_VALUE : limit(task);

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.restart.Concerned;
 import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
@@ -27,6 +28,7 @@ public final class VolumePinner implements Decider {
     if (!Features.isEnabled(state, Feature.POLICIES)) {
       return;
     }
+    boolean nodesChanged = !draft.changedNodes().isEmpty();
     List<Task> started =
         Concerned.services(draft).stream()
             .filter(
@@ -36,7 +38,8 @@ public final class VolumePinner implements Decider {
                         .get(id)
                         .map(service -> service.policies().pinned())
                         .orElse(true))
-            .flatMap(id -> state.tasksOf(id).stream())
+            .flatMap(
+                id -> (nodesChanged ? state.tasksOf(id) : DirtyPlaces.tasks(draft, id)).stream())
             .filter(task -> VolumePins.isPinned(state, task))
             .filter(task -> mayHaveStarted(draft, task) || ranBeforeLabel(draft, task))
             .sorted(Comparator.comparingLong(task -> -task.bookkeeping().createdAtMillis()))

@@ -83,7 +83,8 @@ public final class PayloadReaper implements Decider {
   }
 
   private static boolean hasLiveTask(ClusterState state, RetainedSpec spec) {
-    return state.tasksOf(spec.serviceId()).stream()
+    return state
+        .streamTasksOf(spec.serviceId())
         .filter(task -> task.bookkeeping().specVersion() == spec.specVersion())
         .anyMatch(task -> !task.state().isTerminal());
   }

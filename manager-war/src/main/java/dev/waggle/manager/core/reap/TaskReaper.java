@@ -4,7 +4,7 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
-import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
@@ -19,8 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Deletes what nobody needs any more: tasks desired REMOVE that have stopped or never started, the
@@ -37,11 +35,12 @@ public final class TaskReaper implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     for (ServiceId service : draft.dirtyServices()) {
-      draft.state().tasksOf(service).stream()
+      DirtyPlaces.tasks(draft, service).stream()
           .filter(TaskReaper::isRemovable)
           .forEach(draft::remove);
       Optional<UpdateRun> run = runOf(draft.state(), service);
-      Place.group(draft.state(), service).values().stream()
+      draft.state().services().get(service).stream()
+          .flatMap(found -> DirtyPlaces.of(draft, found).values().stream())
           .filter(slot -> slot.size() > 1)
           .forEach(slot -> trim(draft, slot, run));
       unusedSpecs(draft.state(), service).forEach(draft::remove);
@@ -109,18 +108,16 @@ public final class TaskReaper implements Decider {
   }
 
   private static List<RetainedSpec> unusedSpecs(ClusterState state, ServiceId id) {
-    Set<Long> used =
-        state.tasksOf(id).stream()
-            .map(task -> task.bookkeeping().specVersion())
-            .collect(Collectors.toSet());
-    state.services().get(id).map(Service::bookkeeping).ifPresent(b -> used.add(b.specVersion()));
+    Optional<Long> current =
+        state.services().get(id).map(service -> service.bookkeeping().specVersion());
     String prefix = id.value() + ".";
     return state
         .retainedSpecs()
         .from(prefix)
         .takeWhile(row -> row.getKey().startsWith(prefix))
         .map(Map.Entry::getValue)
-        .filter(spec -> !used.contains(spec.specVersion()))
+        .filter(spec -> !current.equals(Optional.of(spec.specVersion())))
+        .filter(spec -> !state.slotsOf(id).hasSpec(spec.specVersion()))
         .toList();
   }
 

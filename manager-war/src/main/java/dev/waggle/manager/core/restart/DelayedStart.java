@@ -5,13 +5,14 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
-import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -22,19 +23,18 @@ import java.util.stream.LongStream;
 public final class DelayedStart implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    if (draft.state().hasDelayedTasks()) {
-      for (ServiceId id : Concerned.services(draft)) {
-        letStart(draft, context, Place.group(draft.state(), id).values());
-      }
-    }
-  }
-
-  private static void letStart(
-      Draft draft, DecisionContext context, Collection<List<Task>> places) {
-    for (List<Task> place : places) {
-      place.stream()
-          .filter(task -> isDue(task, context.clusterMillis()))
-          .forEach(task -> letStart(draft, context, task, place));
+    ClusterState state = draft.state();
+    List<Task> due =
+        state.delayedTasks().stream().filter(task -> isDue(task, context.clusterMillis())).toList();
+    Set<ServiceId> concerned = due.isEmpty() ? Set.of() : Concerned.services(draft);
+    for (Task task : due) {
+      task.serviceId()
+          .filter(concerned::contains)
+          .flatMap(state.services()::get)
+          .ifPresent(
+              service ->
+                  letStart(
+                      draft, context, task, Place.of(service, task).tasks(state, service.id())));
     }
   }
 

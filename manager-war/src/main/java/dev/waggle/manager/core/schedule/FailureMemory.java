@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.schedule;
 
 import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -8,8 +9,10 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Where tasks of each spec have failed lately. The state keeps too few of them to tell that a node
@@ -23,6 +26,7 @@ final class FailureMemory {
   private static final int MOST = 32;
 
   private final Map<Spec, Map<NodeId, Failures>> failures = new HashMap<>();
+  private final Set<ServiceId> read = new HashSet<>();
   private long sweptAtMillis;
 
   private record Spec(ServiceId service, long version) {}
@@ -44,18 +48,29 @@ final class FailureMemory {
 
   /** Takes in what has changed since the last round. */
   void observe(Draft draft, long nowMillis) {
+    if (draft.isAboutEverything()) {
+      read.clear();
+    }
     if (nowMillis - sweptAtMillis > WINDOW) {
       sweptAtMillis = nowMillis;
       failures.values().forEach(nodes -> forgetOld(nodes, nowMillis));
       failures.values().removeIf(Map::isEmpty);
+      read.removeIf(service -> !draft.state().services().contains(service));
     }
     draft.changedTasks().stream()
         .flatMap(id -> draft.state().tasks().get(id).stream())
         .forEach(task -> note(task, nowMillis));
   }
 
+  /** Takes in the failures that the state has. Later ones come with the rounds. */
+  void readOnce(ClusterState state, ServiceId service, long nowMillis) {
+    if (read.add(service)) {
+      state.tasksOf(service).forEach(task -> note(task, nowMillis));
+    }
+  }
+
   /** Remembers the task if it has failed lately. */
-  void note(Task task, long nowMillis) {
+  private void note(Task task, long nowMillis) {
     long failedAt = task.bookkeeping().statusAppliedAtMillis();
     boolean isFailure =
         (task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED)

@@ -90,8 +90,7 @@ public record PlacementReport(
         asked(state, task).stream()
             .map(node -> new NodeView(state, node, takesTasks.test(node.id())))
             .toList();
-    return Candidates.of(state, demand, 0, views, new FailureMemory(), state.clusterMillis())
-        .stream()
+    return Candidates.of(state, demand, views, new FailureMemory(), state.clusterMillis()).stream()
         .sorted(Candidate.SPREAD)
         .map(
             candidate ->

@@ -96,12 +96,12 @@ final class SchedulingRound {
     // A pin depends on other nodes than the one that refuses.
     memory.groups().stream()
         .filter(Group::isPinned)
-        .forEach(group -> tasks.addAll(before.tasksOf(group.demand().service())));
+        .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.demand().service())));
     if (!changedNodes.isEmpty()) {
       changedNodes.forEach(node -> tasks.addAll(before.tasksOn(node)));
       memory.groups().stream()
           .filter(this::hasNewAnswer)
-          .forEach(group -> tasks.addAll(before.tasksOf(group.demand().service())));
+          .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.demand().service())));
     }
     return tasks;
   }
@@ -212,7 +212,7 @@ final class SchedulingRound {
   private void placePinned(List<WaitingTask> tasks, Group group) {
     PinnedPlacement placement = pinned.orElseGet(() -> new PinnedPlacement(before, this::view));
     pinned = Optional.of(placement);
-    SpreadRanker.Branch ranked = ranked(group.demand(), tasks.size());
+    SpreadRanker.Branch ranked = ranked(group.demand());
     for (WaitingTask task : tasks) {
       Optional<String> why =
           placement.place(
@@ -222,8 +222,8 @@ final class SchedulingRound {
     servicesOfDecided.add(group.demand().service());
   }
 
-  private SpreadRanker.Branch ranked(Demand demand, int unbound) {
-    return SpreadRanker.rank(candidates(demand, unbound), demand.placement().preferencesOrEmpty());
+  private SpreadRanker.Branch ranked(Demand demand) {
+    return SpreadRanker.rank(candidates(demand), demand.placement().preferencesOrEmpty());
   }
 
   /** Whether no node is left; found without ranking all of them when only a few have changed. */
@@ -238,7 +238,7 @@ final class SchedulingRound {
 
   /** How many of the tasks, from the first on, now have a node. */
   private int placed(List<WaitingTask> tasks, Group group) {
-    SpreadRanker.Branch ranked = ranked(group.demand(), tasks.size());
+    SpreadRanker.Branch ranked = ranked(group.demand());
     int placed = 0;
     for (WaitingTask task : tasks) {
       if (!ranked.place(candidate -> take(candidate, task, group))) {
@@ -262,12 +262,11 @@ final class SchedulingRound {
         && !arrivals.mayTake(candidate.view().node().id(), demand.service());
   }
 
-  private List<Candidate> candidates(Demand demand, int unbound) {
+  private List<Candidate> candidates(Demand demand) {
     if (servicesOfDecided.contains(demand.service())) {
       write();
     }
-    return Candidates.of(
-        draft.state(), demand, unbound, everyView(), failures, context.clusterMillis());
+    return Candidates.of(draft.state(), demand, everyView(), failures, context.clusterMillis());
   }
 
   private void assign(WaitingTask waiting, NodeView view, Demand demand, String message) {

@@ -63,6 +63,16 @@ public record Place(long slot, Optional<NodeId> node) implements Comparable<Plac
         .orElseGet(TreeMap::new);
   }
 
+  /** The service's tasks here, in the order of their ids. */
+  public List<Task> tasks(ClusterState state, ServiceId service) {
+    return node.map(
+            id ->
+                state.tasksOn(id).stream()
+                    .filter(task -> task.serviceId().equals(Optional.of(service)))
+                    .toList())
+        .orElseGet(() -> state.tasksIn(service, slot));
+  }
+
   @Override
   public int compareTo(Place other) {
     return ORDER.compare(this, other);

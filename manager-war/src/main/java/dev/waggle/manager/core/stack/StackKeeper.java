@@ -7,7 +7,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
-import dev.waggle.model.object.Task;
 import dev.waggle.model.stack.Rollout;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,8 @@ public final class StackKeeper implements Decider {
   /** A check costs as much as the stack has tasks, so not each report gets one. */
   private static final long PAUSE_MILLIS = 500;
 
+  private static final long TASKS_PER_MILLI = 10;
+
   private final SortedMap<String, Long> dueMillis = new TreeMap<>();
 
   @Override
@@ -38,7 +39,11 @@ public final class StackKeeper implements Decider {
       if (!draft.state().hasStack(name)) {
         revisions.forEach(draft::remove);
       } else if (!revisions.isEmpty() && !revisions.get(0).hasConverged()) {
-        dueMillis.merge(name, now + PAUSE_MILLIS, Math::min);
+        long tasks =
+            draft.state().servicesOfStack(name).stream()
+                .mapToLong(service -> draft.state().taskCountOf(service.id()))
+                .sum();
+        dueMillis.merge(name, now + Math.max(PAUSE_MILLIS, tasks / TASKS_PER_MILLI), Math::min);
       }
     }
     List<String> due =
@@ -65,10 +70,6 @@ public final class StackKeeper implements Decider {
     }
     Set<ServiceId> services = draft.dirtyServices();
     services.addAll(draft.writtenServices());
-    draft
-        .changedTasks()
-        .forEach(
-            id -> draft.state().tasks().get(id).flatMap(Task::serviceId).ifPresent(services::add));
     for (ClusterState state : List.of(draft.base(), draft.state())) {
       services.forEach(
           id -> state.services().get(id).flatMap(Service::stack).ifPresent(names::add));

@@ -197,7 +197,30 @@ public final class ClusterState {
         ? tasks().stream()
             .filter(task -> task.serviceId().filter(service::equals).isPresent())
             .toList()
-        : taskIndexes.byService().get(service).flatMap(id -> tasks().get(id).stream()).toList();
+        : streamTasksOf(service).toList();
+  }
+
+  /** The same for a search, which reads no more than it needs. */
+  public Stream<Task> streamTasksOf(ServiceId service) {
+    return taskIndexes.byService().get(service).map(id -> tasks().get(id).orElseThrow());
+  }
+
+  public ServiceTasks slotsOf(ServiceId service) {
+    return taskIndexes.bySlot().get(service).orElse(ServiceTasks.NONE);
+  }
+
+  /** Tasks of the service with that slot number, in the order of their ids. */
+  public List<Task> tasksIn(ServiceId service, long slot) {
+    return slotsOf(service).in(slot).stream().map(id -> tasks().get(id).orElseThrow()).toList();
+  }
+
+  /** Those of {@link #unassignedTasks} that are of the service. */
+  public List<Task> unassignedTasksOf(ServiceId service) {
+    Table<TaskId, Task> all = taskIndexes.unassigned();
+    return (all.size() < taskCountOf(service)
+            ? all.stream().filter(task -> task.serviceId().equals(Optional.of(service)))
+            : taskIndexes.byService().get(service).flatMap(id -> all.get(id).stream()))
+        .toList();
   }
 
   /** How many tasks the service has, in whatever state. */
@@ -252,10 +275,6 @@ public final class ClusterState {
 
   public boolean hasUnassignedTasks() {
     return !taskIndexes.unassigned().isEmpty();
-  }
-
-  public boolean hasDelayedTasks() {
-    return !taskIndexes.delayed().isEmpty();
   }
 
   /** Services that have tasks, whether they still exist or not. */

@@ -4,7 +4,6 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -33,15 +32,14 @@ public final class Draft {
   private ClusterState working;
   private final LinkedHashMap<ObjectRef, Change> changes;
   private final List<AnsweredRequest> answered;
-  private final Set<ServiceId> dirtyServices;
-  private final Set<NodeId> dirtyNodes;
-  private final Set<NodeId> changedNodes;
+  private final Marks marks;
   private final Set<ServiceId> writtenServices = new HashSet<>();
 
   /** Of earlier rounds; one list for all forks. */
   private final List<ClusterEvent> events;
 
   private boolean everything;
+  private boolean hurried;
   private Optional<String> actor = Optional.empty();
   private Optional<String> policy = Optional.empty();
 
@@ -51,15 +49,7 @@ public final class Draft {
           .thenComparing(change -> change.ref().kind());
 
   public Draft(ClusterState base) {
-    this(
-        base,
-        base,
-        new LinkedHashMap<>(),
-        new ArrayList<>(),
-        new HashSet<>(),
-        new HashSet<>(),
-        new HashSet<>(),
-        new ArrayList<>());
+    this(base, base, new LinkedHashMap<>(), new ArrayList<>(), new Marks(), new ArrayList<>());
   }
 
   private Draft(
@@ -67,17 +57,13 @@ public final class Draft {
       ClusterState working,
       LinkedHashMap<ObjectRef, Change> changes,
       List<AnsweredRequest> answered,
-      Set<ServiceId> dirtyServices,
-      Set<NodeId> dirtyNodes,
-      Set<NodeId> changedNodes,
+      Marks marks,
       List<ClusterEvent> events) {
     this.base = base;
     this.working = working;
     this.changes = changes;
     this.answered = answered;
-    this.dirtyServices = dirtyServices;
-    this.dirtyNodes = dirtyNodes;
-    this.changedNodes = changedNodes;
+    this.marks = marks;
     this.events = events;
   }
 
@@ -132,7 +118,7 @@ public final class Draft {
     if (before.isEmpty()) {
       return;
     }
-    touch(before);
+    marks.add(before.get());
     if (base.find(ref).isPresent()) {
       Optional<Change> earlier = Optional.ofNullable(changes.get(ref));
       changes.put(
@@ -199,7 +185,7 @@ public final class Draft {
 
   /** Say that the service must be checked in this round. */
   public void markDirty(ServiceId service) {
-    dirtyServices.add(service);
+    marks.add(service);
   }
 
   /** Say that a client has written the service in this round, if only as it was. */
@@ -213,8 +199,7 @@ public final class Draft {
 
   /** Say that the node must be checked in this round. */
   public void markDirty(NodeId node) {
-    dirtyNodes.add(node);
-    changedNodes.add(node);
+    marks.add(node);
   }
 
   /** Mark what an event of an earlier round concerns. */
@@ -225,7 +210,7 @@ public final class Draft {
 
   /** Say that what the object concerns must be checked in this round, as if it had changed. */
   public void markDirty(StoredObject object) {
-    touch(Optional.of(object));
+    marks.add(object);
   }
 
   /** Say that all there is must be checked: nobody can tell what has changed. */
@@ -238,7 +223,7 @@ public final class Draft {
 
   /** Whether a service or a node must be checked in this round. */
   public boolean concernsDeciders() {
-    return !dirtyServices.isEmpty() || !dirtyNodes.isEmpty();
+    return !marks.services.isEmpty() || !marks.dirtyNodes.isEmpty();
   }
 
   /** Whether more may have changed than the draft can name. */
@@ -247,40 +232,42 @@ public final class Draft {
   }
 
   private void touch(Optional<StoredObject> before, Optional<StoredObject> after) {
-    if (!Progress.concernsNobody(working, before, after)) {
-      touch(before);
-      touch(after);
-    }
+    before.ifPresent(marks::add);
+    after.ifPresent(marks::add);
   }
 
-  private void touch(Optional<StoredObject> touched) {
-    if (touched.isEmpty()) {
-      return;
-    }
-    StoredObject object = touched.get();
-    if (object instanceof Task task) {
-      task.serviceId().ifPresent(dirtyServices::add);
-      task.nodeId().ifPresent(dirtyNodes::add);
-    } else if (object instanceof Service service) {
-      dirtyServices.add(service.id());
-    } else if (object instanceof Node node) {
-      markDirty(node.id());
-    }
+  /** Say that commands wait for the next round, so that this one should be short. */
+  public void hurry() {
+    hurried = true;
+  }
+
+  public boolean isHurried() {
+    return hurried;
+  }
+
+  /** Whether all slots of the service must be checked. */
+  public boolean isWhollyDirty(ServiceId service) {
+    return marks.wholeServices.contains(service);
+  }
+
+  /** The tasks whose slots must be checked, as they were before and after each change. */
+  public List<Task> dirtyTasks(ServiceId service) {
+    return marks.tasksOf(service);
   }
 
   /** Ids of services that changed since the last round or in this one, also removed ones. */
   public SortedSet<ServiceId> dirtyServices() {
-    return new TreeSet<>(dirtyServices);
+    return new TreeSet<>(marks.services.keySet());
   }
 
   /** Ids of nodes that changed since the last round or in this one, also removed ones. */
   public SortedSet<NodeId> dirtyNodes() {
-    return new TreeSet<>(dirtyNodes);
+    return new TreeSet<>(marks.dirtyNodes);
   }
 
   /** Those of the dirty nodes of which not only tasks changed. */
   public SortedSet<NodeId> changedNodes() {
-    return new TreeSet<>(changedNodes);
+    return new TreeSet<>(marks.changedNodes);
   }
 
   /** Ids of tasks that changed since the last round or in this one, also removed ones. */
@@ -334,11 +321,10 @@ public final class Draft {
             working,
             new LinkedHashMap<>(changes),
             new ArrayList<>(answered),
-            new HashSet<>(dirtyServices),
-            new HashSet<>(dirtyNodes),
-            new HashSet<>(changedNodes),
+            marks.copy(),
             events);
     copy.everything = everything;
+    copy.hurried = hurried;
     copy.writtenServices.addAll(writtenServices);
     return copy;
   }

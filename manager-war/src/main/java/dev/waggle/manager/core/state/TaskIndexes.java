@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 /** What is derived from the tasks: kept up to date with each change, never stored. */
 record TaskIndexes(
     Index<ServiceId, TaskId> byService,
+    Table<ServiceId, ServiceTasks> bySlot,
     TasksByNode byNode,
     Table<TaskId, Task> unassigned,
     Table<TaskId, Task> delayed,
@@ -22,6 +23,7 @@ record TaskIndexes(
   static TaskIndexes empty() {
     return new TaskIndexes(
         Index.empty(),
+        Table.empty(),
         TasksByNode.empty(),
         Table.empty(),
         Table.empty(),
@@ -34,6 +36,7 @@ record TaskIndexes(
   static final class Builder {
     private final TasksByNode.Builder byNode;
     private Index<ServiceId, TaskId> byService;
+    private Table<ServiceId, ServiceTasks> bySlot;
     private Table<TaskId, Task> unassigned;
     private Table<TaskId, Task> delayed;
     private Table<TaskId, Task> moving;
@@ -43,6 +46,7 @@ record TaskIndexes(
     Builder(TaskIndexes base) {
       byNode = new TasksByNode.Builder(base.byNode, TaskIndexes::isActive);
       byService = base.byService;
+      bySlot = base.bySlot;
       unassigned = base.unassigned;
       delayed = base.delayed;
       moving = base.moving;
@@ -54,6 +58,7 @@ record TaskIndexes(
       byNode.change(before, after);
       byService =
           byService.moved(task, before.flatMap(Task::serviceId), after.flatMap(Task::serviceId));
+      bySlot = ServiceTasks.moved(bySlot, before, after);
       unassigned = moved(unassigned, task, TaskIndexes::isUnassigned, before, after);
       delayed = moved(delayed, task, TaskIndexes::isDelayed, before, after);
       moving = moved(moving, task, one -> one.openMove().isPresent(), before, after);
@@ -63,7 +68,7 @@ record TaskIndexes(
 
     TaskIndexes build() {
       return new TaskIndexes(
-          byService, byNode.build(), unassigned, delayed, moving, looping, byMovedFrom);
+          byService, bySlot, byNode.build(), unassigned, delayed, moving, looping, byMovedFrom);
     }
   }
 

@@ -4,7 +4,9 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.restart.Concerned;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -50,6 +52,11 @@ public final class RollingUpdater implements Decider {
   }
 
   private void advance(Draft draft, DecisionContext context, Service service) {
+    if (service.bookkeeping().updateRun().isPresent()
+        || (service.spec().isGlobal() && !draft.changedNodes().isEmpty())) {
+      draft.markDirty(
+          service.id()); // a run ranks and counts all slots, and a node may have missed one
+    }
     note(draft, context, service);
     List<SlotUpdate> crowded = SlotUpdate.crowded(draft, service);
     crowded.forEach(slot -> slot.settle(draft, context));
@@ -71,7 +78,10 @@ public final class RollingUpdater implements Decider {
    * again, as Docker does without regard to the update's pace. An update that was paused stays so.
    */
   private static void catchUp(Draft draft, DecisionContext context, Service service) {
-    if (service.spec().isGlobal() && !UpdateFailure.hasPaused(service)) {
+    if (service.spec().isGlobal()
+        && !UpdateFailure.hasPaused(service)
+        && DirtyPlaces.tasks(draft, service.id()).stream()
+            .anyMatch(task -> TaskDirt.isDirty(draft.state(), service, task))) {
       SlotUpdate.of(draft, context, service).stream()
           .filter(slot -> slot.isDirty() && !slot.hasSeenCurrentSpec())
           .forEach(slot -> slot.catchUp(draft, context));
@@ -79,7 +89,7 @@ public final class RollingUpdater implements Decider {
   }
 
   private static void note(Draft draft, DecisionContext context, Service service) {
-    draft.state().tasksOf(service.id()).stream()
+    DirtyPlaces.tasks(draft, service.id()).stream()
         .filter(task -> task.bookkeeping().trial().isPresent())
         .map(task -> Trials.noted(task, context.clusterMillis()))
         .forEach(draft::put);

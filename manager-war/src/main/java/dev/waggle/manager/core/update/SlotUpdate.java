@@ -5,6 +5,7 @@ import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -40,7 +41,11 @@ record SlotUpdate(
    */
   static List<SlotUpdate> crowded(Draft draft, Service service) {
     ClusterState state = draft.state();
-    return Place.group(service, state.tasksOf(service.id())).entrySet().stream()
+    return DirtyPlaces.of(draft, service).entrySet().stream()
+        .filter(
+            slot ->
+                slot.getValue().size() > 1
+                    || slot.getValue().stream().anyMatch(task -> task.state().isTerminal()))
         .map(
             slot -> new SlotUpdate(state, service, slot.getKey(), slot.getValue(), slot.getValue()))
         .filter(slot -> slot.wanted().size() > (slot.isDone() ? 0 : 1))

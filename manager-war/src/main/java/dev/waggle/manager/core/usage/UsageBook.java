@@ -97,7 +97,7 @@ public final class UsageBook {
         tasks.stream()
             .filter(
                 task ->
-                    known.nowMillis() - task.bookkeeping().statusAppliedAtMillis()
+                    known.nowMillis() - task.bookkeeping().runningSinceMillis()
                         > Figures.FRESH_MILLIS)
             .count();
     LongSummaryStatistics cpu = known.summary(tasks, Measure.CPU);

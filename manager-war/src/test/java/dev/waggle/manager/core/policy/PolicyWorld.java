@@ -22,7 +22,6 @@ import dev.waggle.manager.core.history.HistoryRow;
 import dev.waggle.manager.core.history.HistoryRows;
 import dev.waggle.manager.core.history.Recording;
 import dev.waggle.manager.core.node.NodeCommands;
-import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.past.Past;
 import dev.waggle.manager.core.past.Traces;
 import dev.waggle.manager.core.query.TaskAnswers;
@@ -124,12 +123,7 @@ public final class PolicyWorld {
   private List<Decider> newDeciders(UsageBook figures) {
     return Stream.of(
             Stream.of(new Autoscaler(figures)),
-            Deciders.ofTasks(
-                new ConstraintEnforcer(),
-                new CronClock(true),
-                new Allocator(),
-                this::answers,
-                any -> true)
+            Deciders.ofTasks(new CronClock(true), new Allocator(), this::answers, any -> true)
                 .stream(),
             Stream.of(new StackKeeper(), new PayloadReaper()))
         .<Decider>flatMap(some -> some)

@@ -16,14 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ProgressTest {
+class PausedUpdateTest {
   private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1");
 
   @Test
   void a_start_after_a_paused_update_stops_the_old_task_of_its_slot() {
     ServiceSpec web =
-        on("web", Progress.LARGE_SERVICE)
-            .withUpdateConfig(Optional.of(UpdateConfig.DEFAULT.withOrder("start-first")));
+        on("web", 3).withUpdateConfig(Optional.of(UpdateConfig.DEFAULT.withOrder("start-first")));
     swarm.create(web);
     swarm.done(swarm.updateTo(web.withTaskTemplate(TaskSpec.of(ContainerSpec.of("redis")))));
     Task tried =

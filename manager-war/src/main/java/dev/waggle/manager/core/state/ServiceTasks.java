@@ -1,0 +1,173 @@
+package dev.waggle.manager.core.state;
+
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * The slots of one service and the counts of its tasks, so that a decider need not read the tasks
+ * that have not changed. Derived with each change, never stored; persistent like {@link Table}.
+ */
+public final class ServiceTasks {
+  static final ServiceTasks NONE =
+      new ServiceTasks(
+          TreePMap.empty(), 0, TreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+
+  private final TreePMap<Long, Slot> slots;
+  private final int occupied;
+  private final TreePSet<Long> vacant;
+  private final PMap<Long, Integer> bySpec;
+  private final PMap<NodeId, Integer> activeByNode;
+
+  /**
+   * @param wanted tasks that nobody has told to stop
+   * @param stopped those desired SHUTDOWN; the rest are being removed
+   */
+  private record Slot(TreePSet<TaskId> tasks, int wanted, int stopped) {
+    static final Slot EMPTY = new Slot(TreePSet.empty(), 0, 0);
+
+    Slot counting(Counted task, int more) {
+      return new Slot(
+          more > 0 ? tasks.plus(task.id) : tasks.minus(task.id),
+          wanted + (task.wanted ? more : 0),
+          stopped + (task.stopped ? more : 0));
+    }
+  }
+
+  /** What is counted of a task. Most reports change none of it. */
+  private record Counted(
+      TaskId id,
+      ServiceId service,
+      long slot,
+      long spec,
+      boolean wanted,
+      boolean stopped,
+      Optional<NodeId> activeOn) {
+    static Optional<Counted> of(Task task) {
+      boolean wanted = !task.desiredState().isAfter(TaskState.COMPLETE);
+      return task.serviceId()
+          .map(
+              service ->
+                  new Counted(
+                      task.id(),
+                      service,
+                      task.slot(),
+                      task.bookkeeping().specVersion(),
+                      wanted,
+                      !wanted && task.desiredState() != TaskState.REMOVE,
+                      wanted && !task.state().isTerminal() ? task.nodeId() : Optional.empty()));
+    }
+
+    Counted on(Optional<NodeId> node) {
+      return new Counted(id, service, slot, spec, wanted, stopped, node);
+    }
+  }
+
+  private ServiceTasks(
+      TreePMap<Long, Slot> slots,
+      int occupied,
+      TreePSet<Long> vacant,
+      PMap<Long, Integer> bySpec,
+      PMap<NodeId, Integer> activeByNode) {
+    this.slots = slots;
+    this.occupied = occupied;
+    this.vacant = vacant;
+    this.bySpec = bySpec;
+    this.activeByNode = activeByNode;
+  }
+
+  /** Those of all services after one task has changed. */
+  static Table<ServiceId, ServiceTasks> moved(
+      Table<ServiceId, ServiceTasks> all, Optional<Task> before, Optional<Task> after) {
+    Optional<Counted> was = before.flatMap(Counted::of);
+    Optional<Counted> is = after.flatMap(Counted::of);
+    if (was.equals(is)) {
+      return all;
+    }
+    if (was.isPresent() && is.isPresent() && was.get().on(is.get().activeOn).equals(is.get())) {
+      return changed(all, is, (its, task) -> its.onNode(was.get(), -1).onNode(task, 1));
+    }
+    return changed(
+        changed(all, was, (its, task) -> its.counting(task, -1)),
+        is,
+        (its, task) -> its.counting(task, 1));
+  }
+
+  private static Table<ServiceId, ServiceTasks> changed(
+      Table<ServiceId, ServiceTasks> all,
+      Optional<Counted> task,
+      BiFunction<ServiceTasks, Counted, ServiceTasks> change) {
+    if (task.isEmpty()) {
+      return all;
+    }
+    ServiceId service = task.get().service;
+    ServiceTasks next = change.apply(all.get(service).orElse(NONE), task.get());
+    return next.slots.isEmpty() ? all.without(service) : all.with(service, next);
+  }
+
+  private ServiceTasks counting(Counted task, int more) {
+    Slot was = slot(task.slot);
+    Slot is = was.counting(task, more);
+    return new ServiceTasks(
+            is.tasks.isEmpty() ? slots.minus(task.slot) : slots.plus(task.slot, is),
+            occupied + Integer.signum(is.wanted) - Integer.signum(was.wanted),
+            is.wanted == 0 && is.stopped > 0 ? vacant.plus(task.slot) : vacant.minus(task.slot),
+            added(bySpec, task.spec, more),
+            activeByNode)
+        .onNode(task, more);
+  }
+
+  private ServiceTasks onNode(Counted task, int more) {
+    return task.activeOn
+        .map(
+            node ->
+                new ServiceTasks(slots, occupied, vacant, bySpec, added(activeByNode, node, more)))
+        .orElse(this);
+  }
+
+  private static <K> PMap<K, Integer> added(PMap<K, Integer> counts, K key, int more) {
+    int count = counts.getOrDefault(key, 0) + more;
+    return count == 0 ? counts.minus(key) : counts.plus(key, count);
+  }
+
+  private Slot slot(long number) {
+    return slots.getOrDefault(number, Slot.EMPTY);
+  }
+
+  Set<TaskId> in(long slot) {
+    return slot(slot).tasks;
+  }
+
+  /** Whether the slot has a wanted task. */
+  public boolean isOccupied(long slot) {
+    return slot(slot).wanted > 0;
+  }
+
+  public int occupiedSlots() {
+    return occupied;
+  }
+
+  /** The slots without a wanted task, but with one that is not being removed. */
+  public Set<Long> vacantSlots() {
+    return vacant;
+  }
+
+  /** Whether a task in any state was made from that version of the spec. */
+  public boolean hasSpec(long version) {
+    return bySpec.containsKey(version);
+  }
+
+  /** How many wanted tasks that have not ended are on the node, or were made for it. */
+  public int activeOn(NodeId node) {
+    return activeByNode.getOrDefault(node, 0);
+  }
+}
