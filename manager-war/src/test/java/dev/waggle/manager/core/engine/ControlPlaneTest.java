@@ -478,4 +478,15 @@ class ControlPlaneTest {
         .map(ObjectRef::key)
         .toList();
   }
+
+  @Test
+  void a_round_is_hurried_while_commands_are_left_in_the_queue() {
+    List<Boolean> hurried = new ArrayList<>();
+    world.deciders.add((draft, context) -> hurried.add(draft.isHurried()));
+    for (int i = 0; i <= ControlLimits.DEFAULT.commandsPerRound(); i++) {
+      world.submit(create("s" + i + "x"));
+    }
+    world.settle();
+    assertThat(hurried).startsWith(true, false);
+  }
 }

@@ -16,6 +16,7 @@ import static dev.waggle.manager.core.Clusters.when;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.TestContext;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -409,5 +410,13 @@ class ReplicatedOrchestratorTest {
             tuple(1L, Optional.of(Trial.in(4))),
             tuple(2L, Optional.empty()),
             tuple(3L, Optional.empty()));
+  }
+
+  @Test
+  void a_round_for_which_commands_wait_makes_few_tasks() {
+    Draft draft = Clusters.draftOf(clusterWith(service("web").replicas(4_500)));
+    draft.hurry();
+    orchestrator.decide(draft, at(NOW));
+    assertThat(created(draft, "web")).hasSize(ReplicatedOrchestrator.FEW_AT_ONCE);
   }
 }

@@ -84,6 +84,7 @@ public final class PolicyWorld {
   private Optional<Function<Task, Use>> load = Optional.empty();
   private List<Decider> deciders = newDeciders(usage);
   private Predicate<Task> hangs = task -> false;
+  private Consumer<Runnable> around = Runnable::run;
   private Duration skew = Duration.ZERO;
   private long lastRoundMillis;
   private ClusterState state;
@@ -150,6 +151,11 @@ public final class PolicyWorld {
     change(Draft::markEverything);
   }
 
+  /** From now on it runs the deciders of each round. */
+  void aroundDeciders(Consumer<Runnable> runner) {
+    around = runner;
+  }
+
   void setClock(Duration ahead) {
     skew = ahead;
   }
@@ -185,7 +191,7 @@ public final class PolicyWorld {
     unseen.clear();
     deadlines.mark(draft, lastRoundMillis, context.clusterMillis());
     lastRoundMillis = context.clusterMillis();
-    deciders.forEach(decider -> decider.decide(draft, now()));
+    around.accept(() -> deciders.forEach(decider -> decider.decide(draft, now())));
     if (!draft.isUnchanged()) {
       Applied applied =
           StateReducer.apply(
