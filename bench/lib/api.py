@@ -32,11 +32,13 @@ class Api:
         self.path = path
         self.timeout = timeout
 
-    def call(self, method, target, body=None, timeout=None):
+    def call(self, method, target, body=None, timeout=None, stale=False):
         connection = self._connection(timeout or self.timeout)
         try:
             content = None if body is None else json.dumps(body)
             headers = {} if body is None else {"Content-Type": "application/json"}
+            if stale:
+                headers["X-Waggle-Read"] = "stale"
             connection.request(method, target, content, headers)
             answer = connection.getresponse()
             data = answer.read()
@@ -54,11 +56,11 @@ class Api:
     def _done(self, connection):
         connection.close()
 
-    def get(self, target, timeout=None, **filters):
+    def get(self, target, timeout=None, stale=False, **filters):
         if filters:
             listed = {key: [value] for key, value in filters.items()}
             target += "?filters=" + urllib.parse.quote(json.dumps(listed))
-        return self.call("GET", target, timeout=timeout)
+        return self.call("GET", target, timeout=timeout, stale=stale)
 
     def post(self, target, body=None, timeout=None):
         return self.call("POST", target, body, timeout)

@@ -10,6 +10,9 @@ import subprocess
 import tempfile
 import time
 import zipfile
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
 from typing import Callable, Iterator
 
 from api import Refused, service
@@ -19,8 +22,9 @@ from swarms import WaggleSwarm
 
 SIZES = (100, 300, 1000)
 TASKS_PER_NODE = 50
-IDLE_SECONDS = 10
+IDLE_SECONDS = 30  # usage is summed once in this time
 CHANGES = 7
+FAILURES = 5
 PATIENCE = 600
 PROGRESS_SECONDS = 15
 PROGRESS = ("InSession", "Sessions", "Assigned", "Started", "LeastServing")
@@ -113,6 +117,18 @@ class Managers(WaggleSwarm):
             return None
         return eventually("a leader", found)
 
+    def sees_other_leader(self, host: int, former: int) -> bool:
+        """By its own knowledge, which needs no entry of the new term."""
+        with contextlib.suppress(Refused):
+            return any(node["ManagerStatus"].get("Leader") and self._host_of(node) != former
+                       for node in self.api(host).get("/nodes", stale=True, role="manager"))
+        return False
+
+    def terms_begun(self) -> int:
+        """A manager logs this when the first entry of its term is applied."""
+        return sum(Path(self.directory, str(host), "out").read_bytes().count(b"leads in term")
+                   for host in self.managers)
+
     def heap_megabytes(self, host: int) -> float:
         """What is in use after a full collection."""
         def jcmd(command: str) -> str:
@@ -126,13 +142,13 @@ class Managers(WaggleSwarm):
 class Agents:
     """The process of the played agents; dev.waggle.fleet.Fleet says what it counts."""
 
-    def __init__(self, swarm: Managers, class_path: str) -> None:
+    def __init__(self, swarm: Managers, class_path: str, usage: bool) -> None:
         self.swarm = swarm
         self.alive: list[str] = []
         self.process = subprocess.Popen(
             ["nsenter", "--net=/run/netns/" + swarm.hosts.name(HOST), tool("java"), "-XX:+UseSerialGC",
              "-XX:TieredStopAtLevel=1", "-Xms512m", "-Xmx2g", "-Dio.netty.leakDetection.level=disabled", "-cp", class_path,
-             "dev.waggle.fleet.Fleet", os.path.join(NODE, "lib")],
+             "-Dwaggle.fleet.usage=%s" % usage, "dev.waggle.fleet.Fleet", os.path.join(NODE, "lib")],
             start_new_session=True, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
     def close(self) -> None:
@@ -190,7 +206,9 @@ class Agents:
 class Round:
     """One swarm of one size, taken through all events."""
 
-    def __init__(self, size: int, agents: Agents, results: Results) -> None:
+    def __init__(self, size: int, agents: Agents, results: Results, services: int, policies: bool) -> None:
+        self.services = services
+        self.policies = policies
         self.size = size
         self.column = "{:,} nodes".format(size)
         self.tasks = size * TASKS_PER_NODE
@@ -226,6 +244,12 @@ class Round:
     def create(self, name: str, replicas: int, port: int) -> str:
         spec = service(name, replicas)
         spec["TaskTemplate"]["Networks"] = [{"Target": "shared"}]
+        spec["TaskTemplate"]["RestartPolicy"] = {"Delay": 10**6}
+        if self.policies and replicas:
+            spec["Labels"] = {"dev.waggle.rebalance": "auto"}
+            if replicas < 1000:  # the most that autoscaling takes
+                spec["TaskTemplate"]["Resources"] = {"Limits": {"NanoCPUs": 8 * 10**9}}
+                spec["Labels"] |= {"dev.waggle.autoscale": "%d-1000" % replicas, "dev.waggle.autoscale.cpu": "70%"}
         spec["EndpointSpec"] = {"Ports": [{"Protocol": "tcp", "TargetPort": 80, "PublishedPort": port}]}
         try:
             return self.swarm.api(self.leader).post("/services/create", spec)["ID"]
@@ -246,7 +270,8 @@ class Round:
 
     def deploy(self) -> None:
         with self.event("deploy"):
-            self.create("web", self.tasks, 8080)
+            for number in range(self.services):
+                self.create("web%d" % number, len(range(number, self.tasks, self.services)), 9000 + number)
             self.agents.until("all tasks are placed", lambda c: c["Assigned"] >= self.tasks)
             self.add("deploy: tasks placed, written and sent", self.tasks / self.seconds(), "a second", "≥ 3,750")
             self.agents.until("all tasks run", lambda c: c["Started"] >= self.tasks)
@@ -255,7 +280,7 @@ class Round:
             self.add("deploy: all nodes balance to all", self.seconds())
 
     def idle(self) -> None:
-        time.sleep(IDLE_SECONDS / 2)  # the compiler and the history catch up
+        time.sleep(5)  # the compiler and the history catch up
         cpu, self.began = self.cpu(self.leader), time.monotonic()
         time.sleep(IDLE_SECONDS)
         self.idle_share = (self.cpu(self.leader) - cpu) / self.seconds()
@@ -277,6 +302,24 @@ class Round:
         self.add("one more task: the leader's CPU time, beyond idle", 1000 * statistics.median(cost), "ms")
         self.add("the leader's heap", self.swarm.heap_megabytes(self.leader), "MB", "fits 2 GB")
 
+    def fail_tasks(self) -> None:
+        took: dict[str, list[float]] = {"small": [], "large": []}
+        cost: dict[str, list[float]] = {"small": [], "large": []}
+        for slot in range(1, FAILURES + 1):
+            for size, name in (("small", "small"), ("large", "web0")):
+                task = self.swarm.api(self.leader).get("/tasks", name="%s.%d." % (name, slot))[0]["ID"]
+                cpu, self.began = self.cpu(self.leader), time.monotonic()
+                started = self.agents.ask("fail", task)["Started"]
+                self.agents.until("its successor runs", lambda c: c["Started"] > started, every=0.02)
+                self.agents.until_all_have(self.tasks, every=0.02)
+                took[size].append(self.seconds())
+                time.sleep(1)  # the nodes confirm it
+                cost[size].append(max(0.0, self.cpu(self.leader) - cpu - self.idle_share * self.seconds()))
+        for size in took:
+            event = "one failed task of a %s service: " % size
+            self.add(event + "its successor serves", statistics.median(took[size]))
+            self.add(event + "the leader's CPU time, beyond idle", 1000 * statistics.median(cost[size]), "ms")
+
     def lose_nodes(self) -> None:
         dying = self.size // 10
         before = self.agents.until_all_have(self.tasks)
@@ -297,10 +340,20 @@ class Round:
                 return bool(self.swarm.api(other).post(
                     "/configs/create", {"Name": "c%d" % time.monotonic_ns(), "Data": "eA=="}))
             return False
-        with self.event("leader killed"):
+
+        def when(what: str, holds: Callable[[], bool]) -> float:
+            eventually(what, holds, every=0.1)
+            return self.seconds()
+        terms = self.swarm.terms_begun()
+        with self.event("leader killed"), ThreadPoolExecutor() as pool:
             self.swarm.kill_manager(self.leader)
-            eventually("a write is accepted", writes)
-            self.add("leader killed: next write", self.seconds(), "s", "≤ 3 s")
+            elected = [pool.submit(when, "an election", partial(self.swarm.sees_other_leader, host, self.leader))
+                       for host in self.swarm.others(self.leader)]
+            begun = pool.submit(when, "a first entry", lambda: self.swarm.terms_begun() > terms)
+            written = when("a write is accepted", writes)
+            self.add("leader killed: another is elected", min(one.result() for one in [*elected, begun]))
+            self.add("leader killed: its first entry is applied", begun.result())
+            self.add("leader killed: next write, after its first round", written, "s", "≤ 3 s")
             self.agents.until_all_are_back(before)
             self.add("leader killed: all agents are back", self.seconds(), "s", "≤ 20 s")
             after = self.agents.until_all_have(self.tasks)
@@ -309,7 +362,8 @@ class Round:
                  self.down() - down + after["Assigned"] - before["Assigned"], "", "0")
 
     def play(self) -> None:
-        for event in (self.join, self.deploy, self.idle, self.change, self.lose_nodes, self.lose_leader):
+        for event in (self.join, self.deploy, self.idle, self.change, self.fail_tasks, self.lose_nodes,
+                      self.lose_leader):
             try:
                 event()
             except (CannotRun, Refused) as e:  # what is measured is kept
@@ -318,14 +372,15 @@ class Round:
                 return
 
 
-def run(rounds: int, sizes: list[int], heartbeat: int) -> Results:
-    results = Results("three managers, %d tasks a node, heartbeat period %d s" % (TASKS_PER_NODE, heartbeat),
-                      ["{:,} nodes".format(n) for n in sizes])
+def run(rounds: int, sizes: list[int], heartbeat: int, services: int, policies: bool) -> Results:
+    results = Results("three managers, %d tasks a node, services: %d, heartbeat period %d s%s" % (
+        TASKS_PER_NODE, services, heartbeat, ", policies and usage" if policies else ""),
+        ["{:,} nodes".format(n) for n in sizes])
     with tempfile.TemporaryDirectory(prefix="wbf.") as directory:
         class_path = compile_agents(directory)
         for number in range(rounds):
             for size in sizes:
                 say("fleet of %d, round %d of %d" % (size, number + 1, rounds))
-                with Managers(heartbeat) as swarm, contextlib.closing(Agents(swarm, class_path)) as agents:
-                    Round(size, agents, results).play()
+                with Managers(heartbeat) as swarm, contextlib.closing(Agents(swarm, class_path, policies)) as agents:
+                    Round(size, agents, results, services, policies).play()
     return results

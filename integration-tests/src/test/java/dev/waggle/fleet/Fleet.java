@@ -1,6 +1,7 @@
 package dev.waggle.fleet;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.up.NativeCrypto;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  * <pre>
  * join MANAGER TOKEN ADDRESS…   a node for each address begins to join
  * die ADDRESS…                  these fall silent
+ * fail TASK                     its container exits with 1
  * count                         nothing
  * </pre>
  */
@@ -87,6 +89,8 @@ public final class Fleet {
           .forEach(address -> joins.execute(() -> join(words.get(1), words.get(2), address)));
     } else if (words.get(0).equals("die")) {
       words.stream().skip(1).map(agents::remove).forEach(PlayedAgent::die);
+    } else if (words.get(0).equals("fail")) {
+      agents.values().forEach(agent -> agent.fail(new TaskId(words.get(1))));
     }
     List<PlayedTable> tables = agents.values().stream().map(PlayedAgent::table).distinct().toList();
     IntSummaryStatistics serving =

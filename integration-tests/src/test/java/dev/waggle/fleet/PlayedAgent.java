@@ -11,6 +11,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.node.Packing;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoop;
@@ -90,6 +91,11 @@ final class PlayedAgent {
   /** Whether it has a session that has brought it its tasks and its table. */
   boolean isInSession() {
     return session != null && session.sequence > 0 && session.hasTable && session.reportedAll;
+  }
+
+  void fail(TaskId task) {
+    tasks.fail(task);
+    Optional.ofNullable(session).ifPresent(this::report);
   }
 
   long running() {

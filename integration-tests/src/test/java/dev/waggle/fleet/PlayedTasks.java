@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -75,7 +76,10 @@ final class PlayedTasks {
       observe(task, TaskStatus.of(Instant.now(), TaskState.SHUTDOWN, "shutdown"));
     } else if (wanted == TaskState.READY) {
       observe(task, TaskStatus.of(Instant.now(), TaskState.READY, "prepared"));
-    } else if (!runs(task)) {
+    } else if (!runs(task)
+        && Optional.ofNullable(statuses.get(task))
+            .filter(last -> last.state().isTerminal())
+            .isEmpty()) {
       if (!table.has(task.value())) {
         return false;
       }
@@ -88,6 +92,17 @@ final class PlayedTasks {
               .withContainerStatus(new ContainerStatus(HexFormat.of().formatHex(container), 7, 0)));
     }
     return true;
+  }
+
+  /** Its container exits with 1. */
+  void fail(TaskId task) {
+    if (runs(task)) {
+      running--;
+      observe(
+          task,
+          TaskStatus.of(Instant.now(), TaskState.FAILED, "started")
+              .withErr("task: non-zero exit (1)"));
+    }
   }
 
   private void stop(TaskId task) {
