@@ -106,7 +106,7 @@ public sealed interface ManagerMessage {
    */
   record Lean(Payload deflated, Payload random) implements ManagerMessage {}
 
-  /** Sent every second on a stream that has nothing else to say. */
+  /** Sent every second. No version reads its sequence. */
   record KeepAlive(long sequence) implements ManagerMessage {}
 
   /** The managers of the swarm changed. */

@@ -384,7 +384,7 @@ public final class SimManager {
 
   /** The agent takes up the stream of the session that it has opened. */
   public void stream(SimHost to, SessionId id, int attempt) {
-    streams.open(to, id, attempt, clock.millis());
+    streams.open(to, id, attempt);
     poke();
   }
 

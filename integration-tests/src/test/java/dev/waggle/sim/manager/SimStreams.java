@@ -43,7 +43,7 @@ final class SimStreams {
   }
 
   /** The node's stream begins, with all that the node has to run, if the session is its own. */
-  void open(SimHost to, SessionId id, int attempt, long clusterMillis) {
+  void open(SimHost to, SessionId id, int attempt) {
     Connection connection = new Connection(to, attempt);
     leader.stream(
         to.id(),
@@ -53,8 +53,7 @@ final class SimStreams {
           if (known) {
             newest.put(to.id(), connection);
           }
-        },
-        clusterMillis);
+        });
   }
 
   /** From now on nothing comes through the node's stream any more. */

@@ -27,6 +27,7 @@ import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.dispatch.UnreadBeats;
 import dev.waggle.manager.core.dispatch.WriteBudget;
 import dev.waggle.manager.core.engine.ControlLimits;
 import dev.waggle.manager.core.engine.Leader;
@@ -61,6 +62,7 @@ import dev.waggle.testing.NetworkInvariants;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -83,9 +85,11 @@ public final class NetworkedSwarm {
   private final TestContext context = new TestContext(1_000);
   private final SortedMap<String, PlayedAgent> agents = new TreeMap<>();
   private final ToLongFunction<Change> size;
+  private final UnreadBeats unread = new UnreadBeats();
   private Leader leader;
   private long term;
   private long turnBytes;
+  private long turnsTaken;
   private long againAtMillis;
   private int entriesLeft = Integer.MAX_VALUE;
   private long entryMillis;
@@ -287,7 +291,7 @@ public final class NetworkedSwarm {
                   agent.report.map(report -> report.withApplied(agent.applied)))
               .with(agent.faults);
       agent.session.ifPresent(
-          id -> leader.heartbeat(Clusters.nodeId(name), id, beat, context.clusterMillis()));
+          id -> unread.add(Clusters.nodeId(name), id, beat, context.clusterMillis()));
     }
   }
 
@@ -314,8 +318,7 @@ public final class NetworkedSwarm {
         },
         context.clusterMillis());
     settle();
-    agent.session.ifPresent(
-        session -> leader.stream(id, session, agent, known -> {}, context.clusterMillis()));
+    agent.session.ifPresent(session -> leader.stream(id, session, agent, known -> {}));
   }
 
   /** No agent beats meanwhile, and the leader takes only the turns that it has asked for. */
@@ -326,6 +329,22 @@ public final class NetworkedSwarm {
       settle();
     }
     context.advanceTo(Math.max(end, context.clusterMillis()));
+  }
+
+  /** As {@link #passQuietly}, but each second ends with heartbeats that cause no turn. */
+  public void passWithPings(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      passQuietly(1_000);
+      agents.forEach(this::heartbeat);
+    }
+  }
+
+  public long turns() {
+    return turnsTaken;
+  }
+
+  public Map<NodeId, ShownStatus> shown() {
+    return leader.shown();
   }
 
   /** One heartbeat of one agent, and the turn that follows it. */
@@ -443,6 +462,8 @@ public final class NetworkedSwarm {
 
   private void settle() {
     for (int turns = 0; turns < 1_000; turns++) {
+      turnsTaken++;
+      leader.heartbeats(unread.take(), context.clusterMillis(), context.clusterMillis());
       List<Proposal> proposed = new ArrayList<>();
       long before = THREADS.getCurrentThreadAllocatedBytes();
       Leader.Turn turn = leader.turn(context, proposed::add);

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.dispatch.UnreadBeats;
 import dev.waggle.manager.core.dispatch.WriteBudget;
 import dev.waggle.manager.core.engine.ClusterClock;
 import dev.waggle.manager.core.engine.ControlLimits;
@@ -33,16 +34,16 @@ import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -78,13 +79,6 @@ final class ControlLoop implements AutoCloseable {
     void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
 
-  private record UnreadBeat(SessionId session, Heartbeat beat) {
-    /** Only one heartbeat carries a sample, so the next one inherits it. */
-    UnreadBeat then(UnreadBeat next) {
-      return new UnreadBeat(next.session, next.beat.reporting(next.beat.usage().or(beat::usage)));
-    }
-  }
-
   private final NodeId self;
   private final ProposalLog log;
   private final Consumer<String> stepDown;
@@ -94,11 +88,14 @@ final class ControlLoop implements AutoCloseable {
   private final Leader leader;
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
 
-  /** The newest heartbeat of each node that has been answered and not read yet. */
-  private final Map<NodeId, UnreadBeat> unreadBeats = new ConcurrentHashMap<>();
+  private final UnreadBeats unreadBeats = new UnreadBeats(); // guarded by itself
+
+  /** Whether a turn is on its way for the news in those. */
+  private final AtomicBoolean readsSoon = new AtomicBoolean();
 
   private final Thread thread;
   private long againAtMillis;
+  private long readAtMillis = Long.MAX_VALUE;
   private volatile SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
   private volatile Figures usage = Figures.NONE;
   private volatile long highestEpoch;
@@ -244,20 +241,33 @@ final class ControlLoop implements AutoCloseable {
   /**
    * In a large swarm it is answered at once. A round may take seconds there, and each agent whose
    * heartbeat timed out would dial anew. An agent without a session learns that from its stream.
-   * Only a node's newest one waits: they would pile up without a limit, and count as beats of lag.
    */
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
     if (isLarge) {
-      unreadBeats.merge(node, new UnreadBeat(session, beat), UnreadBeat::then);
+      note(node, session, beat, true);
       answer.accept(Dispatcher.Heard.GOES_ON);
     } else {
-      post(() -> answer.accept(leader.heartbeat(node, session, beat, clock.millis())));
+      post(
+          () -> {
+            readBeats(); // they came before
+            answer.accept(leader.heartbeat(node, session, beat, clock.millis()));
+          });
+    }
+  }
+
+  /** Keeps a heartbeat for the next turn. Only one with news causes a turn. */
+  void note(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
+    synchronized (unreadBeats) {
+      unreadBeats.add(node, session, beat, processMillis());
+    }
+    if (hasNews && !readsSoon.getAndSet(true)) {
+      post(() -> readAtMillis = clock.millis() + (isLarge ? BEATS_READ_EVERY_MILLIS : 0));
     }
   }
 
   void stream(NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer) {
-    post(() -> leader.stream(node, session, stream, answer, clock.millis()));
+    post(() -> leader.stream(node, session, stream, answer));
   }
 
   private void run() {
@@ -278,19 +288,29 @@ final class ControlLoop implements AutoCloseable {
   }
 
   private void takeEvents() throws InterruptedException {
-    long longest = isLarge ? BEATS_READ_EVERY_MILLIS : MAX_WAIT_MILLIS;
-    long wait = Math.min(againAtMillis - clock.millis(), longest);
+    long wait = Math.min(Math.min(againAtMillis, readAtMillis) - clock.millis(), MAX_WAIT_MILLIS);
     Runnable event = wait <= 0 ? events.poll() : events.poll(wait, TimeUnit.MILLISECONDS);
     for (int taken = 0; event != null && taken < BATCH; taken++) {
       event.run();
       event = taken + 1 < BATCH ? events.poll() : null;
     }
-    // All of them: a node whose heartbeat waited for another turn might be late.
-    for (NodeId node : unreadBeats.keySet()) {
-      Optional.ofNullable(unreadBeats.remove(node))
-          .ifPresent(
-              unread -> leader.heartbeat(node, unread.session(), unread.beat(), clock.millis()));
+    if (readAtMillis <= clock.millis()) {
+      readAtMillis = Long.MAX_VALUE;
+      readsSoon.set(false);
     }
+    readBeats();
+  }
+
+  private void readBeats() {
+    Collection<UnreadBeats.Unread> unread;
+    synchronized (unreadBeats) {
+      unread = unreadBeats.take();
+    }
+    leader.heartbeats(unread, processMillis(), clock.millis());
+  }
+
+  private long processMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong());
   }
 
   private void carryOut(Leader.Turn turn) {
@@ -300,8 +320,7 @@ final class ControlLoop implements AutoCloseable {
       peers.probe(turn.probes(), result -> post(() -> leader.probed(result)));
     }
     if (turn.listens()) {
-      long processMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong());
-      leader.heardByLog(peers.heardByLog(), processMillis, clock.millis());
+      leader.heardByLog(peers.heardByLog(), processMillis(), clock.millis());
     }
     shown = leader.shown();
     usage = leader.usage(clock.millis());

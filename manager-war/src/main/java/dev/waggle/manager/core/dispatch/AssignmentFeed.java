@@ -77,11 +77,6 @@ public final class AssignmentFeed {
         : Optional.of(new ManagerMessage.NodesGone(AssignmentPlanner.fence(state, term), gone));
   }
 
-  /** For a stream that has had nothing else to say for a second. */
-  public ManagerMessage.KeepAlive keepAlive() {
-    return new ManagerMessage.KeepAlive(sequence);
-  }
-
   /** Sequence of the last message. */
   public long sequence() {
     return sequence;

@@ -16,7 +16,6 @@ import dev.waggle.manager.core.decision.SoftState;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.nettable.Impairments;
 import dev.waggle.manager.core.nettable.NodeReports;
-import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -35,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The leader's side of all sessions, and the decider that writes which nodes are Down. Touched by
@@ -46,7 +44,6 @@ import java.util.TreeMap;
  * and only what they change is ever written.
  */
 public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience {
-  private static final int SHOWN_PER_MILLI = 2;
 
   private final NodeId me;
   private final Sessions sessions = new Sessions();
@@ -57,8 +54,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private final HalfAlive halfAlive = new HalfAlive(sessions, liveness);
   private final RejoinBarrier barrier = new RejoinBarrier();
   private final Map<NodeId, TableDigest> heldTables = new HashMap<>();
-  private final Pace showing = new Pace();
-  private SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
+  private final ShownCache shown = new ShownCache();
+  private long revision;
   private long term;
   private long termSinceMillis;
   private long nowMillis;
@@ -257,6 +254,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   /** What came of a probe that was asked for. */
   public void probeResult(ProbeResult result) {
     liveness.probeResult(result);
+    revision++;
   }
 
   /** Probes to be sent now; each is handed out once. */
@@ -331,7 +329,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     sessions.clear();
     reports.clear();
     heldTables.clear();
-    showing.clear();
+    shown.clear();
     liveness.clear();
     halfAlive.newTerm(state, clusterMillis);
     termSinceMillis = clusterMillis;
@@ -356,11 +354,20 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       liveness.gone().keySet().forEach(sessions::close);
       liveness.unanswering().stream().filter(liveness::isSilent).forEach(sessions::close);
     }
+    boolean isCalm = !settling && liveness.isCalmWith(sessions.size());
+    if (!isCalm) {
+      revision++; // time alone changes how a node without a session stands
+    }
     if (settling && isSettled(state)) {
       settling = false;
       readinessChanged = true;
     }
-    halfAlive.tick(state, settling, clusterMillis);
+    halfAlive.tick(state, settling, isCalm, clusterMillis);
+  }
+
+  /** Stays the same while all nodes have sessions, and say nothing new of themselves. */
+  long revision() {
+    return revision + sessions.revision() + liveness.judgements();
   }
 
   /**
@@ -410,6 +417,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
         .flatMap(id -> draft.state().nodes().get(id).stream())
         .forEach(node -> learned(draft, node, context));
     liveness.learned().clear();
+    if (reports.wantsRound()) {
+      revision++; // a refusal is shown, and not written
+    }
     reports.write(
         draft,
         context,
@@ -430,13 +440,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    * term, or not ready by their own word.
    */
   public SortedMap<NodeId, ShownStatus> shown(ClusterState state) {
-    if (showing.allows(nowMillis)) {
-      shown =
-          new ShownNodes(sessions, liveness, reports, halfAlive, termSinceMillis, nowMillis)
-              .of(state);
-      int nodes = state.nodes().size();
-      showing.rest(nodes, nodes / SHOWN_PER_MILLI, nowMillis);
-    }
-    return shown;
+    return shown.of(
+        new ShownNodes(sessions, liveness, reports, halfAlive, termSinceMillis, nowMillis),
+        state,
+        revision());
   }
 }

@@ -36,6 +36,9 @@ final class HalfAlive implements Impairments.Presence {
 
   private static final long SHORTEST_PAUSE = 900;
 
+  /** In a calm swarm the check can only find a lag of 15 s. */
+  private static final long CALM_CHECK_EVERY = 900;
+
   private final Sessions sessions;
   private final NodeLiveness liveness;
   private final Impairments impairments = new Impairments(this);
@@ -46,6 +49,7 @@ final class HalfAlive implements Impairments.Presence {
   private final SortedSet<NodeId> back = new TreeSet<>();
   private boolean settling;
   private long nowMillis;
+  private long checkedMillis;
 
   HalfAlive(Sessions sessions, NodeLiveness liveness) {
     this.sessions = sessions;
@@ -108,11 +112,15 @@ final class HalfAlive implements Impairments.Presence {
 
   /**
    * @param isSettling whether nodes may still be looking for this leader
+   * @param isCalm whether all nodes have sessions, and none is late
    */
-  void tick(ClusterState state, boolean isSettling, long clusterMillis) {
+  void tick(ClusterState state, boolean isSettling, boolean isCalm, long clusterMillis) {
     settling = isSettling;
     nowMillis = clusterMillis;
-    impairments.tick(state, clusterMillis);
+    if (!isCalm || !liveness.isLarge() || clusterMillis - checkedMillis >= CALM_CHECK_EVERY) {
+      checkedMillis = clusterMillis;
+      impairments.tick(state, clusterMillis);
+    }
     impairments.missed().forEach(this::bound);
     lost.keySet().removeIf(id -> NodeStanding.isLost(state, id));
     back.removeIf(id -> state.nodes().get(id).filter(HalfAlive::lacksEngine).isEmpty());

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.dispatch;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Node.ProbeTarget;
@@ -45,6 +46,7 @@ final class NodeLiveness {
   // Steps come by the thousand under load; nobody's silence is measured that finely.
   private static final long JUDGED_EVERY = 50;
   private static final int JUDGED_PER_MILLI = 4;
+  private static final long WHILE_LATE_EVERY = 250;
 
   private final SortedMap<NodeId, Watch> watches = new TreeMap<>();
   private final List<ProbeRequest> requests = new ArrayList<>();
@@ -59,10 +61,19 @@ final class NodeLiveness {
   private boolean doubted;
   private boolean heardOfProbe;
   private OptionalLong judgedMillis = OptionalLong.empty();
+  private long dueMillis = Long.MAX_VALUE;
+  private long judgements;
+
+  /** The nodes in which the last judgement found nothing amiss; empty if it did, or is outdated. */
+  private Optional<Table<NodeId, Node>> calm = Optional.empty();
+
+  /** Those that have never answered a probe. */
+  private final List<Watch> unproven = new ArrayList<>();
 
   void clear() {
     watches.clear();
     pace.clear();
+    calm = Optional.empty();
     requests.clear();
     gone.clear();
     learned.clear();
@@ -75,7 +86,11 @@ final class NodeLiveness {
 
   /** A heartbeat, or a session that opened. */
   void heard(NodeId node, long nowMillis) {
+    int known = watches.size();
     watches.computeIfAbsent(node, id -> new Watch(nowMillis)).beat(nowMillis);
+    if (watches.size() > known) {
+      calm = Optional.empty();
+    }
     gone.remove(node);
     starting.remove(node);
   }
@@ -86,6 +101,7 @@ final class NodeLiveness {
 
   void probeResult(ProbeResult result) {
     heardOfProbe = true;
+    calm = Optional.empty();
     Optional.ofNullable(watches.get(result.node()))
         .ifPresent(watch -> watch.result(result, me.filter(result.judge()::equals).isPresent()));
   }
@@ -112,14 +128,52 @@ final class NodeLiveness {
     if (late) {
       watches.values().forEach(watch -> watch.forgive(nowMillis));
     }
-    watchAll(state, nowMillis);
-    if (isLarge()) {
-      LateCrowd.excuse(lateWithoutReason(state, nowMillis), watches.size(), sinceJudged, timeouts);
+    if (!staysCalm(state, nowMillis)) {
+      judgements++;
+      watchAll(state, nowMillis);
+      if (isLarge()) {
+        LateCrowd.excuse(
+            lateWithoutReason(state, nowMillis), watches.size(), sinceJudged, timeouts);
+      }
+      judge(state, nowMillis);
     }
-    judge(state, nowMillis);
+    long lateMillis = firstLateMillis(nowMillis);
+    boolean isWell = nowMillis < lateMillis && unanswering.isEmpty() && learned.isEmpty();
+    calm = Optional.of(state.nodes()).filter(any -> isWell);
     long rest = Math.min(watches.size() / JUDGED_PER_MILLI, timeouts.beat() / 2);
     pace.rest(watches.size(), rest, nowMillis);
+    dueMillis =
+        Math.max(
+            isWell ? lateMillis : nowMillis + WHILE_LATE_EVERY,
+            nowMillis + Math.max(JUDGED_EVERY, rest));
     return late;
+  }
+
+  /** Whether a judgement would again find nothing. */
+  @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
+  private boolean staysCalm(ClusterState state, long nowMillis) {
+    return calm.filter(nodes -> nodes == state.nodes()).isPresent()
+        && nowMillis < firstLateMillis(nowMillis)
+        && unproven.stream().noneMatch(watch -> watch.isProbeDue(nowMillis, LEARNING_EVERY));
+  }
+
+  /** When the first node is late, if no more heartbeats come. */
+  private long firstLateMillis(long nowMillis) {
+    long oldest = nowMillis;
+    for (Watch watch : watches.values()) {
+      oldest = Math.min(oldest, watch.beatMillis());
+    }
+    return oldest + timeouts.late();
+  }
+
+  /** Whether no node is late, and exactly so many are not Down. */
+  boolean isCalmWith(int nodes) {
+    return calm.isPresent() && watches.size() == nodes;
+  }
+
+  /** How often all nodes were judged. */
+  long judgements() {
+    return judgements;
   }
 
   private void watchAll(ClusterState state, long nowMillis) {
@@ -155,6 +209,7 @@ final class NodeLiveness {
     ProbeQuorum quorum = ProbeQuorum.of(state, me.orElseThrow());
     boolean suspicious = suspectsItself(quorum, nowMillis);
     Set<NodeId> found = new HashSet<>();
+    unproven.clear();
     for (Node node : state.nodes()) {
       Watch watch = watches.get(node.id());
       if (watch != null) {
@@ -200,6 +255,9 @@ final class NodeLiveness {
     boolean learning = unknown && !watch.hasAnswered();
     if (unknown && watch.hasAnswered()) {
       learned.add(node.id());
+    }
+    if (learning) {
+      unproven.add(watch);
     }
     long every = late ? timeouts.beat() : LEARNING_EVERY;
     if (target.isPresent() && (late || learning) && watch.isProbeDue(nowMillis, every)) {
@@ -362,10 +420,10 @@ final class NodeLiveness {
     return due;
   }
 
-  /** When to check again: every beat while there is anybody to check. */
+  /** When to check again: when a node would be late, and every beat to notice an own pause. */
   long nextTickMillis() {
     return watches.isEmpty()
         ? Long.MAX_VALUE
-        : Math.min(pace.nextMillis(), expectedMillis.orElse(Long.MAX_VALUE));
+        : Math.min(Math.min(dueMillis, pace.nextMillis()), expectedMillis.orElse(Long.MAX_VALUE));
   }
 }

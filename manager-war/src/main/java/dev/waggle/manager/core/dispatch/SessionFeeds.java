@@ -1,10 +1,12 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.ImageQuestion;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.lean.TableBase;
+import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.nettable.TableFeeds;
@@ -25,10 +27,9 @@ import java.util.TreeSet;
 /**
  * The open assignment streams of one manager. Confined to the control thread. Between two sends it
  * collects whom the applied entries concern, so that an entry costs nothing for all other nodes.
- * What has to visit every stream is done in sweeps, at a {@link Pace}.
+ * What has to visit every stream is done in sweeps: after a change, at a {@link Pace}.
  */
 public final class SessionFeeds {
-  private static final long KEEP_ALIVE_MILLIS = 1_000;
 
   /**
    * So many nodes renew at a time in a root rotation: each costs the leader handshakes and writes.
@@ -36,6 +37,9 @@ public final class SessionFeeds {
   private static final int RENEWING = 30;
 
   private static final int SWEPT_PER_MILLI = 10;
+
+  /** No version reads its sequence, so all streams share one message. */
+  private static final ManagerMessage KEEP_ALIVE = new ManagerMessage.KeepAlive(0);
 
   /** A table of so many rows may take seconds to reach all nodes. */
   private static final int LARGE_TABLE = 1_000;
@@ -51,7 +55,8 @@ public final class SessionFeeds {
   private boolean nodesMayDiffer;
   private boolean gathers;
   private long term;
-  private long keepAliveMillis = Long.MAX_VALUE;
+  private boolean wantsSweep;
+  private long sweptRevision;
 
   /** One session's stream, and what it has been told. */
   private static final class Open {
@@ -62,7 +67,7 @@ public final class SessionFeeds {
     private List<NodeId> beside = List.of();
     private Optional<Role> role = Optional.empty();
     private Optional<String> trust = Optional.empty();
-    private long sentMillis;
+    private long appliedTable;
     private long imageQuestion;
 
     /** By the sequence before a large table, until when that holds up the later assignments. */
@@ -90,6 +95,7 @@ public final class SessionFeeds {
   /** This entry is in the next state that is sent. */
   public void applied(Applied entry) {
     tables.applied(entry);
+    wantsSweep = true;
     List<ClusterEvent> events = entry.events();
     AssignmentPlanner.concerned(events).stream().filter(open::containsKey).forEach(concerned::add);
     if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
@@ -110,15 +116,14 @@ public final class SessionFeeds {
   }
 
   /** Sends the complete set; a second stream of the session takes the place of the first. */
-  public void open(
-      NodeId node, SessionId session, Stream stream, ClusterState state, long nowMillis) {
+  public void open(NodeId node, SessionId session, Stream stream, ClusterState state) {
     close(node);
     Open opened = new Open(session, stream, new AssignmentFeed(node, term));
     open.put(node, opened);
     tables.opened(node, dispatcher.takeHeldTable(node));
     nodesMayDiffer = true;
     concerned.add(node);
-    deliver(node, opened, opened.feed.first(state), nowMillis);
+    deliver(node, opened, opened.feed.first(state));
   }
 
   /** Sequence of the last message that should have reached the node; 0 without a stream. */
@@ -131,17 +136,20 @@ public final class SessionFeeds {
     return found.heldUp.isEmpty() ? found.feed.sequence() : found.heldUp.firstKey();
   }
 
-  /** The agent names other nodes of which its engine has containers. */
-  public void beside(NodeId node, List<NodeId> others) {
+  /** Notes what a heartbeat says of the table, and of other nodes' containers. */
+  public void heard(NodeId node, Heartbeat beat) {
     Open found = open.get(node);
-    if (found != null && !found.beside.equals(others)) {
-      found.beside = others;
-      nodesMayDiffer = true;
+    if (found != null) {
+      long applied = beat.network().map(NetworkReport::applied).orElse(0L);
+      wantsSweep |= found.appliedTable != applied;
+      nodesMayDiffer |= !found.beside.equals(beat.beside());
+      found.appliedTable = applied;
+      found.beside = beat.beside();
     }
   }
 
   /** Answers each question once on a stream; returns whether this one was new. */
-  public boolean answer(NodeId node, ImageQuestion question, ClusterState state, long nowMillis) {
+  public boolean answer(NodeId node, ImageQuestion question, ClusterState state) {
     Open found = open.get(node);
     if (found == null
         || !dispatcher.isCurrent(node, found.session)
@@ -149,52 +157,54 @@ public final class SessionFeeds {
       return false;
     }
     found.imageQuestion = question.number();
-    deliver(node, found, cleanup.answer(state, term, node, question), nowMillis);
+    deliver(node, found, cleanup.answer(state, term, node, question));
     return true;
   }
 
   /**
-   * Tells each session what is new in the state, or that the stream lives.
+   * Tells each session what is new in the state.
    *
    * @param moreFollows whether further entries of the same round are being written. A large swarm
    *     then waits for them, until the table's longest rest is over: each entry would cost a
    *     message to every node, and hold up the next entry
    */
   public void send(ClusterState state, boolean moreFollows, long nowMillis) {
-    boolean isSweepDue = sweeps.allows(nowMillis);
+    boolean hasSessionNews = sweptRevision != dispatcher.revision();
+    wantsSweep |= hasSessionNews || nodesMayDiffer || tables.nextMillis() < Long.MAX_VALUE;
+    boolean isSweepDue = wantsSweep && sweeps.allows(nowMillis);
     gathers = moreFollows && open.size() > Pace.FEW_NODES && nowMillis < tables.latestStepMillis();
-    if (isSweepDue) {
+    if (isSweepDue && hasSessionNews) {
+      sweptRevision = dispatcher.revision();
       endStreamsWithoutSession();
     }
     if (!gathers) {
-      assignments(state, nowMillis);
+      assignments(state);
     }
     if (isSweepDue) {
       if (!gathers) {
         sweep(state, nowMillis);
       }
-      keepAlive(nowMillis);
+
       sweeps.rest(open.size(), open.size() / SWEPT_PER_MILLI, nowMillis);
     }
   }
 
-  private void assignments(ClusterState state, long nowMillis) {
+  private void assignments(ClusterState state) {
     for (NodeId node : concerned) {
       Optional.ofNullable(open.get(node))
           .filter(stream -> dispatcher.isCurrent(node, stream.session))
-          .ifPresent(stream -> news(node, stream, state, nowMillis));
+          .ifPresent(stream -> news(node, stream, state));
     }
     concerned.clear();
   }
 
   private void sweep(ClusterState state, long nowMillis) {
+    wantsSweep = false;
     if (nodesMayDiffer) {
       nodesMayDiffer = false;
-      managers(AssignmentPlanner.managers(state), nowMillis);
-      gone(state, nowMillis);
-      state
-          .cluster()
-          .ifPresent(cluster -> renewals(state, cluster.bookkeeping().trust(), nowMillis));
+      managers(AssignmentPlanner.managers(state));
+      gone(state);
+      state.cluster().ifPresent(cluster -> renewals(state, cluster.bookkeeping().trust()));
     }
     if (!open.isEmpty()) {
       networks(state, nowMillis);
@@ -210,7 +220,7 @@ public final class SessionFeeds {
           if (news.rows() >= LARGE_TABLE) {
             stream.heldUp.put(stream.feed.sequence(), nowMillis + LARGE_TABLE_MILLIS);
           }
-          deliver(node, stream, news.message(), news.base(), nowMillis);
+          deliver(node, stream, news.message(), news.base());
         }
       }
     }
@@ -225,17 +235,17 @@ public final class SessionFeeds {
     over.forEach(this::close);
   }
 
-  private void news(NodeId node, Open stream, ClusterState state, long nowMillis) {
-    stream.feed.next(state).ifPresent(message -> deliver(node, stream, message, nowMillis));
+  private void news(NodeId node, Open stream, ClusterState state) {
+    stream.feed.next(state).ifPresent(message -> deliver(node, stream, message));
     Optional<Role> role = state.nodes().get(node).map(Node::role);
     if (role.isPresent() && !role.equals(stream.role)) {
       stream.role = role;
-      deliver(node, stream, new ManagerMessage.RoleAssigned(role.get(), stream.trust), nowMillis);
+      deliver(node, stream, new ManagerMessage.RoleAssigned(role.get(), stream.trust));
     }
   }
 
   /** Tells the first nodes that have reported other credentials to fetch those with this mark. */
-  private void renewals(ClusterState state, String trust, long nowMillis) {
+  private void renewals(ClusterState state, String trust) {
     Optional<String> wanted = Optional.of(trust);
     List<Node> due =
         state.nodes().stream()
@@ -248,64 +258,60 @@ public final class SessionFeeds {
       Open stream = open.get(node.id());
       if (stream != null && !stream.trust.equals(wanted)) {
         stream.trust = wanted;
-        deliver(node.id(), stream, new ManagerMessage.RoleAssigned(node.role(), wanted), nowMillis);
+        deliver(node.id(), stream, new ManagerMessage.RoleAssigned(node.role(), wanted));
       }
     }
   }
 
   /** An agent that does not know the managers of today finds none when this one is gone. */
-  private void managers(List<ManagerAddress> now, long nowMillis) {
+  private void managers(List<ManagerAddress> now) {
     new TreeMap<>(open)
         .forEach(
             (node, stream) -> {
               if (!stream.managers.equals(now)) {
                 stream.managers = now;
-                deliver(node, stream, new ManagerMessage.ManagersChanged(now), nowMillis);
+                deliver(node, stream, new ManagerMessage.ManagersChanged(now));
               }
             });
   }
 
-  private void gone(ClusterState state, long nowMillis) {
+  private void gone(ClusterState state) {
     new TreeMap<>(open)
         .forEach(
             (node, stream) ->
                 stream
                     .feed
                     .gone(state, stream.beside)
-                    .ifPresent(message -> deliver(node, stream, message, nowMillis)));
+                    .ifPresent(message -> deliver(node, stream, message)));
   }
 
-  private void keepAlive(long nowMillis) {
-    List<NodeId> quiet =
-        open.entrySet().stream()
-            .filter(entry -> nowMillis - entry.getValue().sentMillis >= KEEP_ALIVE_MILLIS)
-            .map(SortedMap.Entry::getKey)
-            .toList();
-    for (NodeId node : quiet) {
-      Optional.ofNullable(open.get(node))
-          .ifPresent(stream -> deliver(node, stream, stream.feed.keepAlive(), nowMillis));
-    }
-    keepAliveMillis =
-        open.values().stream()
-            .mapToLong(stream -> stream.sentMillis + KEEP_ALIVE_MILLIS)
-            .min()
-            .orElse(Long.MAX_VALUE);
+  /**
+   * Shows all agents at once that their leader works; called each second. It must come from the
+   * control thread: an agent that hears it follows no later epoch.
+   */
+  public void keepAlive() {
+    wantsSweep = true; // which notes that the nodes still have the newest table
+    new TreeMap<>(open)
+        .forEach(
+            (node, stream) -> {
+              if (dispatcher.isCurrent(node, stream.session)) {
+                deliver(node, stream, KEEP_ALIVE);
+              }
+            });
   }
 
-  /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} without streams. */
+  /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} if nothing was put off. */
   public long nextMillis() {
     long owed = sweeps.nextMillis();
     long news = gathers ? tables.latestStepMillis() : tables.nextMillis();
-    return owed < Long.MAX_VALUE ? owed : Math.min(keepAliveMillis, news);
+    return owed < Long.MAX_VALUE ? owed : news;
   }
 
-  private void deliver(NodeId node, Open stream, ManagerMessage message, long nowMillis) {
-    deliver(node, stream, message, TableBase.NONE, nowMillis);
+  private void deliver(NodeId node, Open stream, ManagerMessage message) {
+    deliver(node, stream, message, TableBase.NONE);
   }
 
-  private void deliver(
-      NodeId node, Open stream, ManagerMessage message, TableBase base, long nowMillis) {
-    stream.sentMillis = nowMillis;
+  private void deliver(NodeId node, Open stream, ManagerMessage message, TableBase base) {
     if (!stream.stream.offer(message, base)) {
       close(node);
       dispatcher.closed(node, stream.session);
@@ -324,7 +330,6 @@ public final class SessionFeeds {
     open.clear();
     sweeps.clear();
     gathers = false;
-    keepAliveMillis = Long.MAX_VALUE;
     concerned.clear();
   }
 }

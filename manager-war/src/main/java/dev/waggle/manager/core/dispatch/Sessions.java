@@ -3,6 +3,7 @@ package dev.waggle.manager.core.dispatch;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.id.NodeId;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ final class Sessions {
 
   private final SortedMap<NodeId, Long> claimed = new TreeMap<>();
   private long highestEpoch;
+  private long revision;
 
   private record Session(
       SessionId id,
@@ -45,27 +47,60 @@ final class Sessions {
       long behindMillis,
       Optional<String> notReady,
       Optional<String> remark,
-      List<NodeId> beside) {
+      List<NodeId> beside,
+      Optional<NetworkReport> network) {
     Session heard(long nowMillis) {
       return new Session(
-          id, processId, nowMillis, sequence, behind, behindMillis, notReady, remark, beside);
+          id,
+          processId,
+          nowMillis,
+          sequence,
+          behind,
+          behindMillis,
+          notReady,
+          remark,
+          beside,
+          network);
     }
 
     Session heard(long nowMillis, int behind, Optional<String> notReady, Heartbeat beat) {
       return new Session(
           id,
           processId,
-          nowMillis,
+          Math.max(heardMillis, nowMillis),
           beat.sequence(),
           behind,
           behind == this.behind ? behindMillis : nowMillis,
           notReady,
           beat.remark().map(Brief::text),
-          beat.beside());
+          beat.beside(),
+          beat.network());
+    }
+
+    /** Whether both say the same, apart from how far the node has followed its stream. */
+    boolean saysSameAs(Session other) {
+      return notReady.equals(other.notReady)
+          && remark.equals(other.remark)
+          && beside.equals(other.beside)
+          && (network.equals(other.network) || withoutProgress().equals(other.withoutProgress()));
+    }
+
+    private Optional<NetworkReport> withoutProgress() {
+      return network.map(report -> report.withApplied(0));
     }
   }
 
+  /** Grows when a session begins or ends, or its node says something new of itself. */
+  long revision() {
+    return revision;
+  }
+
+  int size() {
+    return byNode.size();
+  }
+
   void clear() {
+    revision++;
     byNode.clear();
     claimed.clear();
   }
@@ -80,6 +115,7 @@ final class Sessions {
 
   void claimed(NodeId node, long nowMillis) {
     claimed.put(node, nowMillis);
+    revision++;
   }
 
   Optional<Long> claimedAt(NodeId node) {
@@ -87,6 +123,7 @@ final class Sessions {
   }
 
   void open(NodeId node, SessionId id, String processId, long nowMillis) {
+    revision++;
     byNode.remove(node);
     byNode.put(
         node,
@@ -99,7 +136,8 @@ final class Sessions {
             nowMillis,
             Optional.empty(),
             Optional.empty(),
-            List.of()));
+            List.of(),
+            Optional.empty()));
   }
 
   boolean isCurrent(NodeId node, SessionId id) {
@@ -128,9 +166,14 @@ final class Sessions {
         beat.refused().map(Sessions::ahead).or(() -> beat.notReady().map(Brief::text));
     byNode.remove(node);
     if (behind >= (beat.sequence() == 0 ? BEATS_BEFORE_THE_FIRST : BEATS_BEHIND)) {
+      revision++;
       return false;
     }
-    byNode.put(node, session.heard(nowMillis, behind, reason, beat));
+    Session heard = session.heard(nowMillis, behind, reason, beat);
+    byNode.put(node, heard);
+    if (!heard.saysSameAs(session)) {
+      revision++;
+    }
     return true;
   }
 
@@ -145,12 +188,14 @@ final class Sessions {
 
   void close(NodeId node, SessionId id) {
     if (isCurrent(node, id)) {
-      byNode.remove(node);
+      close(node);
     }
   }
 
   void close(NodeId node) {
-    byNode.remove(node);
+    if (byNode.remove(node) != null) {
+      revision++;
+    }
   }
 
   /** Ends the sessions that were not heard of since {@code sinceMillis}. */
@@ -158,6 +203,7 @@ final class Sessions {
     Iterator<Session> oldest = byNode.values().iterator();
     while (oldest.hasNext() && oldest.next().heardMillis() <= sinceMillis) {
       oldest.remove();
+      revision++;
     }
   }
 

@@ -19,6 +19,7 @@ import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.manager.core.dispatch.SessionFeeds;
 import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.dispatch.UnreadBeats;
 import dev.waggle.manager.core.dispatch.WriteBudget;
 import dev.waggle.manager.core.engine.CommandQueue.Lane;
 import dev.waggle.manager.core.state.Applied;
@@ -102,6 +103,9 @@ public final class Leader {
       feeds.closeAll();
       long again = Math.min(plane.nextDeadlineMillis(), nextListenMillis);
       return new Turn(List.of(), Optional.empty(), listens, again);
+    }
+    if (listens) {
+      feeds.keepAlive();
     }
     feeds.send(plane.state(), plane.isWritingSplitRound(), now);
     return new Turn(
@@ -242,7 +246,7 @@ public final class Leader {
     if (!plane.isLeading()) {
       return Dispatcher.Heard.NO_SESSION;
     }
-    feeds.beside(node, beat.beside());
+    feeds.heard(node, beat);
     beat.usage()
         .filter(any -> dispatcher.isCurrent(node, session))
         .ifPresent(report -> dispatcher.usage().take(state(), node, report, nowMillis));
@@ -252,9 +256,21 @@ public final class Leader {
     return dispatcher.heartbeat(node, session, beat, feeds.sequence(node, nowMillis), nowMillis);
   }
 
+  /**
+   * Takes the heartbeats that have waited, each as of its arrival. This must precede every turn, or
+   * their nodes would seem late.
+   */
+  public void heartbeats(
+      Collection<UnreadBeats.Unread> unread, long processMillis, long nowMillis) {
+    for (UnreadBeats.Unread one : unread) {
+      heartbeat(
+          one.node(), one.session(), one.beat(), nowMillis - (processMillis - one.arrivedMillis()));
+    }
+  }
+
   /** A total that is not written comes again with the next question. */
   private void answer(NodeId node, ImageQuestion question, long nowMillis) {
-    if (feeds.answer(node, question, state(), nowMillis)
+    if (feeds.answer(node, question, state())
         && ImageCleanup.isNews(state(), node, question.removed())) {
       submitFor(
           node,
@@ -271,12 +287,11 @@ public final class Leader {
    * @param answer told before the first message whether it is the node's session; if not, nothing
    *     is sent
    */
-  public void stream(
-      NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer, long nowMillis) {
+  public void stream(NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer) {
     boolean known = plane.isLeading() && dispatcher.isCurrent(node, session);
     answer.accept(known);
     if (known) {
-      feeds.open(node, session, stream, plane.state(), nowMillis);
+      feeds.open(node, session, stream, plane.state());
     }
   }
 

@@ -186,7 +186,7 @@ class RootRotationPropertyTest {
           (ManagerMessage.SessionStarted)
               swarm.runner.done(
                   dispatcher.open(RotatingSwarm.hello(id, Optional.of(held.trust())), "a"));
-      feeds.open(id, started.sessionId(), this, swarm.runner.state(), 0);
+      feeds.open(id, started.sessionId(), this, swarm.runner.state());
     }
 
     void meetAll() throws CertificateException {

@@ -272,10 +272,7 @@ class ControlLoopTest {
   void a_stream_with_nothing_to_say_shows_that_it_lives() {
     SessionId session = leader.session(W1);
     Told told = leader.stream(W1, session);
-    long sent = ((Complete) told.next()).set().sequence();
-
-    assertThat(told.next(KeepAlive.class).sequence()).isEqualTo(sent);
-    assertThat(told.next(KeepAlive.class).sequence()).isEqualTo(sent);
+    assertThat(told.next(KeepAlive.class)).isEqualTo(told.next(KeepAlive.class));
   }
 
   @Test

@@ -106,7 +106,7 @@ class AssignmentFeedTest {
     world.remove(world.stored(mine));
     AssignmentChange removed = change();
     assertThat(removed.removedTasks()).containsExactly(mine.id());
-    assertThat(feed.keepAlive().sequence()).isEqualTo(4);
+    assertThat(feed.sequence()).isEqualTo(4);
   }
 
   @Test

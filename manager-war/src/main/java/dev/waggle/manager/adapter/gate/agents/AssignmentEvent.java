@@ -30,6 +30,7 @@ final class AssignmentEvent {
   private final TableBase base;
   private final Executor encoders;
   private final Map<Packing.Form, Shared> forms = new ConcurrentHashMap<>();
+  private byte @Nullable [] keepAlive;
 
   AssignmentEvent(ManagerMessage message, TableBase base, Executor encoders) {
     this.base = base;
@@ -50,12 +51,19 @@ final class AssignmentEvent {
    */
   CompletableFuture<Iterator<byte[]>> parts(Packing.Form form) {
     if (message instanceof ManagerMessage.KeepAlive) {
-      return CompletableFuture.completedFuture(List.of(framed(json(message))).iterator());
+      return CompletableFuture.completedFuture(List.of(keepAlive()).iterator());
     }
     if (message instanceof ManagerMessage.Networks) {
       return forms.computeIfAbsent(form, Shared::new).read();
     }
     return CompletableFuture.supplyAsync(this::withPayloads, encoders);
+  }
+
+  private synchronized byte[] keepAlive() {
+    if (keepAlive == null) {
+      keepAlive = framed(json(message));
+    }
+    return keepAlive;
   }
 
   /** One form of a table, for all streams that wait for it. */

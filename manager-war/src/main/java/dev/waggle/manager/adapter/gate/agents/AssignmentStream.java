@@ -50,6 +50,9 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   /** After this silence of the leader its agents are to look for another. */
   private static final long MOST_QUIET_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+  /** The timers of all streams end at multiples of this, and wake their event loop once. */
+  private static final long GRID_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private static final byte[] COMMENT = ":\n".getBytes(StandardCharsets.US_ASCII);
 
   private final ClientConnection client;
@@ -217,6 +220,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
         client.flush();
       }
     }
+    due += Math.floorMod(-(now + due), GRID_NANOS);
     timer = client.loop().schedule(() -> run(this::showLife), due, TimeUnit.NANOSECONDS);
   }
 
