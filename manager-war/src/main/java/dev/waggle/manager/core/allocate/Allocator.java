@@ -129,7 +129,7 @@ public final class Allocator implements Decider {
     new TreeSet<>(due(draft, freed, false))
         .stream()
             .filter(id -> draft.state().services().get(id).filter(services::isSettled).isPresent())
-            .flatMap(id -> draft.state().tasksOf(id).stream())
+            .flatMap(id -> draft.state().unassignedTasksOf(id).stream())
             .filter(task -> holdsBack(task) && isSuccessor(task))
             .toList()
             .forEach(task -> tasks.settle(task, Optional.empty()));

@@ -245,6 +245,7 @@ final class Playback {
       agents.assigned(state, task, context.clusterMillis());
       if (task.desiredState() == TaskState.READY) {
         deadlines.applied(List.of(unchanged(task)));
+        events.add(unchanged(task)); // its deadline may have passed while the service stood still
       }
     }
   }

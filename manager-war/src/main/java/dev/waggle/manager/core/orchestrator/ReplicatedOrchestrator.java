@@ -7,6 +7,7 @@ import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ServiceTasks;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -37,10 +38,18 @@ public final class ReplicatedOrchestrator implements Decider {
       Optional<Service> service = draft.state().services().get(id);
       if (service.isEmpty()) {
         remove(draft, context, DirtyPlaces.tasks(draft, id));
-      } else if (service.get().spec().isReplicated()) {
+      } else if (service.get().spec().isReplicated() && !isStillFull(draft, service.get())) {
         reconcile(draft, context, service.get());
       }
     }
+  }
+
+  /** Spares reading the history of the slots that were scaled away. */
+  private static boolean isStillFull(Draft draft, Service service) {
+    ServiceTasks slots = draft.state().slotsOf(service.id());
+    return !draft.isWhollyDirty(service.id())
+        && slots.occupiedSlots() == service.spec().replicas()
+        && draft.dirtyTasks(service.id()).stream().allMatch(task -> slots.isOccupied(task.slot()));
   }
 
   /** Gives one replicated service the slots that its spec asks for. */
@@ -48,12 +57,12 @@ public final class ReplicatedOrchestrator implements Decider {
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
     long missing = service.spec().replicas() - slots.count();
     Set<Long> refilled =
-        missing > 0
-            ? slots.freeNumbers(
-                Math.min(missing, draft.isHurried() ? FEW_AT_ONCE : Replacement.MOST_AT_ONCE))
-            : Set.of();
-    refilled.forEach(
-        slot -> replacement.fill(draft, context, service, Place.inSlot(slot), slots.tasksIn(slot)));
+        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MOST_AT_ONCE)) : Set.of();
+    refilled.stream()
+        .limit(draft.isHurried() ? FEW_AT_ONCE : refilled.size())
+        .forEach(
+            slot ->
+                replacement.fill(draft, context, service, Place.inSlot(slot), slots.tasksIn(slot)));
     // The history of a slot that was scaled away stays, as in Docker, until the next change.
     if (draft.changes(service)) {
       slots

@@ -61,7 +61,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
   /** The lowest numbers that no present slot has. */
   SortedSet<Long> freeNumbers(long count) {
     ServiceTasks slots = state.slotsOf(service);
-    return LongStream.iterate(1, slot -> slot + 1)
+    return LongStream.iterate(slots.isDense() ? slots.occupiedSlots() + 1 : 1, slot -> slot + 1)
         .filter(slot -> !slots.isOccupied(slot) && !held.containsKey(slot))
         .limit(count)
         .boxed()

@@ -43,6 +43,7 @@ public final class Rebalancer implements Decider {
   private final Set<ServiceId> unchecked = new LinkedHashSet<>();
   private long checkedIndex = -1;
   private long dueMillis;
+  private long activeUntilMillis;
   private boolean changed;
 
   public Rebalancer(Predicate<NodeId> takesTasks) {
@@ -60,6 +61,7 @@ public final class Rebalancer implements Decider {
       changed = false;
     }
     if (wanted) {
+      activeUntilMillis = state.movingTasks().isEmpty() ? activeUntilMillis : now + STEADY_MILLIS;
       changed |= observe(state, now) || state.appliedIndex() != checkedIndex;
       if (nextMillis() <= now) {
         check(draft, context);
@@ -127,13 +129,10 @@ public final class Rebalancer implements Decider {
       }
     }
     // A check reads all tasks. One crash loop must not have a large, even swarm read every period.
+    boolean even = unchecked.isEmpty() && context.clusterMillis() >= activeUntilMillis;
     dueMillis =
         context.clusterMillis()
-            + Math.max(
-                PERIOD_MILLIS,
-                unchecked.isEmpty() && draft.state().movingTasks().isEmpty()
-                    ? state.tasks().size()
-                    : 0);
+            + Math.max(PERIOD_MILLIS, even ? Math.min(state.tasks().size(), STEADY_MILLIS) : 0);
   }
 
   private boolean move(Draft draft, DecisionContext context, Mobility mobility, Balance balance) {

@@ -152,6 +152,11 @@ public final class ServiceTasks {
     return slot(slot).wanted > 0;
   }
 
+  /** Whether the slots from 1 to the last are all occupied. */
+  public boolean isDense() {
+    return occupied > 0 && slots.firstKey() == 1 && slots.lastKey() == occupied;
+  }
+
   public int occupiedSlots() {
     return occupied;
   }

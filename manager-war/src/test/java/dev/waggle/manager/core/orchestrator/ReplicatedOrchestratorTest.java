@@ -419,4 +419,20 @@ class ReplicatedOrchestratorTest {
     orchestrator.decide(draft, at(NOW));
     assertThat(created(draft, "web")).hasSize(ReplicatedOrchestrator.FEW_AT_ONCE);
   }
+
+  @Test
+  void a_slot_that_a_hurried_round_leaves_to_the_next_keeps_its_history() {
+    Draft draft =
+        new Draft(
+            clusterWith(
+                service("web").replicas(0),
+                task("web", 90)
+                    .named("old")
+                    .observed(TaskState.FAILED)
+                    .desired(TaskState.SHUTDOWN)));
+    draft.put(service("web").replicas(100).build());
+    draft.hurry();
+    orchestrator.decide(draft, at(NOW));
+    assertThat(Clusters.find(draft.state(), "old").desiredState()).isEqualTo(TaskState.SHUTDOWN);
+  }
 }
