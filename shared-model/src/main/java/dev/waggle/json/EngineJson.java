@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class EngineJson {
   static final int MAX_NESTING = 200;
   private static final String NOT_UTF_8 = "a string is not UTF-8";
+  private static final int NAMESPACE_TAG = 3;
+  private static final int SMALL_BYTES = 3 * 1024;
   private static final int MAX_NUMBER_DIGITS = 100;
   private static final int MAX_STRING = 16 * 1024 * 1024;
   private static final StreamReadConstraints LIMITS =
@@ -130,6 +132,15 @@ public final class EngineJson {
   /** {@link #toCbor(Object)} into a stream, which stays open. */
   public void writeCbor(Object value, OutputStream to) throws IOException {
     write(CBOR, to, out -> write(value, out));
+  }
+
+  /**
+   * At least {@link #cborLength}. A small value is not encoded for it, and a large one is measured
+   * exactly: it may be near a limit.
+   */
+  public <T> long cborBound(T value, Class<? super T> as) {
+    long bound = NAMESPACE_TAG + SizeBound.of(Forms.LOG.of(as), value);
+    return bound <= SMALL_BYTES ? bound : cborLength(value, as);
   }
 
   /** How many bytes {@link #toCbor(Object, Class)} gives. */

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /** Fields that are not known: a map of canonical JSON texts in the log; see {@link RecordForm}. */
 record ExtraForm() implements Form {
   private static final JsonFactory JSON = new JsonFactory();
-  private static final Form MAP = new MapForm(KeyForm.of(String.class), ScalarForms.TEXT);
+  static final Form MAP = new MapForm(KeyForm.of(String.class), ScalarForms.TEXT);
 
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {

@@ -84,7 +84,7 @@ final class Field {
     form().write(value, out);
   }
 
-  private boolean isLeftOut(Object value, boolean log) {
+  boolean isLeftOut(Object value, boolean log) {
     if (value instanceof Optional<?> o && o.isEmpty()
         || value instanceof OptionalLong n && n.isEmpty()) {
       return log || !nullWhenAbsent;

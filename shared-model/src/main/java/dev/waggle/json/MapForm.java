@@ -15,7 +15,7 @@ record MapForm(KeyForm key, Form element) implements Form {
     Map<?, ?> map = (Map<?, ?>) value;
     out.writeStartObject(map, map.size());
     for (Map.Entry<?, ?> e : map.entrySet()) {
-      out.writeFieldName(key.write().apply(e.getKey()));
+      out.writeFieldName(CborOutput.writable(key.write().apply(e.getKey()), out));
       element.write(e.getValue(), out);
     }
     out.writeEndObject();

@@ -43,7 +43,7 @@ final class ScalarForms {
   private static final class Text implements Form {
     @Override
     public void write(Object value, JsonGenerator out) throws IOException {
-      out.writeString((String) value);
+      out.writeString(CborOutput.writable((String) value, out));
     }
 
     @Override
@@ -94,14 +94,20 @@ final class ScalarForms {
   private record Whole(String goType) implements Form {
     @Override
     public void write(Object value, JsonGenerator out) throws IOException {
+      if (!fits((Long) value)) {
+        CborOutput.lossy(out);
+      }
       out.writeNumber((Long) value);
+    }
+
+    private boolean fits(long value) {
+      return value < 0 ? !goType.startsWith("u") : value <= UINT32_MAX || !goType.equals("uint32");
     }
 
     @Override
     public Object read(JsonParser in) throws IOException {
       long value = whole(in, goType);
-      boolean negative = value < 0 && goType.startsWith("u");
-      if (negative || goType.equals("uint32") && value > UINT32_MAX) {
+      if (!fits(value)) {
         throw Mismatch.number(in, goType);
       }
       return value;
@@ -144,6 +150,9 @@ final class ScalarForms {
     @Override
     public void write(Object value, JsonGenerator out) throws IOException {
       BigDecimal exact = BigDecimal.valueOf((Double) value).stripTrailingZeros();
+      if (!value.equals(exact.doubleValue())) {
+        CborOutput.lossy(out); // negative zero
+      }
       out.writeNumber(exact.scale() < 0 ? exact.setScale(0) : exact);
     }
 

@@ -21,9 +21,17 @@ final class ValueForm implements Form {
     this.constructor = Reflection.constructor(type);
   }
 
+  Form inner() {
+    return inner;
+  }
+
+  Object unwrap(Object value) {
+    return Reflection.get(accessor, value);
+  }
+
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {
-    inner.write(Reflection.get(accessor, value), out);
+    inner.write(unwrap(value), out);
   }
 
   @Override

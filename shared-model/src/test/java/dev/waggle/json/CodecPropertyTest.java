@@ -81,4 +81,28 @@ class CodecPropertyTest {
       assertThat(EngineJson.api().toJson(again)).as("seed " + seed).isEqualTo(json);
     }
   }
+
+  @ParameterizedTest
+  @MethodSource("kept")
+  void the_bound_of_a_size_is_never_too_low(Class<Object> type) {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Object value = new RandomValues(seed).of(type);
+      assertThat(EngineJson.log().cborBound(value, type))
+          .as("seed " + seed)
+          .isGreaterThanOrEqualTo(EngineJson.log().cborLength(value, type));
+    }
+  }
+
+  /** A leader keeps the objects that it has proposed. Nobody may change them afterwards. */
+  @ParameterizedTest
+  @MethodSource("answered")
+  void a_stored_object_copies_the_collections_that_it_is_given(Class<Object> type) {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      RandomValues values = new RandomValues(seed);
+      Object value = values.of(type);
+      int before = value.hashCode();
+      values.clearCollections();
+      assertThat(value.hashCode()).as("seed " + seed).isEqualTo(before);
+    }
+  }
 }

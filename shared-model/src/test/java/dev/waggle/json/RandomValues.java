@@ -8,6 +8,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +25,15 @@ final class RandomValues {
           "", "a", "Web-1", "ü\u20AC\uD83D\uDE00", "\"\\\n\u0001", "x".repeat(300), "null", "0");
 
   private final SplittableRandom random;
+  private final List<Collection<?>> given = new ArrayList<>();
 
   RandomValues(long seed) {
     this.random = new SplittableRandom(seed);
+  }
+
+  /** Empties each list and map that a constructor has got. */
+  void clearCollections() {
+    given.forEach(Collection::clear);
   }
 
   Object of(Type type) {
@@ -113,10 +120,12 @@ final class RandomValues {
       elements.add(of(args[args.length - 1]));
     }
     if (raw == List.class) {
+      given.add(elements);
       return elements;
     }
     Map<Object, Object> map = new LinkedHashMap<>();
     elements.forEach(e -> map.put(of(args[0]), e));
+    given.add(map.keySet());
     return map;
   }
 }

@@ -58,6 +58,10 @@ public final class SimLog {
       return term;
     }
 
+    byte[] bytes() {
+      return bytes;
+    }
+
     boolean isFirstOfLeader() {
       return bytes.length == 0;
     }
@@ -266,7 +270,7 @@ public final class SimLog {
   // --- proposals
 
   void propose(SimHost from, Transaction tx, Consumer<Outcome> done) {
-    byte[] bytes = tx.isEmpty() ? new byte[0] : EntryCodec.encode(tx);
+    byte[] bytes = tx.isEmpty() ? new byte[0] : from.manager().orElseThrow().encode(tx);
     long asked = tx.term();
     if (world.faults().strikes(Fault.PROPOSAL_LOST)) {
       if (leads(from, asked) && dice.chance(0.5)) {

@@ -7,6 +7,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.adapter.raft.EntryCodec;
+import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
@@ -23,7 +24,6 @@ import dev.waggle.manager.core.engine.Leader;
 import dev.waggle.manager.core.engine.Proposal;
 import dev.waggle.manager.core.lifecycle.NodeEvent;
 import dev.waggle.manager.core.state.Applied;
-import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -41,9 +41,7 @@ import dev.waggle.sim.world.Wire;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -59,7 +57,7 @@ public final class SimManager {
   private final ClusterClock clock;
   private final SimProbes probes;
   private final SimStreams streams;
-  private final Map<Change, Long> sizes = new HashMap<>();
+  private final OwnEntries own = new OwnEntries();
   private final Forgetful forgetful = new Forgetful();
   private final StateHash hash = new StateHash();
   private ClusterState state = ClusterState.empty();
@@ -81,7 +79,7 @@ public final class SimManager {
                 deciders(),
                 world.has(Bug.OWN_PAUSE_COUNTED) ? new BlindJudge(dispatcher) : dispatcher,
                 ControlLimits.DEFAULT,
-                this::sizeOf));
+                EntryCodec::size));
     this.clock = new ClusterClock(() -> TimeUnit.MILLISECONDS.toNanos(host.millis()));
     this.probes = new SimProbes(world, host, this::probed);
     this.streams = new SimStreams(world, host, leader);
@@ -157,9 +155,8 @@ public final class SimManager {
     return bytes.length + " bytes, " + Long.toHexString(crc.getValue());
   }
 
-  private long sizeOf(Change change) {
-    return sizes.computeIfAbsent(
-        change, c -> (long) EntryCodec.encode(new Transaction(0, 0, List.of(), List.of(c))).length);
+  byte[] encode(Transaction proposed) {
+    return own.encode(proposed);
   }
 
   // --- the log
@@ -198,7 +195,13 @@ public final class SimManager {
       return new Applied(
           StateReducer.skip(state, entry.index(), entry.term()), Optional.empty(), List.of());
     }
-    Transaction tx = entry.transaction();
+    Transaction tx = own.take(entry.bytes()).orElseGet(entry::transaction);
+    // The replicas' hashes are of encoded objects, so they miss what the codec changes.
+    world
+        .invariants()
+        .require(
+            tx.equals(entry.transaction()),
+            () -> "the leader applies other values than its followers at index " + entry.index());
     long term = world.has(Bug.TERM_NOT_CHECKED) ? tx.term() : entry.term();
     Applied applied = StateReducer.apply(state, entry.index(), term, tx);
     boolean isOver = tx.term() != entry.term();
@@ -257,7 +260,7 @@ public final class SimManager {
     isTurning = true;
     while (again) {
       again = false;
-      sizes.clear();
+
       List<Proposal> proposed = new ArrayList<>();
       Leader.Turn turn = leader.turn(context(), proposed::add);
       proposed.forEach(this::propose); // the log may depose this leader while it is given one

@@ -1,5 +1,6 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.meta.Copies;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
@@ -12,7 +13,11 @@ import java.util.Map;
 public record StackContent(
     List<ServiceSpec> services, List<NetworkSpec> networks, List<Owned> payloads) {
   /** A secret or config. Its bytes stay in the object with that id. */
-  public record Owned(boolean secret, String name, String id, Map<String, String> labels) {}
+  public record Owned(boolean secret, String name, String id, Map<String, String> labels) {
+    public Owned {
+      labels = Copies.of(labels);
+    }
+  }
 
   public StackContent {
     services = List.copyOf(services);

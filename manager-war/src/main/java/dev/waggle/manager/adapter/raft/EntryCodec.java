@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.raft;
 
+import dev.waggle.json.CborOutput;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.state.Change;
@@ -11,6 +12,7 @@ import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.stream.Stream;
 
 /**
@@ -35,13 +37,29 @@ public final class EntryCodec {
 
   private EntryCodec() {}
 
+  /** The most bytes that a change adds to an entry. */
+  public static long size(Change change) {
+    return EngineJson.log().cborBound(change, Change.class);
+  }
+
   public static byte[] encode(Transaction transaction) {
+    return written(transaction).toByteArray();
+  }
+
+  static CborOutput written(Transaction transaction) {
     Stream<StoredObject> written =
         transaction.changes().stream()
             .flatMap(
                 change ->
                     change instanceof Change.Put put ? Stream.of(put.object()) : Stream.empty());
-    return withFormat(formatOf(written), EngineJson.log().toCbor(transaction));
+    CborOutput entry = new CborOutput();
+    entry.write(formatOf(written));
+    try {
+      EngineJson.log().writeCbor(transaction, entry);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return entry;
   }
 
   /**

@@ -12,13 +12,15 @@ import java.util.function.LongPredicate;
 /** The log of transactions over a JGroups RAFT group: encodes them, and tells how they ended. */
 public final class JGroupsRaftLog implements ProposalLog {
   private final RaftGroup group;
+  private final OwnEntries own;
   private final LongPredicate isVoid;
 
   /**
    * @param isVoid whether the entry applied here at that index had no effect
    */
-  public JGroupsRaftLog(RaftGroup group, LongPredicate isVoid) {
+  public JGroupsRaftLog(RaftGroup group, OwnEntries own, LongPredicate isVoid) {
     this.group = group;
+    this.own = own;
     this.isVoid = isVoid;
   }
 
@@ -28,7 +30,7 @@ public final class JGroupsRaftLog implements ProposalLog {
       confirm(tx.term(), whenDone);
       return;
     }
-    byte[] entry = EntryCodec.encode(tx);
+    byte[] entry = own.encode(tx);
     if (entry.length > EntryCodec.ENTRY_LIMIT) {
       whenDone.accept(
           new Outcome.NotDone("the entry has " + entry.length + " bytes, the limit is 2 MiB"));

@@ -5,7 +5,7 @@ import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.ForwardedRequest;
 import dev.waggle.manager.core.decision.Outcome;
@@ -138,7 +138,7 @@ final class ControlLoop implements AutoCloseable {
   }
 
   static long entryBytes(Change change) {
-    return EngineJson.log().cborLength(change, Change.class);
+    return EntryCodec.size(change);
   }
 
   void start() {

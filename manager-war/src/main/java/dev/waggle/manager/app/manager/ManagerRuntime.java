@@ -75,7 +75,7 @@ public final class ManagerRuntime implements AutoCloseable {
     this.control = new ControlLoop(self, log, this::stepDown, new Peers());
     this.group = opening.open(state);
     this.roles = new RoleManager(raftId, new Seats());
-    log.opened(new JGroupsRaftLog(group, state::wasVoid));
+    log.opened(new JGroupsRaftLog(group, state.ownEntries(), state::wasVoid));
     control.start();
     roles.start();
   }

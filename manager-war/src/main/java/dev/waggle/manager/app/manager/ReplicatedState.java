@@ -2,12 +2,14 @@ package dev.waggle.manager.app.manager;
 
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.EntryCodec.UnreadableEntryException;
+import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.raft.Leadership;
 import dev.waggle.manager.core.raft.StateMachine;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.spec.cluster.RaftSettings;
 import java.util.List;
 import java.util.Optional;
@@ -38,11 +40,16 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private final Listener listener;
+  private final OwnEntries own = new OwnEntries();
   private volatile ClusterState state = ClusterState.empty();
   private volatile long lastVoid;
 
   public ReplicatedState(Listener listener) {
     this.listener = listener;
+  }
+
+  OwnEntries ownEntries() {
+    return own;
   }
 
   /** The newest state applied here. */
@@ -71,8 +78,12 @@ public final class ReplicatedState implements StateMachine {
   private Applied applied(long index, long term, byte[] payload) {
     return payload.length == 0
         ? new Applied(StateReducer.skip(state, index, term), Optional.empty(), List.of())
-        : StateReducer.apply(
-            state, index, term, readable("entry " + index, () -> EntryCodec.decode(payload)));
+        : StateReducer.apply(state, index, term, transaction(index, payload));
+  }
+
+  private Transaction transaction(long index, byte[] payload) {
+    return own.take(payload)
+        .orElseGet(() -> readable("entry " + index, () -> EntryCodec.decode(payload)));
   }
 
   @Override

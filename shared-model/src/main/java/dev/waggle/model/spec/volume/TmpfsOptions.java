@@ -12,6 +12,6 @@ public record TmpfsOptions(
     Optional<List<List<String>>> options,
     Extra extra) {
   public TmpfsOptions {
-    options = options.map(Copies::of);
+    options = options.map(all -> all.stream().map(Copies::of).toList());
   }
 }

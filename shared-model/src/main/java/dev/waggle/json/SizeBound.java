@@ -1,0 +1,105 @@
+package dev.waggle.json;
+
+
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.Payload;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An upper bound of a value's CBOR, found without encoding it. A repeated string counts in full,
+ * though it is written as a reference.
+ */
+final class SizeBound {
+  /** A decimal fraction, or a pair of seconds and nanoseconds. */
+  private static final int LONGEST_SCALAR = 15;
+
+  private SizeBound() {}
+
+  static long of(Form form, Object value) {
+    if (value instanceof String text) {
+      return text(text);
+    } else if (form instanceof RecordForm record) {
+      return record(record, value);
+    } else if (form instanceof OptionalForm optional) {
+      Optional<?> inner = (Optional<?>) value;
+      return inner.isPresent() ? of(optional.inner(), inner.get()) : 1;
+    } else if (form instanceof ValueForm identity) {
+      return of(identity.inner(), identity.unwrap(value));
+    } else if (form instanceof WordForm words) {
+      return text(words.wordOf(value));
+    } else if (form instanceof UnionForm) {
+      return 1 + text(value.getClass().getSimpleName()) + of(Forms.LOG.of(value.getClass()), value);
+    } else if (form instanceof ListForm list) {
+      return list(list.element(), (List<?>) value);
+    } else if (form instanceof MapForm map) {
+      return map(map, (Map<?, ?>) value);
+    } else if (value instanceof Extra extra) {
+      return of(ExtraForm.MAP, extra.fields());
+    }
+    return scalar(value);
+  }
+
+  private static long record(RecordForm form, Object record) {
+    long bytes = 2;
+    for (Field field : form.fields()) {
+      Object value = field.get(record);
+      if (!field.isLeftOut(value, true)) {
+        bytes += sized(field.name().length()) + of(field.form(), value);
+      }
+    }
+    return bytes;
+  }
+
+  private static long list(Form element, List<?> list) {
+    long bytes = head(list.size());
+    for (Object one : list) {
+      bytes += of(element, one);
+    }
+    return bytes;
+  }
+
+  private static long map(MapForm form, Map<?, ?> map) {
+    long bytes = 1 + head(map.size());
+    for (Map.Entry<?, ?> one : map.entrySet()) {
+      bytes += text(form.key().write().apply(one.getKey())) + of(form.element(), one.getValue());
+    }
+    return bytes;
+  }
+
+  private static long scalar(Object value) {
+    if (value instanceof Long number) {
+      return head(number);
+    } else if (value instanceof Boolean) {
+      return 1;
+    } else if (value instanceof Payload payload) {
+      return sized(payload.size());
+    } else if (value instanceof byte[] bytes) {
+      return sized(bytes.length);
+    } else if (value instanceof Double real) {
+      return LONGEST_SCALAR + Math.max(0, Math.getExponent(real)) / Byte.SIZE; // has no exponent
+    }
+    return LONGEST_SCALAR;
+  }
+
+  private static long text(String text) {
+    int bytes = 0;
+    for (int i = 0; i < text.length(); i++) {
+      bytes += text.charAt(i) < 0x80 ? 1 : 3;
+    }
+    return sized(bytes);
+  }
+
+  private static long sized(int bytes) {
+    return head(bytes) + bytes;
+  }
+
+  /** What a number takes, or the length before a string or a list. */
+  private static long head(long number) {
+    if (number < 0 || number > Integer.MAX_VALUE) {
+      return 9;
+    }
+    return number < 24 ? 1 : number < 1 << 8 ? 2 : number < 1 << 16 ? 3 : 5;
+  }
+}
