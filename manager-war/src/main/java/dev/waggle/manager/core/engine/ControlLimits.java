@@ -6,7 +6,8 @@ package dev.waggle.manager.core.engine;
  * @param queuedCommands commands that may wait in one lane of the queue; beyond, new ones are
  *     refused
  * @param commandsPerRound commands that one round takes
- * @param entryTargetBytes size at which a transaction is cut, between objects
+ * @param entryTargetBytes size at which a transaction is cut, between objects. It counts each
+ *     change alone: tasks share their strings in an entry, and take less than half of it
  * @param entryLimitBytes size that no entry exceeds; a command that needs more is refused
  * @param answerWithinMillis after this a waiting client is answered, whatever is known
  * @param stepDownAfterMillis a proposal without outcome for so long makes the leader give up
@@ -34,7 +35,7 @@ public record ControlLimits(
 
   /** What production runs with, but for the number of objects, which the heap bounds. */
   public static final ControlLimits DEFAULT =
-      new ControlLimits(4096, 256, 128 * 1024, 2 * 1024 * 1024, 5_000, 15_000, Long.MAX_VALUE);
+      new ControlLimits(4096, 256, 320 * 1024, 2 * 1024 * 1024, 5_000, 15_000, Long.MAX_VALUE);
 
   public ControlLimits {
     if (queuedCommands < 1 || commandsPerRound < 1) {

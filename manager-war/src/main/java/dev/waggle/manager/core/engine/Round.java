@@ -42,7 +42,7 @@ final class Round {
     while (!queue.isEmpty() && decided.size() < limits.commandsPerRound()) {
       WaitingCommand<?> next = queue.first();
       Draft attempt = next.decide(draft, context, capacity);
-      long grown = sizes.of(attempt.toTransaction(0, 0).changes());
+      long grown = sizes.of(attempt.unorderedChanges());
       boolean tooLarge = grown > limits.entryLimitBytes();
       if (bytes > 0 && (tooLarge || bytes >= limits.entryTargetBytes())) {
         return; // it is decided anew in a later round
@@ -61,7 +61,7 @@ final class Round {
   /** The transactions of the round; none if nothing is to be done and nobody waits. */
   List<Transaction> decide(List<Decider> deciders, long term) {
     Set<ObjectRef> commanded = new LinkedHashSet<>();
-    draft.toTransaction(term, 0).changes().forEach(change -> commanded.add(change.ref()));
+    draft.unorderedChanges().forEach(change -> commanded.add(change.ref()));
     deciders.forEach(decider -> decider.decide(draft, context));
     if (draft.isUnchanged() && decided.isEmpty()) {
       return List.of();

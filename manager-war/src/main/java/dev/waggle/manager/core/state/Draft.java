@@ -9,6 +9,7 @@ import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -331,6 +332,11 @@ public final class Draft {
 
   public boolean isUnchanged() {
     return changes.isEmpty() && answered.isEmpty();
+  }
+
+  /** A view of the changes, which saves sorting them. */
+  public Collection<Change> unorderedChanges() {
+    return Collections.unmodifiableCollection(changes.values());
   }
 
   /** What was decided, as one transaction of {@code term} at {@code clusterMillis}. */

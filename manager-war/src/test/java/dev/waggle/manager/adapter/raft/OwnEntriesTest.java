@@ -1,12 +1,14 @@
 package dev.waggle.manager.adapter.raft;
 
 import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.engine.ControlLimits;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -67,5 +69,19 @@ class OwnEntriesTest {
     assertThatThrownBy(() -> EntryCodec.decode(entry))
         .isInstanceOf(EntryCodec.UnreadableEntryException.class);
     assertThat(own.take(entry)).isEmpty();
+  }
+
+  /** Heartbeats wait behind an entry, so its size decides how slow a link may be. */
+  @Test
+  void a_full_entry_holds_hundreds_of_tasks_in_150_kilobytes() {
+    swarm.create(overlay("net"));
+    swarm.create(publishing(on("web", 50, "net"), 80, 80));
+    List<Change> tasks =
+        swarm.tasks("web").stream().<Change>map(task -> new Change.Put(task, 1)).toList();
+    long fit = ControlLimits.DEFAULT.entryTargetBytes() / EntryCodec.size(tasks.get(0));
+    long each = own.encode(new Transaction(1, 1, List.of(), tasks)).length / tasks.size();
+
+    assertThat(fit).isGreaterThan(200);
+    assertThat(fit * each).isLessThan(150 * 1024);
   }
 }

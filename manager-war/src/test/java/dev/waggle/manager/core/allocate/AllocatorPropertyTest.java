@@ -56,7 +56,7 @@ class AllocatorPropertyTest {
   void a_new_leader_finds_nothing_left_to_do_and_in_the_end_all_is_free(long seed) {
     Random random = new Random(seed);
     NetworkedSwarm swarm =
-        new NetworkedSwarm(TIGHT, seed % 2 == 0 ? 1 : 20_000).with("n1", "n2", "n3");
+        new NetworkedSwarm(TIGHT, seed % 2 == 0 ? 1 : 50_000).with("n1", "n2", "n3");
     int idle = NetworkInvariants.held(swarm.state().objects()).size();
     for (int i = 1; i <= 150; i++) {
       boolean loses = random.nextInt(25) == 0;

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A swarm of the format before networks, and what its managers may write. */
 class NetworkUpgradeTest {
-  private final NetworkedSwarm swarm = new NetworkedSwarm(NewCluster.Addresses.DEFAULT, 100_000);
+  private final NetworkedSwarm swarm = new NetworkedSwarm(NewCluster.Addresses.DEFAULT, 250_000);
 
   @BeforeEach
   void oneOfTwoManagersIsUpgraded() {
