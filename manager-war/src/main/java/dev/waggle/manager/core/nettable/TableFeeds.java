@@ -35,7 +35,9 @@ import java.util.function.Predicate;
  */
 public final class TableFeeds {
   private static final int MESSAGES_PER_MILLI = 5;
-  private static final int ROWS_PER_MILLI = 500;
+
+  /** A lean row has 16 bytes on average, so this is about 32 MB a second. */
+  private static final int ROWS_PER_MILLI = 2_000;
 
   /** A task starts only when its node has its row, and a drain waits five seconds at most. */
   private static final long LONGEST_REST_MILLIS = 2_000;
