@@ -20,10 +20,21 @@ import java.util.stream.Stream;
  */
 final class RowSet<T> {
   private final Function<T, List<NetworkId>> networksOf;
-  private final Map<String, T> rows = new HashMap<>();
+
+  /** By the buckets of a {@link TableDigest}: a new session lacks few of them. */
+  private final Map<Integer, Map<String, T>> buckets = new HashMap<>();
+
   private final Map<NetworkId, Set<String>> byNetwork = new HashMap<>();
-  private final Map<String, Optional<T>> former = new HashMap<>();
+
   private final Map<String, Long> hashes = new HashMap<>();
+  private final Map<Part, Long> sums = new HashMap<>();
+
+  // These are replaced, not cleared: to clear or visit a hash table costs the largest size it had.
+  private Map<String, Optional<T>> former = new HashMap<>();
+  private Set<String> unhashed = new HashSet<>();
+
+  /** The rows of one bucket that go to the same nodes. */
+  private record Part(int bucket, List<NetworkId> networks) {}
 
   /**
    * @param networksOf a row goes to the nodes that have one of these; without any, to all nodes
@@ -33,11 +44,11 @@ final class RowSet<T> {
   }
 
   Optional<T> get(String id) {
-    return Optional.ofNullable(rows.get(id));
+    return Optional.ofNullable(buckets.getOrDefault(TableDigest.bucket(id), Map.of()).get(id));
   }
 
   List<T> all() {
-    return List.copyOf(rows.values());
+    return buckets.values().stream().flatMap(rows -> rows.values().stream()).toList();
   }
 
   /** Puts or removes a row, and returns what it was. */
@@ -45,7 +56,9 @@ final class RowSet<T> {
     Optional<T> before = get(id);
     if (!before.equals(row)) {
       former.putIfAbsent(id, before);
-      hashes.remove(id);
+      Optional.ofNullable(hashes.remove(id))
+          .ifPresent(hash -> sum(id, before.orElseThrow(), -hash));
+      row.ifPresentOrElse(now -> unhashed.add(id), () -> unhashed.remove(id));
       for (NetworkId network : before.map(networksOf).orElse(List.of())) {
         byNetwork.computeIfPresent(
             network, (key, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
@@ -53,6 +66,7 @@ final class RowSet<T> {
       for (NetworkId network : row.map(networksOf).orElse(List.of())) {
         byNetwork.computeIfAbsent(network, key -> new HashSet<>()).add(id);
       }
+      Map<String, T> rows = buckets.computeIfAbsent(TableDigest.bucket(id), key -> new HashMap<>());
       row.ifPresentOrElse(now -> rows.put(id, now), () -> rows.remove(id));
     }
     return before;
@@ -64,13 +78,14 @@ final class RowSet<T> {
 
   /** Every node has been told. */
   void told() {
-    former.clear();
+    former = new HashMap<>();
   }
 
   /** The rows of a node with these networks but for those in some buckets, in the order of ids. */
   List<T> whole(Set<NetworkId> has, Set<Integer> leftOut) {
-    return rows.entrySet().stream()
-        .filter(row -> !leftOut.contains(TableDigest.bucket(row.getKey())))
+    return buckets.entrySet().stream()
+        .filter(bucket -> !leftOut.contains(bucket.getKey()))
+        .flatMap(bucket -> bucket.getValue().entrySet().stream())
         .filter(row -> isOn(row.getValue(), has))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
@@ -78,14 +93,27 @@ final class RowSet<T> {
   }
 
   /** Adds the rows of a node with these networks to the sums of a {@link TableDigest}. */
-  void addHashes(Set<NetworkId> has, long[] sums) {
-    rows.forEach(
-        (id, row) -> {
-          if (isOn(row, has)) {
-            sums[TableDigest.bucket(id)] +=
-                hashes.computeIfAbsent(id, key -> TableDigest.hash(row));
-          }
-        });
+  void addHashes(Set<NetworkId> has, long[] digest) {
+    hash();
+    sums.forEach((part, sum) -> digest[part.bucket()] += reaches(part.networks(), has) ? sum : 0);
+  }
+
+  /** Hashes the rows that have changed. That can wait until a session asks for a digest. */
+  void hash() {
+    for (String id : unhashed) {
+      T row = get(id).orElseThrow();
+      long hash = TableDigest.hash(row);
+      hashes.put(id, hash);
+      sum(id, row, hash);
+    }
+    unhashed = new HashSet<>();
+  }
+
+  private void sum(String id, T row, long more) {
+    Part part = new Part(TableDigest.bucket(id), networksOf.apply(row));
+    if (sums.merge(part, more, Long::sum) == 0) {
+      sums.remove(part);
+    }
   }
 
   /**
@@ -116,7 +144,10 @@ final class RowSet<T> {
   }
 
   private boolean isOn(T row, Set<NetworkId> networks) {
-    List<NetworkId> own = networksOf.apply(row);
+    return reaches(networksOf.apply(row), networks);
+  }
+
+  private static boolean reaches(List<NetworkId> own, Set<NetworkId> networks) {
     return own.isEmpty() || !Collections.disjoint(networks, own);
   }
 }

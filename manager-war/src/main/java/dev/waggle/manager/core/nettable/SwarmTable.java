@@ -53,7 +53,7 @@ final class SwarmTable {
   private final Map<String, List<NodeId>> machines = new HashMap<>();
   private final SortedMap<NodeId, SortedMap<String, Leaving>> leaving = new TreeMap<>();
 
-  private final Set<TaskId> dueTasks = new HashSet<>();
+  private Set<TaskId> dueTasks = new HashSet<>();
   private final Set<ServiceId> dueServices = new HashSet<>();
   private final Set<NetworkId> dueNetworks = new HashSet<>();
   private final Set<NodeId> dueNodes = new HashSet<>();
@@ -132,7 +132,9 @@ final class SwarmTable {
     dueTasks.forEach(
         id ->
             member(id.value(), state.tasks().get(id).flatMap(task -> MemberRows.of(state, task))));
-    Stream.of(dueNodes, dueNetworks, dueServices, dueTasks).forEach(Set::clear);
+    Stream.of(dueNodes, dueNetworks, dueServices).forEach(Set::clear);
+    dueTasks = new HashSet<>(); // a cleared one would cost its largest size at each step
+
     return hasNodes || kinds.stream().anyMatch(RowSet::hasNews);
   }
 
