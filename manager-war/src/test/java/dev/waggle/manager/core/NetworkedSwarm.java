@@ -37,6 +37,7 @@ import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.service.ServiceUpdate;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -93,6 +94,9 @@ public final class NetworkedSwarm {
   private long againAtMillis;
   private int entriesLeft = Integer.MAX_VALUE;
   private long entryMillis;
+
+  /** Sees each entry. */
+  public Consumer<Applied> onApplied = entry -> {};
 
   /** An agent, as far as networks go. */
   public static final class PlayedAgent implements AgentDispatch.Stream {
@@ -487,8 +491,10 @@ public final class NetworkedSwarm {
 
   private void commit(Proposal proposal) {
     context.advanceTo(context.clusterMillis() + entryMillis);
-    leader.applied(
-        StateReducer.apply(state(), state().appliedIndex() + 1, term, proposal.transaction()));
+    Applied entry =
+        StateReducer.apply(state(), state().appliedIndex() + 1, term, proposal.transaction());
+    onApplied.accept(entry);
+    leader.applied(entry);
     leader.proposalDone(proposal.number(), new Outcome.Committed(state().appliedIndex()));
     assertThat(NetworkInvariants.doubles(state().objects())).isEmpty();
   }

@@ -23,8 +23,10 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +64,8 @@ final class SwarmTable {
   private Set<String> guests = Set.of();
   private Set<NodeId> silent = Set.of();
   private List<NodeId> nodeIds = List.of();
+  private Iterator<Task> unread;
+  private boolean isNew = true;
   private boolean guestsDue;
   private int linkMtu;
   private long index;
@@ -73,9 +77,31 @@ final class SwarmTable {
    */
   record Leaving(MemberRow row, long since) {}
 
-  /** Has its rows after the first {@link #follow}. */
+  /** Has its rows when {@link #build} says so. */
   SwarmTable(ClusterState state) {
-    state.objects().forEach(this::touched);
+    state.nodes().forEach(this::touched);
+    state.networks().forEach(this::touched);
+    state.services().forEach(this::touched);
+    unread = state.tasks().iterator();
+  }
+
+  /**
+   * Makes the rows of so many more tasks; returns whether that were the last. Nobody may be told
+   * anything before.
+   */
+  boolean build(ClusterState state, Set<NodeId> nowSilent, int tasks) {
+    for (int i = 0; i < tasks && unread.hasNext(); i++) {
+      touched(unread.next());
+    }
+    follow(state, nowSilent);
+    isNew = false;
+    kinds.forEach(RowSet::hash);
+    told();
+    if (unread.hasNext()) {
+      return false;
+    }
+    unread = Collections.emptyIterator(); // lets go of the first state
+    return true;
   }
 
   void applied(ClusterEvent event, ClusterState state) {
@@ -155,7 +181,8 @@ final class SwarmTable {
       Optional<Node> node = state.nodes().get(id);
       Optional<NodeRow> row =
           node.flatMap(found -> ObjectRows.node(state, found, !silent.contains(id)));
-      if (!nodes.set(id.value(), row).map(NodeRow::hostname).equals(row.map(NodeRow::hostname))) {
+      if (!nodes.set(id.value(), row).map(NodeRow::hostname).equals(row.map(NodeRow::hostname))
+          && !isNew) {
         state.tasksOn(id).forEach(this::touched);
       }
     }
@@ -184,7 +211,8 @@ final class SwarmTable {
   private void followService(ClusterState state, ServiceId id) {
     Optional<ServiceRow> row =
         state.services().get(id).flatMap(service -> ObjectRows.service(state, service));
-    if (!services.set(id.value(), row).map(ServiceRow::ports).equals(row.map(ServiceRow::ports))) {
+    if (!services.set(id.value(), row).map(ServiceRow::ports).equals(row.map(ServiceRow::ports))
+        && !isNew) {
       state.tasksOf(id).forEach(task -> dueTasks.add(task.id()));
     }
   }

@@ -42,6 +42,12 @@ public final class TableFeeds {
   /** A task starts only when its node has its row, and a drain waits five seconds at most. */
   private static final long LONGEST_REST_MILLIS = 2_000;
 
+  /** A new table is built so many tasks a step, so that writes and sessions get their turns. */
+  private static final int TASKS_PER_STEP = 2_000;
+
+  /** Then the rest is built at once: a node that has no table after 15 s counts as behind. */
+  private static final long LONGEST_BUILD_MILLIS = 5_000;
+
   private static final SortedMap<String, Leaving> NONE_LEAVES = Collections.emptySortedMap();
 
   private final Pace pace = new Pace();
@@ -54,6 +60,7 @@ public final class TableFeeds {
   private final SortedMap<NodeId, Optional<TableDigest>> unfed = new TreeMap<>();
 
   private Optional<SwarmTable> table = Optional.empty();
+  private long builtByMillis;
   private long epoch;
   private long steppedMillis = Long.MIN_VALUE;
 
@@ -99,7 +106,7 @@ public final class TableFeeds {
   public void closed(NodeId node) {
     feeds.remove(node);
     unfed.remove(node);
-    if (feeds.isEmpty()) {
+    if (feeds.isEmpty() && unfed.isEmpty()) {
       table = Optional.empty();
       pace.clear();
     }
@@ -138,7 +145,8 @@ public final class TableFeeds {
 
   /** When a step that was put off is due; {@link Long#MAX_VALUE} if none was. */
   public long nextMillis() {
-    return pace.nextMillis();
+    boolean builds = table.isPresent() && feeds.isEmpty();
+    return builds && pace.nextMillis() == Long.MAX_VALUE ? steppedMillis : pace.nextMillis();
   }
 
   /** Until when the next step may be put off: drains and confirmations wait for it. */
@@ -152,16 +160,19 @@ public final class TableFeeds {
       beginAnew(); // an agent may have refused the table of the swarm's earlier life
     }
     List<NodeId> fresh = unfed.keySet().stream().filter(node -> canBegin(state, node)).toList();
+    if (feeds.isEmpty() && fresh.isEmpty()) {
+      table = Optional.empty();
+      return List.of();
+    }
+    if (feeds.isEmpty() && !build(state, nowMillis)) {
+      return List.of();
+    }
     fresh.forEach(
         node -> feeds.put(node, new TableFeed(unfed.getOrDefault(node, Optional.empty()))));
     fresh.forEach(unfed::remove);
     fresh.forEach(node -> impairments.sentWhole(node, nowMillis));
     List<Delivery> news = new ArrayList<>();
-    if (feeds.isEmpty()) {
-      return news;
-    }
-    SwarmTable rows = table.orElseGet(() -> new SwarmTable(state));
-    table = Optional.of(rows);
+    SwarmTable rows = table.orElseThrow();
     if (rows.follow(state, audience.silent()) || !fresh.isEmpty()) {
       tell(state, rows, fence, news);
       rows.told();
@@ -172,6 +183,16 @@ public final class TableFeeds {
       droppedUpTo(state).ifPresent(dropped -> tellDrained(state, rows, dropped, fence, news));
     }
     return news;
+  }
+
+  /** Returns whether the table is complete. */
+  private boolean build(ClusterState state, long nowMillis) {
+    if (table.isEmpty()) {
+      table = Optional.of(new SwarmTable(state));
+      builtByMillis = nowMillis + LONGEST_BUILD_MILLIS;
+    }
+    int tasks = nowMillis < builtByMillis ? TASKS_PER_STEP : Integer.MAX_VALUE;
+    return table.orElseThrow().build(state, audience.silent(), tasks);
   }
 
   private void confirm(NodeId node, TableFeed feed, Fence fence, long nowMillis) {

@@ -13,7 +13,7 @@ public final class WholeTables {
   /** While all machines answer. */
   public static NetworkTable of(ClusterState state, NodeId node) {
     SwarmTable table = new SwarmTable(state);
-    table.follow(state, Set.of());
+    table.build(state, Set.of(), Integer.MAX_VALUE);
     return table.whole(table.networksOf(node), Set.of());
   }
 
