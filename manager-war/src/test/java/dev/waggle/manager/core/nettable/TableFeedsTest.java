@@ -164,16 +164,20 @@ class TableFeedsTest {
   }
 
   @Test
-  void a_start_in_a_large_service_costs_the_leader_no_visit_of_its_tasks_but_an_end_does() {
-    swarm.create(on("web", 1_000));
-    List<Task> tasks = swarm.tasks("web");
-    swarm.observes(tasks.get(0), TaskState.RUNNING);
+  void a_failed_task_costs_the_leader_little_more_on_a_large_network() {
+    swarm.create(overlay("app", "10.8.0.0/16"));
+    swarm.create(on("beside", 1_000)); // assignments cost by the tasks of a node
+    long small = costOfAFailure("small", 10);
 
-    long start = swarm.costOf(() -> swarm.observes(tasks.get(1), TaskState.RUNNING));
-    long end = swarm.costOf(() -> swarm.observes(tasks.get(1), TaskState.FAILED));
+    assertThat(costOfAFailure("large", 1_000)).isLessThan(2 * small);
+  }
 
-    assertThat(10 * start).isLessThan(end);
-    assertThat(swarm.tasks("web")).hasSize(1_001);
+  private long costOfAFailure(String service, int replicas) {
+    swarm.create(on(service, replicas, "app"));
+    Stream.of("n1", "n2", "n3").forEach(node -> swarm.agent(node).keepsTable = false);
+    List<Task> tasks = swarm.tasks(service);
+    swarm.observes(tasks.get(0), TaskState.FAILED);
+    return swarm.costOf(() -> swarm.observes(tasks.get(1), TaskState.FAILED));
   }
 
   @Test
