@@ -2,6 +2,7 @@ package dev.waggle.sim.manager;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.adapter.raft.EntryCodec;
+import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.cluster.FormerManagers;
 import dev.waggle.manager.core.decision.Outcome;
 import dev.waggle.manager.core.dispatch.HeardByLog;
@@ -269,8 +270,8 @@ public final class SimLog {
 
   // --- proposals
 
-  void propose(SimHost from, Transaction tx, Consumer<Outcome> done) {
-    byte[] bytes = tx.isEmpty() ? new byte[0] : from.manager().orElseThrow().encode(tx);
+  void propose(SimHost from, OwnEntries own, Transaction tx, Consumer<Outcome> done) {
+    byte[] bytes = tx.isEmpty() ? new byte[0] : own.encode(tx);
     long asked = tx.term();
     if (world.faults().strikes(Fault.PROPOSAL_LOST)) {
       if (leads(from, asked) && dice.chance(0.5)) {

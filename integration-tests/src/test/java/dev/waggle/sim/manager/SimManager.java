@@ -155,10 +155,6 @@ public final class SimManager {
     return bytes.length + " bytes, " + Long.toHexString(crc.getValue());
   }
 
-  byte[] encode(Transaction proposed) {
-    return own.encode(proposed);
-  }
-
   // --- the log
 
   public void apply(SimLog.Entry entry) {
@@ -284,6 +280,7 @@ public final class SimManager {
     log()
         .propose(
             host,
+            own,
             proposal.transaction(),
             outcome -> {
               world.trace().line(host.name(), "outcome " + outcome);
