@@ -37,9 +37,21 @@ public final class ListedCertificates {
   private final Map<X509Certificate, Optional<NodeId>> subjects =
       Collections.synchronizedMap(new WeakHashMap<>());
 
+  /** Each ping and each open connection asks once a second. Replaced when an answer may differ. */
+  private volatile Map<X509Certificate, Listing> listings = noListings();
+
+  private static Map<X509Certificate, Listing> noListings() {
+    return Collections.synchronizedMap(new WeakHashMap<>());
+  }
+
   /** The newest state; an empty one on a worker. */
-  public void told(ClusterState state) {
+  @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
+  public synchronized void told(ClusterState state) {
+    ClusterState before = told;
     told = state;
+    if (state.nodes() != before.nodes() || !state.cluster().equals(before.cluster())) {
+      listings = noListings(); // after the state, so that no outdated answer gets in
+    }
     if (parsed.size() > state.nodes().size()) {
       parsed.keySet().removeIf(id -> !state.nodes().contains(id));
     }
@@ -79,6 +91,10 @@ public final class ListedCertificates {
 
   /** All are listed as long as there is no swarm in the state: on a worker, or a new learner. */
   public Listing listing(X509Certificate shown) {
+    return listings.computeIfAbsent(shown, this::lookUp);
+  }
+
+  private Listing lookUp(X509Certificate shown) {
     ClusterState state = told;
     return state.cluster().isEmpty()
         ? Listing.LISTED
