@@ -38,9 +38,20 @@ public final class AssignmentPlanner {
   public static SortedSet<NodeId> concerned(List<ClusterEvent> events) {
     SortedSet<NodeId> nodes = new TreeSet<>();
     events.stream()
+        .filter(event -> !isProgress(event))
         .flatMap(event -> Stream.concat(event.before().stream(), event.after().stream()))
         .forEach(object -> nodeOf(object).ifPresent(nodes::add));
     return nodes;
+  }
+
+  /** A task's step towards running changes nothing that its node is told. */
+  private static boolean isProgress(ClusterEvent event) {
+    return event.before().orElse(null) instanceof Task before
+        && event.after().orElse(null) instanceof Task after
+        && isAssigned(before)
+        && after.state().isAfter(before.state())
+        && !after.state().isAfter(TaskState.RUNNING)
+        && after.desiredState() == before.desiredState();
   }
 
   /** Whether the event is about a registry secret, which any node may pull with. */

@@ -17,6 +17,8 @@ import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.payload.ConfigCommands;
 import dev.waggle.manager.core.payload.Payloads;
 import dev.waggle.manager.core.payload.SecretCommands;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
@@ -29,6 +31,7 @@ import dev.waggle.model.task.TaskStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AssignmentFeedTest {
@@ -41,6 +44,27 @@ class AssignmentFeedTest {
   private AssignmentChange change() {
     Optional<ManagerMessage> next = feed.next(world.state);
     return ((Incremental) next.orElseThrow()).change();
+  }
+
+  @Test
+  void a_step_towards_running_concerns_no_node_unless_the_task_is_new_to_it_or_to_stop() {
+    Task running = task("t1", "w1", TaskState.RUNNING);
+
+    assertThat(concerned(mine, running)).isEmpty();
+    assertThat(concerned(task("t1", "w1", TaskState.PENDING), mine)).hasSize(1);
+    assertThat(concerned(mine, running.withDesiredState(TaskState.SHUTDOWN))).hasSize(1);
+    assertThat(concerned(mine, task("t1", "w1", TaskState.FAILED))).hasSize(1);
+  }
+
+  private static Set<NodeId> concerned(Task before, Task after) {
+    return AssignmentPlanner.concerned(
+        List.of(
+            new ClusterEvent(
+                1,
+                ObjectRef.of(after),
+                Optional.of(before),
+                Optional.of(after),
+                Optional.empty())));
   }
 
   @Test
