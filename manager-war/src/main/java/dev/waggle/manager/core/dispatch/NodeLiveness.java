@@ -260,7 +260,15 @@ final class NodeLiveness {
       unproven.add(watch);
     }
     long every = late ? timeouts.beat() : LEARNING_EVERY;
-    if (target.isPresent() && (late || learning) && watch.isProbeDue(nowMillis, every)) {
+    // In a crowd an answer lasts as long as a heartbeat: more probes would keep the leader busy.
+    boolean hasJustAnswered =
+        watch.excusedMillis() > 0
+            && node.role() == Role.WORKER
+            && nowMillis - watch.signToMeMillis() < timeouts.late();
+    if (target.isPresent()
+        && (late || learning)
+        && !hasJustAnswered
+        && watch.isProbeDue(nowMillis, every)) {
       watch.probed(nowMillis);
       // Hundreds are late when the leader is busy. Only about a silent one it needs other opinions.
       boolean alone =

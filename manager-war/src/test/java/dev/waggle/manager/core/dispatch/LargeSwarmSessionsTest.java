@@ -54,10 +54,19 @@ class LargeSwarmSessionsTest {
   @Test
   void the_other_managers_probe_only_a_machine_that_has_not_answered_the_leader() {
     world.passWithProbes(4_000, true, "m1");
-    assertThat(probesOfASecond()).isNotEmpty().allMatch(ProbeRequest::alone);
+    assertThat(probesOf(3_000)).isNotEmpty().allMatch(ProbeRequest::alone);
 
     world.silent("late", "m1");
-    assertThat(probesOfASecond()).isNotEmpty().noneMatch(ProbeRequest::alone);
+    assertThat(probesOf(1_000)).isNotEmpty().noneMatch(ProbeRequest::alone);
+  }
+
+  @Test
+  void a_crowd_that_answers_is_probed_less_often_and_found_off_as_soon() {
+    world.passWithProbes(3_250, true, "m1");
+    assertThat(probesOf(2_000)).isEmpty();
+
+    world.passWithProbes(3_250, false, "m1");
+    assertThat(world.stateOf("late")).isEqualTo(NodeState.DOWN);
   }
 
   @Test
@@ -100,9 +109,9 @@ class LargeSwarmSessionsTest {
     assertThat(world.open(World.hello(node("late"), "another"))).isNotEqualTo(session);
   }
 
-  private List<ProbeRequest> probesOfASecond() {
+  private List<ProbeRequest> probesOf(long millis) {
     world.probes.clear();
-    world.pass(1_000);
+    world.pass(millis);
     return world.probes.stream().filter(probe -> probe.node().equals(node("late"))).toList();
   }
 }
